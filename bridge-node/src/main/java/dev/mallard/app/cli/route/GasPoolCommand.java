@@ -10,6 +10,7 @@ import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.admin.NomineeCheck;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.issuer.Creation;
 import dev.mallard.bridge.evm.issuer.KnownChains;
 import dev.mallard.bridge.evm.issuer.PoolEnd;
 import dev.mallard.bridge.evm.issuer.PoolReport;
@@ -156,7 +157,7 @@ public final class GasPoolCommand extends CommandGroup {
       @Mixin TransactionOptions.Payment payment)
       throws IOException {
     BigInteger wei = units(amount, Amounts.NATIVE_DECIMALS);
-    PoolEnd pool = pools.select(pools.files().known(at));
+    PoolEnd pool = pools.selectProven(pools.files().known(at));
     return pay(
         pools, pool, Runner.once(pool.planFunding(pools.wallet(pool.id()), wei), List.of("fund")));
   }
@@ -283,11 +284,14 @@ public final class GasPoolCommand extends CommandGroup {
     if (found.isEmpty()) {
       throw new Refusal(given.describeMissing("gas pool"));
     }
+    Map<RsmId, PoolEnd> pools = linkedWith(files.chains(), found.getFirst());
+    for (PoolEnd pool : pools.values()) {
+      Creation _ = Creation.of(pool);
+    }
     if (found.getFirst().peers().isEmpty()) {
       throw new Refusal(
           "the pool " + found.getFirst().label() + " is not linked with any chain yet");
     }
-    Map<RsmId, PoolEnd> pools = linkedWith(files.chains(), found.getFirst());
     if (!pools.values().containsAll(found)) {
       throw new Refusal(given.describeAmbiguous("gas pools"));
     }

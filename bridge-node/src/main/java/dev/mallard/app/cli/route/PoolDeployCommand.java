@@ -60,6 +60,14 @@ final class PoolDeployCommand extends BaseCommand {
           "The account that owns the pools, such as a Safe (default: the paying account).")
   private List<String> sponsors = List.of();
 
+  @Option(
+      names = "--pool",
+      paramLabel = "ADDRESS",
+      converter = Converters.Address.class,
+      description =
+          "Continue this listed pool although another sponsor has handed it over. Give it once for each such pool.")
+  private List<BridgeAddress> named = List.of();
+
   @Mixin private NomineeCheck nominees = new NomineeCheck();
   @Mixin private ChainOptions files = new ChainOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -74,10 +82,11 @@ final class PoolDeployCommand extends BaseCommand {
             sale.validity(),
             caps.parse(),
             Amounts.toWei(funds),
-            files.accounts("--sponsor", sponsors));
+            files.accounts("--sponsor", sponsors),
+            named);
     require(request.caps().purchaseMax().signum() > 0, "--purchase-max must be greater than 0");
     AccountKey key = files.account(options);
-    PoolSetup setup = PoolSetup.prepare(files.chains(), request, key);
+    PoolSetup setup = PoolSetup.prepare(files.chains(), request, key, this::println);
     files.requireWritable(setup.poolChains());
     PerChain<String> typed = files.perChain("--sponsor", sponsors, Function.identity());
     for (RsmId chain : setup.poolChains()) {

@@ -8,6 +8,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.issuer.Creation;
 import dev.mallard.bridge.evm.issuer.PoolEnd;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
@@ -71,6 +72,16 @@ final class PoolOptions extends CommandSupport {
   /** Returns the only selected pool on a chain, whoever sponsors it. */
   PoolEnd select(RsmId chain) throws IOException {
     return only(chain, find(chain, List.of(key().evmAddress())));
+  }
+
+  /** Like {@link #select}, for a payment. A pool that was handed over needs {@code --pool}. */
+  PoolEnd selectProven(RsmId chain) throws IOException {
+    PoolEnd pool = select(chain);
+    Creation creation = Creation.of(pool);
+    if (address == null) {
+      pool.requireFirstSponsor(creation, List.of(key().evmAddress()));
+    }
+    return pool;
   }
 
   PoolEnd only(RsmId chain, List<PoolEnd> pools) throws IOException {

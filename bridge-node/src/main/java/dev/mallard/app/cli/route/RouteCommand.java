@@ -112,9 +112,11 @@ public final class RouteCommand extends CommandGroup {
     return route;
   }
 
-  private static void requireSound(KnownChains chains, LinkedRoute route) throws IOException {
+  private void requireSound(KnownChains chains, LinkedRoute route) throws IOException {
     Optional<String> flaw =
-        Stream.concat(route.errors().stream(), route.missingLinks().stream()).findFirst();
+        Stream.of(route.unproven(this::warn), route.errors(), route.missingLinks())
+            .flatMap(List::stream)
+            .findFirst();
     if (flaw.isPresent()) {
       throw new Refusal("the route was not listed: " + flaw.get());
     }

@@ -92,7 +92,8 @@ final class RouteDeployCommand extends BaseCommand {
       paramLabel = "ROUTE",
       description =
           RouteOptions.ROUTE_HELP
-              + ", to which the chains are added (default: the issuer's listed route for the token).")
+              + ", to which the chains are added (default: the issuer's listed route for the token)."
+              + " A contract that another issuer has handed over must be named by its own address.")
   private @Nullable String existing;
 
   @Option(
@@ -138,7 +139,7 @@ final class RouteDeployCommand extends BaseCommand {
   public Integer call() throws IOException {
     RouteRequest request = request();
     AccountKey key = files.account(options);
-    RouteSetup setup = RouteSetup.prepare(files.chains(), request, key, this::warn);
+    RouteSetup setup = RouteSetup.prepare(files.chains(), request, key, this::println, this::warn);
     files.requireWritable(setup.routeChains());
     checkRoles(setup.newRoles(), key.evmAddress());
     try {
@@ -274,11 +275,15 @@ final class RouteDeployCommand extends BaseCommand {
     require(
         TokenMetadata.fit(name).equals(name),
         "--name must have at most " + TokenMetadata.TEXT_BYTES_MAX + " bytes");
-    return new RouteRequest(
-        ends,
+    List<RouteEnd> selected =
         existing == null
             ? List.of()
-            : RouteOptions.select(new RouteSearch(files.chains()).listed(), existing).ends(),
+            : RouteOptions.select(new RouteSearch(files.chains()).listed(), existing).ends();
+    String typed = existing == null ? "" : PastedText.trim(existing);
+    return new RouteRequest(
+        ends,
+        selected,
+        selected.stream().filter(end -> typed.equalsIgnoreCase(end.address().toHex())).toList(),
         name,
         symbol,
         limits.parse(files),

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.code.DeployedCode;
 import dev.mallard.bridge.evm.gateway.GatewayContract;
+import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.Outbox;
@@ -22,6 +23,7 @@ import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint8;
+import org.web3j.crypto.ContractUtils;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -30,6 +32,9 @@ import org.web3j.protocol.core.methods.response.Log;
  */
 public final class ConstructorArguments {
   private ConstructorArguments() {}
+
+  /** The sender of a creation transaction, and its arguments in hex without a prefix. */
+  public record Sent(BridgeAddress creator, String arguments) {}
 
   /**
    * Returns the ABI-encoded arguments, in hex without a prefix.
@@ -88,8 +93,22 @@ public final class ConstructorArguments {
         List.of(new DynamicBytes(GatewayContract.open(chain).creationCode())));
   }
 
-  /** Finds the transaction through an event that the constructor emits. */
   private static String fromTransaction(
+      DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
+      throws IOException {
+    return findTransaction(chain, address, code, event)
+        .map(Sent::arguments)
+        .orElseThrow(() ->
+            new IOException(
+                chain.rpcLabel()
+                    + " has no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block"));
+  }
+
+  /**
+   * Finds the transaction that created a contract directly from the release's creation code,
+   * through an event that the constructor emits. Returns empty if the RPC has none.
+   */
+  public static Optional<Sent> findTransaction(
       DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
       throws IOException {
     Optional<Log> first =
@@ -98,25 +117,28 @@ public final class ConstructorArguments {
             .events(address.toHex(), event, List.of())
             .since(chain.file().deploymentBlock())
             .oldest();
-    String creation = "0x" + code.contract().creation();
-    if (first.isPresent()) {
-      Log log = first.get();
-      Optional<String> input =
-          chain
-              .chain()
-              .blocks()
-              .transaction(
-                  Hash32.fromHex(log.getTransactionHash()),
-                  Hash32.fromHex(log.getBlockHash()),
-                  log.getTransactionIndex().longValueExact())
-              .map(sent -> sent.call().data())
-              .filter(data -> data.startsWith(creation));
-      if (input.isPresent()) {
-        return input.get().substring(creation.length());
-      }
+    if (first.isEmpty()) {
+      return Optional.empty();
     }
-    throw new IOException(
-        chain.rpcLabel()
-            + " has no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block");
+    Log log = first.get();
+    String creation = "0x" + code.contract().creation();
+    return chain
+        .chain()
+        .blocks()
+        .transaction(
+            Hash32.fromHex(log.getTransactionHash()),
+            Hash32.fromHex(log.getBlockHash()),
+            log.getTransactionIndex().longValueExact())
+        .filter(sent -> creates(sent, address) && sent.call().data().startsWith(creation))
+        .map(sent -> new Sent(sent.from(), sent.call().data().substring(creation.length())));
+  }
+
+  /** A call to a factory can carry the release's creation code as data, and create other code. */
+  private static boolean creates(EvmTransaction sent, BridgeAddress address) {
+    return sent.call().to().isEmpty()
+        && sent.nonce()
+            .map(nonce -> ContractUtils.generateContractAddress(sent.from().toHex(), nonce))
+            .map(BridgeAddress::fromHex)
+            .equals(Optional.of(address));
   }
 }

@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -143,6 +145,28 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
                     + " decimals instead of "
                     + peer.custody().decimals()
                     + ", so it pays wrong amounts"));
+  }
+
+  /**
+   * Returns a sentence for each contract whose creation is not proven.
+   *
+   * @param warnings gets a sentence for each contract whose issuer has changed
+   */
+  public List<String> unproven(Consumer<String> warnings) {
+    List<String> unproven = new ArrayList<>();
+    for (RouteEnd end : ends()) {
+      try {
+        Creation creation = Creation.of(end);
+        if (!creation.firstOwner().equals(end.roles().issuer())) {
+          warnings.accept(creation.describeHandOver(end.label(), "issuer"));
+        }
+      } catch (Refusal refusal) {
+        unproven.add(String.valueOf(refusal.getMessage()));
+      } catch (IOException failure) {
+        unproven.add(RouteSearch.describeFailure(end.id(), failure));
+      }
+    }
+    return unproven;
   }
 
   /** Returns a sentence for each link that is not returned, and each contract without a link. */

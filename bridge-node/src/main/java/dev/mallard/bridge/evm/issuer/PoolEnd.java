@@ -10,6 +10,7 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.route.GasPoolContract;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.config.input.Eip55;
@@ -88,6 +89,29 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
       }
     }
     return peers;
+  }
+
+  /** Describes every link. Unlike {@link #peers}, it covers chains that are not connected yet. */
+  List<String> describeLinks() throws IOException {
+    return chain.events(wrapper(), GasPool.PEERSET_EVENT).all().stream()
+        .map(GasPool::getPeerSetEventFromLog)
+        .map(link ->
+            Eip55.checksummed(BridgeAddress.fromHex(link.peer)) + " on " + chainLabel(link.chain))
+        .toList();
+  }
+
+  /** Refuses a pool that had another first sponsor than these. It may have that account's links. */
+  public void requireFirstSponsor(Creation creation, List<BridgeAddress> own) throws Refusal {
+    if (!own.contains(creation.firstOwner())) {
+      throw new Refusal(
+          creation.describeHandOver("the pool " + label(), "sponsor")
+              + (". If you trust that account and those links, add --pool " + address.toHex())
+              + (". Otherwise run `mallard gas-pool unlist "
+                  + address.toHex()
+                  + " --at "
+                  + id()
+                  + "`"));
+    }
   }
 
   public Optional<BridgeAddress> peer(RsmId remote) throws IOException {

@@ -52,6 +52,14 @@ public record PoolReport(
   public static PoolReport read(KnownChains chains, PoolEnd pool) throws IOException {
     List<String> problems = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
+    try {
+      Creation creation = Creation.of(pool);
+      if (!creation.firstOwner().equals(pool.sponsor())) {
+        warnings.add(creation.describeHandOver("the pool " + pool.label(), "sponsor"));
+      }
+    } catch (Refusal unproven) {
+      problems.add(String.valueOf(unproven.getMessage()));
+    }
     List<Link> links = new ArrayList<>();
     for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
       RsmId remote = peer.getKey();

@@ -53,6 +53,7 @@ public final class PoolSetup {
    * @param caps in the destination's wei
    * @param funds the balance to which the destination's pool is topped up
    * @param sponsors without a value, the acting account
+   * @param named the existing pools that the user accepts, whoever their first sponsor was
    */
   public record Request(
       RsmId source,
@@ -61,7 +62,8 @@ public final class PoolSetup {
       Duration validity,
       PoolEnd.Caps caps,
       BigInteger funds,
-      PerChain<BridgeAddress> sponsors) {}
+      PerChain<BridgeAddress> sponsors,
+      List<BridgeAddress> named) {}
 
   private PoolSetup(KnownChains chains, Request request, AccountKey key) {
     this.chains = chains;
@@ -69,8 +71,13 @@ public final class PoolSetup {
     this.key = key;
   }
 
-  /** Checks the request and the chains' connection, and finds the pools of earlier runs. */
-  public static PoolSetup prepare(KnownChains chains, Request request, AccountKey key)
+  /**
+   * Checks the request and the chains' connection, and finds the pools of earlier runs.
+   *
+   * @param output gets the description of the pools that exist already
+   */
+  public static PoolSetup prepare(
+      KnownChains chains, Request request, AccountKey key, Consumer<String> output)
       throws IOException {
     PoolSetup setup = new PoolSetup(chains, request, key);
     if (Math.max(request.caps().dailyMax().bitLength(), setup.priceCaps().dailyMax().bitLength())
@@ -96,6 +103,7 @@ public final class PoolSetup {
       }
     }
     setup.verify();
+    setup.verifyOrigins(output);
     return setup;
   }
 
@@ -152,6 +160,38 @@ public final class PoolSetup {
                     + Eip55.checksummed(peer.get()))
                 + (", and not with the pool in the file of " + chainLabel(other(chain)))
                 + ": remove one of them with `mallard gas-pool unlist`");
+      }
+    }
+  }
+
+  /**
+   * Proves and describes the creation of the existing pools, and of their peers on known chains.
+   */
+  private void verifyOrigins(Consumer<String> output) throws IOException {
+    List<PoolEnd> pools = new ArrayList<>();
+    for (RsmId chain : deployed.keySet()) {
+      PoolEnd pool = read(chain);
+      pools.add(pool);
+      for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
+        if (chains.has(peer.getKey()) && !poolChains().contains(peer.getKey())) {
+          pools.add(read(peer.getKey(), peer.getValue()));
+        }
+      }
+    }
+    for (BridgeAddress named : request.named()) {
+      if (pools.stream().noneMatch(pool -> pool.address().equals(named))) {
+        throw new Refusal(
+            ("--pool " + Eip55.checksummed(named) + " is no pool of this sale: ")
+                + "check that the chain files list it, and that it has this sponsor");
+      }
+    }
+    for (PoolEnd pool : pools.stream().distinct().toList()) {
+      Creation creation = Creation.of(pool);
+      output.accept(
+          "The existing pool " + pool.label() + " was " + creation.describe("sponsor") + ".");
+      pool.describeLinks().forEach(peer -> output.accept("  It is linked with " + peer + "."));
+      if (!request.named().contains(pool.address())) {
+        pool.requireFirstSponsor(creation, List.of(sponsorOn(pool.id()), key.evmAddress()));
       }
     }
   }

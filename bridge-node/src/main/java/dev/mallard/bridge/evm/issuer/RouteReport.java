@@ -90,14 +90,16 @@ public record RouteReport(
 
   /** Reads and checks a route. A chain that fails becomes a problem. */
   public static RouteReport read(KnownChains chains, LinkedRoute route) throws IOException {
-    List<String> problems = new ArrayList<>(route.errors());
-    problems.addAll(route.missingLinks());
     List<String> warnings = new ArrayList<>(route.unverified());
+    List<String> problems = new ArrayList<>(route.unproven(warnings::add));
+    boolean isProven = problems.isEmpty();
+    problems.addAll(route.errors());
+    problems.addAll(route.missingLinks());
     LinkedRoute.partialVerification(route.roles()).ifPresent(warnings::add);
     List<End> ends = new ArrayList<>();
     for (RouteEnd end : route.ends()) {
       try {
-        ends.add(read(end));
+        ends.add(read(end, isProven));
         check(end, ends.getLast(), problems, warnings);
         checkPeers(chains, route, end, problems, warnings);
       } catch (Refusal wrongConnection) {
@@ -117,7 +119,8 @@ public record RouteReport(
         warnings);
   }
 
-  private static End read(RouteEnd end) throws IOException {
+  /** An unproven route gets no advice on how to grant it minting rights. */
+  private static End read(RouteEnd end, boolean isProven) throws IOException {
     RouteCustody custody = end.custody();
     List<Link> links = new ArrayList<>();
     for (Map.Entry<RsmId, RouteLink> one : end.links().entrySet()) {
@@ -154,7 +157,7 @@ public record RouteReport(
         isReserve
             ? Optional.of(callView(end.contract().wrapper().circulating()))
             : Optional.empty(),
-        MintingRights.of(end),
+        MintingRights.of(end).filter(rights -> isProven || rights.remedy().isEmpty()),
         links,
         payouts.size(),
         payouts.stream().limit(PAYOUTS_MAX).map(RouteReport::waiting).toList());

@@ -22,12 +22,14 @@ import java.util.OptionalInt;
  *
  * @param ends the chains that the command names
  * @param existing a route to which they are added
+ * @param namedByAddress those of its contracts whose own address the user has given
  * @param name that of new tokens; empty for the existing token's
  * @param issuers without a value, the acting account
  */
 public record RouteRequest(
     List<End> ends,
     List<RouteEnd> existing,
+    List<RouteEnd> namedByAddress,
     String name,
     String symbol,
     Limits limits,

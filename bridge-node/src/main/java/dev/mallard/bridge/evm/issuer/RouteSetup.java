@@ -68,10 +68,15 @@ public final class RouteSetup {
   /**
    * Inspects the tokens, finds the contracts of earlier runs, and checks the whole request.
    *
-   * @throws Refusal if the route could not work
+   * @param output gets the description of the contracts that exist already
+   * @throws Refusal if the route could not work, or an existing contract cannot be trusted
    */
   public static RouteSetup prepare(
-      KnownChains chains, RouteRequest request, AccountKey key, Consumer<String> warnings)
+      KnownChains chains,
+      RouteRequest request,
+      AccountKey key,
+      Consumer<String> output,
+      Consumer<String> warnings)
       throws IOException {
     RouteSetup setup = new RouteSetup(chains, request, key, warnings);
     // Opening a wallet finishes an interrupted run's transaction, which must precede all reads.
@@ -86,6 +91,8 @@ public final class RouteSetup {
     setup.inspectTokens();
     setup.findContracts(new RouteSearch(chains));
     LinkedRoute route = setup.read();
+    requireNoError(route);
+    RouteOrigins.verify(chains, route, request, key.evmAddress(), output);
     setup.checkContracts(route);
     setup.findMissingLinks(route);
     if (!setup.links.isEmpty()) {
@@ -276,7 +283,6 @@ public final class RouteSetup {
   }
 
   private void checkContracts(LinkedRoute route) throws IOException {
-    requireNoError(route);
     route.unverified().forEach(warnings);
     roles.putAll(route.roles());
     Set<RsmId> locking = new HashSet<>(route.lockingChains());

@@ -1,0 +1,252 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderChains.ADMIN;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TEN;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.code.ContractBuild;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.contracts.GasPool;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.app.HolderChains.Result;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.crypto.Keys;
+
+/** Tests the commands against routes and pools that a third party has made in the user's name. */
+@Tag("system")
+@Tag("daily")
+final class RouteCreationTest {
+  private static final String SALE =
+      "gas-pool deploy --from 71 --to 72 --rate 2 --purchase-max 0.1 --daily-max 1 --fund 5";
+  private static final String UNPROVEN = "is not proven";
+  private static final String NONE = HolderBridge.NATIVE;
+  private static final int COPIED_SLOTS = 8;
+
+  private static HolderChains chains;
+  private static HolderBridge bridge;
+  private static String admin;
+
+  /** The ways to create a contract with a release's runtime code and any storage. */
+  enum Forgery {
+    WITHOUT_LOG,
+    WITH_LOG,
+    /** A call to a factory, whose call data is the release's creation code. */
+    BY_FACTORY
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    chains = new HolderChains(folder, 0);
+    bridge = new HolderBridge(chains, false);
+    admin = TestCli.account(folder, "admin", ADMIN);
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    chains.restore();
+    list(bridge.a.file(), ListedApplications.NONE);
+    list(bridge.b.file(), ListedApplications.NONE);
+  }
+
+  @AfterAll
+  static void stop() {
+    bridge.close();
+    chains.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aRouteFromAnotherConstructorIsRefusedAndReported(Forgery forgery) throws Exception {
+    BridgeAddress token = IssuerTokens.xErc20(bridge.b.file(), 18).address();
+    BridgeAddress forged;
+    try (TestRoute model = TestRoute.deploy(bridge.b.file(), RouteMode.XERC20, token, 18)) {
+      forged = forge(model.contract().address(), "TokenRoute", TokenRoute.ROLESSET_EVENT, forgery);
+    }
+    list(bridge.b.file(), ListedApplications.NONE.withRoute(forged));
+    String deploy = "route deploy --lock 71=native --limit 1 --mint 72=" + token.toHex();
+    List<BigInteger> nonces = nonces();
+    asAdmin(deploy).expect(1, UNPROVEN, "route unlist " + forged.toHex(), "keeps all blocks");
+    asAdmin(deploy + " --route " + forged.toHex()).expect(1, UNPROVEN);
+    assertEquals(nonces, nonces());
+
+    String status = failing("route status");
+    assertContains(status, UNPROVEN);
+    assertFalse(status.contains("setLimits"), status);
+    assertContains(failing("route list " + forged.toHex() + " --at 72"), UNPROVEN);
+  }
+
+  @Test
+  void aPoolFromAnotherConstructorIsNotFunded() throws Exception {
+    BridgeAddress model = BridgeAddress.fromHex(pool(ADMIN).getContractAddress());
+    BridgeAddress forged = forge(model, "GasPool", GasPool.SPONSORSET_EVENT, Forgery.WITH_LOG);
+    list(bridge.b.file(), ListedApplications.NONE.withGasPool(forged));
+    List<BigInteger> nonces = nonces();
+    asAdmin(SALE).expect(1, UNPROVEN, "gas-pool unlist " + forged.toHex());
+    asAdmin(SALE + " --pool " + forged.toHex()).expect(1, UNPROVEN);
+    asAdmin("gas-pool fund --at 72 --amount 1").expect(1, UNPROVEN);
+    assertEquals(nonces, nonces());
+    assertContains(failing("gas-pool status"), UNPROVEN);
+    assertContains(failing("gas-pool list " + forged.toHex() + " --at 72"), UNPROVEN);
+  }
+
+  @Test
+  void aRouteThatWasHandedOverMustBeNamedByItsAddress() throws Exception {
+    try (TestRoute lock =
+            TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute mint =
+            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
+      lock.link(mint, TEN, ONE);
+      for (TestRoute end : List.of(lock, mint)) {
+        end.send(ZERO, end.wrapper().setRoles(address(HOLDER), NONE, NONE));
+      }
+      String first = Keys.toChecksumAddress(address(ADMIN));
+      String locking = lock.contract().address().toHex();
+      bridge
+          .run("route deploy --lock 71=native --limit 1")
+          .expect(1, "its first issuer was " + first, "--route ");
+      bridge.run("route deploy --route RT --limit 1").expect(1, "its first issuer was");
+      assertEquals(List.of(), mint.contract().linkedChains());
+      assertContains(failing("route status"), "its first issuer was " + first);
+
+      bridge
+          .run("route deploy --limit 1 --route " + locking)
+          .expect(
+              0,
+              "created by " + first,
+              "linked with "
+                  + Keys.toChecksumAddress(mint.contract().address().toHex())
+                  + " on chain 72, which mints and burns its own token",
+              "The route is linked");
+    }
+  }
+
+  @Test
+  void namingARouteDoesNotAdoptAContractThatOnlyLinksToIt() throws Exception {
+    try (TestRoute mint =
+        TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
+      String own =
+          chains.a.client.deploy(
+              Wallet.open(chains.a.client, HOLDER),
+              TokenRoute.BINARY,
+              List.of(
+                  new Address(ChainFile.read(bridge.a.file()).outbox().toHex()),
+                  new Address(address(HOLDER)),
+                  Address.DEFAULT,
+                  Address.DEFAULT,
+                  new TokenRoute.Custody(
+                      BigInteger.valueOf(RouteMode.LOCK.code()), NONE, ZERO, "", "")));
+      list(bridge.a.file(), ListedApplications.NONE.withRoute(BridgeAddress.fromHex(own)));
+      mint.send(
+          ZERO, mint.wrapper().link(chains.a.id, own, BigInteger.valueOf(18), true, TEN, ONE));
+      mint.send(ZERO, mint.wrapper().setRoles(address(HOLDER), NONE, NONE));
+      bridge.run("route deploy --limit 1 --route " + own).expect(1, "its first issuer was");
+    }
+  }
+
+  @Test
+  void aPoolThatWasHandedOverMustBeNamed() throws Exception {
+    GasPool pool = pool(OTHER);
+    chains.b.send(OTHER, pool, ZERO, pool.link(BigInteger.valueOf(99), address(OTHER)));
+    chains.b.send(OTHER, pool, ZERO, pool.setSponsor(address(ADMIN)));
+    String address = pool.getContractAddress();
+    list(bridge.b.file(), ListedApplications.NONE.withGasPool(BridgeAddress.fromHex(address)));
+    String other = Keys.toChecksumAddress(address(OTHER));
+    List<BigInteger> nonces = nonces();
+    asAdmin(SALE).expect(1, "its first sponsor was " + other, "--pool " + address);
+    asAdmin("gas-pool fund --at 72 --amount 1").expect(1, "--pool " + address);
+    asAdmin(SALE + " --pool " + address + " --pool " + other).expect(1, "is no pool of this sale");
+    assertEquals(nonces, nonces());
+    asAdmin(SALE + " --pool " + address)
+        .expect(0, "created by " + other, "linked with " + other + " on chain 99", "is set up");
+  }
+
+  private static GasPool pool(int sponsor) throws IOException {
+    String outbox = ChainFile.read(bridge.b.file()).outbox().toHex();
+    return chains.b.client.load(
+        GasPool::load,
+        chains.b.client.deploy(
+            Wallet.open(chains.b.client, sponsor),
+            GasPool.BINARY,
+            List.of(new Address(outbox), new Address(address(sponsor)))));
+  }
+
+  /** Creates a contract on the second chain, with the code and the first slots of another. */
+  private static BridgeAddress forge(BridgeAddress model, String name, Event event, Forgery forgery)
+      throws IOException {
+    HolderChains.Chain chain = chains.b;
+    String runtime = chain.client.code(model.toHex()).substring(2);
+    StringBuilder start = new StringBuilder();
+    for (int slot = 0; slot < COPIED_SLOTS; slot++) {
+      String word = chain.rpc.ask("eth_getStorageAt", model.toHex(), "0x" + slot, "latest");
+      start.append("7f" + word.substring(2) + "600" + slot + "55"); // SSTORE
+    }
+    if (forgery != Forgery.WITHOUT_LOG) {
+      start.append("7f" + EventEncoder.encode(event).substring(2) + "60606000a1"); // LOG1
+    }
+    String creation = withCopy(start.toString(), runtime, "6000f3"); // RETURN
+    Wallet forger = Wallet.open(chain.client, OTHER);
+    if (forgery != Forgery.BY_FACTORY) {
+      return BridgeAddress.fromHex(
+          chain.client.transact(forger, "", ZERO, "0x" + creation).getContractAddress());
+    }
+    String factory = "0x" + "fa".repeat(20);
+    String genuine = ContractBuild.identify(runtime, name).getFirst().contract().creation();
+    String data = "0x" + genuine + "00".repeat(44) + address(ADMIN).substring(2);
+    // A failed CREATE does not revert, so the factory reverts for it, as gas estimation needs.
+    chain.rpc.order(
+        "anvil_setCode", factory, "0x" + withCopy("", creation, "60006000f0601657600080fd5b00"));
+    return BridgeAddress.fromHex(
+        chain.client.transact(forger, factory, ZERO, data).getLogs().getFirst().getAddress());
+  }
+
+  /** Returns code that copies the payload to memory, and leaves its length for {@code end}. */
+  private static String withCopy(String start, String payload, String end) {
+    HexFormat hex = HexFormat.of();
+    int offset = (start.length() + end.length()) / 2 + 10;
+    return (start + "61" + hex.toHexDigits((short) (payload.length() / 2)))
+        + ("8061" + hex.toHexDigits((short) offset) + "600039" + end + payload);
+  }
+
+  private static void list(Path file, ListedApplications listed) throws IOException {
+    ChainFile.read(file).with(listed).write(file);
+  }
+
+  private static Result asAdmin(String line) {
+    return chains.runWithKey(admin, line, bridge.files("--chain"));
+  }
+
+  private static String failing(String line) {
+    return TestCli.runFailing(bridge.readOnlyCommand(line.split(" ", -1)));
+  }
+
+  private static List<BigInteger> nonces() throws IOException {
+    return List.of(chains.a.nonce(ADMIN), chains.b.nonce(ADMIN));
+  }
+}
