@@ -22,7 +22,7 @@ import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './messag
 import { NodeApi, noNode, type Query } from './node.js';
 import { purchaseCall, routeTransferCall } from './route-calls.js';
 import { RouteTransfer } from './route-transfer.js';
-import { findPair, isPurchase, purchaseIn, requirePool } from './routes.js';
+import { findPair, isPurchase, isUnrecognizedTransfer, purchaseIn, requirePool } from './routes.js';
 import { withStatus } from './status.js';
 import { decimalsOn, roundDown, routeToken, smallestAmount } from './tokens.js';
 import { checkAmount, checkToken, checkWarnings, fitToDestination } from './transfer-checks.js';
@@ -283,7 +283,11 @@ export class Mallard {
 
   /** @param transaction has sent it; with it the message is found again after a reorganisation */
   message(id: string, transaction?: Hex): SentMessage {
-    return new SentMessage(this.#node, readMessageId(id), transaction);
+    return this.#follow(readMessageId(id), transaction);
+  }
+
+  #follow(id: string, transaction?: Hex, account?: Address): SentMessage {
+    return new SentMessage(this.#node, id, transaction, account, (one) => isUnrecognizedTransfer(this.deployment, one));
   }
 
   /**
@@ -507,7 +511,7 @@ export class Mallard {
         return message && { name: message.id, transaction: hash };
       },
     });
-    if (name) return new SentMessage(this.#node, name, transaction, named);
+    if (name) return this.#follow(name, transaction, named);
     throw new MallardError(
       'refused',
       `Transaction ${transaction} succeeded, but sent no such message.`,

@@ -1,6 +1,6 @@
 import { MallardError, toMallardError } from './errors.js';
 import type { NodeApi } from './node.js';
-import { isLasting, isStuck, withStatus } from './status.js';
+import { isLasting, isStuck } from './status.js';
 import type { Message } from './types.js';
 
 /** A fallback node that hangs must not hold up the others. */
@@ -11,18 +11,20 @@ const NO_SUCH_STREAM = 'urn:mallard:problem:no-such-stream';
 const BUNDLE_MAX = 10n ** 18n - 1n;
 
 type Reply = Message | MallardError;
+/** Completes or corrects the status that a node reports. */
+type Review = (message: Message) => Message;
 
 /** Reads a message from a node, and from its fallback nodes until one has no gap. Returns the most useful response. */
-export async function lookUp(node: NodeApi, id: string, signal?: AbortSignal): Promise<Message> {
+export async function lookUp(node: NodeApi, id: string, review: Review, signal?: AbortSignal): Promise<Message> {
   const fallbacks = [...node.fallbacks];
-  let best = await ask(node, id, signal);
+  let best = await ask(node, id, review, signal);
   // A node that does not serve the stream is skipped, as if it were not listed.
   while (best instanceof MallardError && best.problem === NO_SUCH_STREAM && fallbacks.length)
-    best = await ask(fallbacks.shift() as NodeApi, id, signal);
+    best = await ask(fallbacks.shift() as NodeApi, id, review, signal);
   if (best instanceof MallardError && !isPassing(best)) throw best;
   for (const fallback of fallbacks) {
     if (rank(best) === 0) break;
-    const reply = await ask(fallback, id, limited(signal));
+    const reply = await ask(fallback, id, review, limited(signal));
     // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
     const isUsable = !(reply instanceof MallardError) || reply.unknown;
     if (isUsable && !isBehind(reply, best) && rank(reply) < rank(best)) best = reply;
@@ -50,8 +52,8 @@ export function isPassing({ kind, status = 0 }: MallardError): boolean {
   return kind === 'node-away' || status === 404 || status === 406 || status === 429 || status >= 500;
 }
 
-function ask(node: NodeApi, id: string, signal?: AbortSignal): Promise<Reply> {
-  return node.get<Message>(`/v1/messages/${id}`, {}, signal).then(withStatus).catch(toMallardError);
+function ask(node: NodeApi, id: string, review: Review, signal?: AbortSignal): Promise<Reply> {
+  return node.get<Message>(`/v1/messages/${id}`, {}, signal).then(review).catch(toMallardError);
 }
 
 /** A node that has missed the delivery may call the message pending forever. */

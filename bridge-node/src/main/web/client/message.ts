@@ -3,7 +3,7 @@ import { guardMethods, MallardError, unknownStatus } from './errors.js';
 import { isSame } from './input.js';
 import { fallbackFor, isPassing, lookUp } from './lookup.js';
 import type { NodeApi } from './node.js';
-import { isLasting, isStuck, withStatus } from './status.js';
+import { isLasting, isStuck, withStatus, withUnseenPayout } from './status.js';
 import type { Deployment, Message, Unknown } from './types.js';
 
 const PAUSE_MILLIS_MIN = 300;
@@ -27,15 +27,20 @@ export class SentMessage {
 
   readonly #node: NodeApi;
   readonly #account: Address | undefined;
+  readonly #isUnrecognized: (message: Message) => boolean;
   #id: string;
   #transaction: string | undefined;
   #last: Message | undefined;
+  readonly #review = (message: Message) =>
+    this.#isUnrecognized(message) ? withUnseenPayout(withStatus(message)) : withStatus(message);
 
   /**
    * @param transaction has sent it; what the node tells first, if it is left out
    * @param account that it names as sender or refund address: a relayer's transaction may carry others' messages
+   * @param isUnrecognized tells whether a node reports a route's transfer as a plain message
    */
-  constructor(node: NodeApi, id: string, transaction?: Hex, account?: Address) {
+  constructor(node: NodeApi, id: string, transaction?: Hex, account?: Address, isUnrecognized?: (message: Message) => boolean) {
+    this.#isUnrecognized = isUnrecognized ?? (() => false);
     [this.#node, this.#id, this.#transaction, this.#account] = [node, id, transaction?.toLowerCase(), account];
   }
 
@@ -51,7 +56,7 @@ export class SentMessage {
 
   /** What the node knows of it now. */
   async now(signal?: AbortSignal): Promise<Message> {
-    const message = await lookUp(this.#node, this.id, signal);
+    const message = await lookUp(this.#node, this.id, this.#review, signal);
     return this.#isThis(message) ? message : this.#findAgain(signal);
   }
 
@@ -125,7 +130,11 @@ export class SentMessage {
         if (error.kind === 'node-away') onAway?.(error);
       });
       if (message) onAway?.(undefined);
-      if (message && (!message.transfer?.route || message.transfer.claim || message.status === 'delivered')) return message;
+      if (message && this.#isUnrecognized(message)) {
+        if (isStuck(message)) throw unknownStatus(this.id, message.unknown as Unknown);
+      } else if (message && (!message.transfer?.route || message.transfer.claim || message.status === 'delivered')) {
+        return message;
+      }
       await sleep(pause, signal);
     }
     return this.#last ?? this.now();
@@ -142,8 +151,10 @@ export class SentMessage {
   }
 
   #isAlike(message: Message): boolean {
-    if (this.#last) return contentOf(message) === contentOf(this.#last);
-    return !this.#account || namesAsSender(message, this.#account);
+    // An unrecognized transfer has no amount or accounts to compare.
+    const hasTerms = ![message, this.#last].some((one) => one && this.#isUnrecognized(one));
+    if (this.#last) return contentOf(message, hasTerms) === contentOf(this.#last, hasTerms);
+    return !this.#account || !hasTerms || namesAsSender(message, this.#account);
   }
 
   /** Finds its new number. Of several messages of one transaction it is the first that is like what was seen. */
@@ -165,7 +176,7 @@ export class SentMessage {
       );
     }
     this.#id = found.id;
-    return withStatus(found);
+    return this.#review(found);
   }
 
   /** Ends early if a look-up has to take over: to ask the fallback nodes, or to confirm that the message is missing. */
@@ -173,7 +184,7 @@ export class SentMessage {
     const hasFallbacks = this.#node.fallbacks.length > 0;
     for await (const { event, data } of this.#node.events<Message>(`/v1/messages/${this.id}/events`, {}, signal)) {
       if (event === 'message') {
-        const message = withStatus(data);
+        const message = this.#review(data);
         if (hasFallbacks && message.unknown) return;
         yield message;
       } else if (event === 'unknown') {
@@ -184,7 +195,7 @@ export class SentMessage {
   }
 
   async *#ask(signal?: AbortSignal): AsyncGenerator<Message> {
-    yield await lookUp(this.#node, this.id, signal);
+    yield await lookUp(this.#node, this.id, this.#review, signal);
   }
 }
 
@@ -204,8 +215,8 @@ export function isToGateway({ chains }: Deployment, message: Message): boolean {
 }
 
 /** What no reorganisation changes. */
-function contentOf({ sender, recipient, payloadBytes, transfer }: Message): string {
-  return [sender, recipient, payloadBytes, transfer?.amount, transfer?.recipient].join();
+function contentOf({ sender, recipient, payloadBytes, transfer }: Message, hasTerms: boolean): string {
+  return [sender, recipient, payloadBytes, ...(hasTerms ? [transfer?.amount, transfer?.recipient] : [])].join();
 }
 
 export function sleep(millis: number, signal?: AbortSignal): Promise<void> {

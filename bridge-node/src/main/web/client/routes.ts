@@ -5,6 +5,7 @@ import { isSame } from './input.js';
 import { endsOf } from './message.js';
 import type { Deployment, Message, RouteEnd, TokenRoute } from './types.js';
 
+const TRANSFER_BYTES = 100;
 const REJECTION_BYTES = 80;
 const PURCHASE_BYTES = 128;
 
@@ -48,7 +49,16 @@ export function needsRejection({ transfer, status = 'unknown' }: Message): boole
 
 /** Whether a listed route has sent this message to report a rejected transfer. */
 export function isRejection(deployment: Deployment, message: Message): boolean {
-  const pair = message.payloadBytes === REJECTION_BYTES && findPair(deployment, ...endsOf(message), message.sender);
+  return message.payloadBytes === REJECTION_BYTES && isBetweenEnds(deployment, message);
+}
+
+/** Whether this is a listed route's transfer that a node reports as a plain message, because it does not list the route. */
+export function isUnrecognizedTransfer(deployment: Deployment, message: Message): boolean {
+  return !message.transfer && message.payloadBytes === TRANSFER_BYTES && isBetweenEnds(deployment, message);
+}
+
+function isBetweenEnds(deployment: Deployment, message: Message): boolean {
+  const pair = findPair(deployment, ...endsOf(message), message.sender);
   return !!pair && isSame(pair.destination.address, message.recipient);
 }
 

@@ -2,6 +2,7 @@ import type { Message, MessageStatus, Stage, Unknown } from './types.js';
 
 const ASKED: Unknown = { reason: 'not-read', detail: 'the node is asking the other chain’s nodes about the message' };
 const SILENT: Unknown = { reason: 'remote', detail: 'the other chain’s nodes do not report the message’s status' };
+const UNLISTED: Unknown = { reason: 'remote', detail: 'the node that has the message does not list its token route' };
 
 /** Whether waiting for the node does not help. This includes reasons that a later release adds. */
 export function isLasting(unknown: Unknown | undefined): boolean {
@@ -19,6 +20,12 @@ export function withStatus(message: Message): Message {
   const status = deriveStatus(message);
   if (status !== 'unknown') return { ...message, status };
   return { ...message, status, isFinal: false, unknown: message.isFinal ? SILENT : ASKED };
+}
+
+/** Withdraws the final status of a route's transfer that a node takes for a plain message: it sees no payout or refund. */
+export function withUnseenPayout(message: Message): Message {
+  if (!['delivered', 'failed', 'expired'].includes(message.status ?? '')) return message;
+  return { ...message, status: 'unknown', isFinal: false, awaitsOnlyReceipt: false, unknown: UNLISTED };
 }
 
 function deriveStatus(message: Message): MessageStatus {

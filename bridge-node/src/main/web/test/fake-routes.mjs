@@ -125,7 +125,14 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
         isFinal: false,
       };
     };
-    own.message = post(chain, { sender: here.address, recipient: there.address, amend }, hash, ageMillis);
+    const asPlain = (message) => ({ ...message, status: message.outcome ? 'delivered' : 'pending' });
+    const fields = {
+      sender: here.address,
+      recipient: there.address,
+      payloadBytes: 100,
+      amend: settings.ignoresRoutes ? asPlain : amend,
+    };
+    own.message = post(chain, fields, hash, ageMillis);
     const types = ['uint64', 'uint64', 'uint64', 'uint256', 'address', 'address'];
     own.key = keccak256(encodePacked(types, [chain.id, there.chain, own.message.index, amount, refundTo, recipient]));
     transfers.push(own);

@@ -125,6 +125,23 @@ test('a node without routes is not asked for the quote of one', async (t) => {
   });
 });
 
+test('a node that reports a route’s transfer as a plain message is not trusted for its payout', async (t) => {
+  const [unaware, aware] = await Promise.all([1, 2].map(() => startFakeNode({ hasRoutes: true, history: [] })));
+  t.after(() => Promise.all([unaware.close(), aware.close()]));
+  unaware.settings.ignoresRoutes = true;
+  const [{ id }] = [unaware, aware].map(({ routes }) => routes.sendEarlier(2000, ME));
+  const mallard = await connect({}, unaware.url);
+  assert.equal((await mallard.message(id).now()).status, 'unknown');
+  const expected = { kind: 'status-unknown', message: /does not list/ };
+  await assert.rejects(mallard.message(id).outcome(), expected);
+  await assert.rejects(mallard.message(id).awaitRefund(), expected);
+  const withFallback = await client.connect(unaware.url, { fallbacks: [aware.url] });
+  assert.equal((await withFallback.message(id).now()).status, 'payout-delayed');
+  // Such a report names no account, which must not be taken for a reorg.
+  const sent = await mallard.transfer(over(mint, 1_000_000n));
+  await assert.rejects(sent.outcome({ signal: AbortSignal.timeout(30_000) }), expected);
+});
+
 test('a failed transfer is refunded by one rejection, which is never batched', async () => {
   const mallard = await connect({ wallet_getCapabilities: ATOMIC, wallet_sendCalls: refuseSending });
   const message = earlier(mallard, 13);
