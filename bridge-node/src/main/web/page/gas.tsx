@@ -1,14 +1,14 @@
 // Warns of a recipient without gas, and offers a gas pool's purchase: in the transfer form, and on the transfer's page.
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Address } from 'viem';
-import type { GasOffer, MallardError, Message, PurchaseRequest, Quote } from '../client/index.js';
+import { type Address, type Hex, isHash } from 'viem';
+import type { GasOffer, MallardError, Message, PurchaseRequest, Quote, SendStep } from '../client/index.js';
 import { isSame, nativeTokenOf } from '../client/index.js';
-import { needsRejection, sellsGas } from '../client/routes.js';
+import { isPurchase, needsRejection, sellsGas } from '../client/routes.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
 import { FollowUpNotice } from './follow-up-notice.js';
-import { noteFollowUp, type TransferName, useFollowUp } from './follow-ups.js';
+import { forgetUnconfirmed, noteFollowUp, type TransferName, useFollowUp } from './follow-ups.js';
 import { coinsOf, endsOf, nameOf, shorten, smallestLike, withChainNames } from './format.js';
 import { Notice } from './parts.js';
 import { isReleasable } from './route-actions.js';
@@ -16,6 +16,7 @@ import { connected } from './wallets.js';
 
 export const NO_GAS = 'recipient-without-gas';
 const QUOTE_MILLIS = 6_000;
+const SEARCH_MILLIS = 2_000;
 
 /** This tab's latest purchase, until it is in a block. It outlives the form that began it. */
 const attempt = new Cell<
@@ -32,17 +33,20 @@ export async function buyGasFor(transfer: TransferName, request: PurchaseRequest
   const report = (state: 'confirm' | 'sent' | MallardError) => {
     attempt.value = { transferId: transfer.id, recipient: request.recipient, state };
   };
+  const onStep = (next: SendStep) => {
+    // After a reload, the page must not offer a purchase that is still pending.
+    if (next.step === 'sent') noteFollowUp('purchase', transfer, { id: '', transaction: next.transaction });
+    report(next.step === 'sent' ? 'sent' : 'confirm');
+  };
   report('confirm');
   try {
     const mallard = bridge.value.withWallet(connected.value?.wallet.provider);
-    noteFollowUp(
-      'purchase',
-      transfer,
-      await mallard.buyGas(request, { onStep: ({ step }) => report(step === 'sent' ? step : 'confirm') }),
-    );
+    noteFollowUp('purchase', transfer, await mallard.buyGas(request, { onStep }));
     if (attempt.value?.transferId === transfer.id) attempt.value = undefined;
-  } catch (error) {
-    report(toError(error));
+  } catch (thrown) {
+    const error = toError(thrown);
+    if (['refused', 'balance'].includes(error.kind)) forgetUnconfirmed('purchase', transfer);
+    report(error);
   }
 }
 
@@ -122,7 +126,8 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   const hasReceived = message.status === 'delivered' && isSame(message.transfer?.recipient ?? '', account ?? '');
   // Any sender can name this account as its refund address, so gas for another recipient is offered only after an own attempt.
   const recipient = mustAct ? account : (own?.recipient ?? (hasReceived ? account : undefined));
-  const isBuying = typeof own?.state === 'string' || (purchase.isAlive && purchase.message?.status !== 'delivered');
+  const isAttempting = typeof own?.state === 'string';
+  const isBuying = isAttempting || !!purchase.unconfirmed || (purchase.isAlive && purchase.message?.status !== 'delivered');
   const request =
     recipient &&
     !isBuying &&
@@ -146,6 +151,7 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   return (
     <div class="gas">
       {own ? <Attempt state={own.state} /> : <FollowUpNotice name="Gas purchase" followUp={purchase} />}
+      {purchase.unconfirmed && !isAttempting && <Unconfirmed transfer={message} transaction={purchase.unconfirmed} />}
       {lacksGas && recipient && (
         <Notice mood="waits" title={`${whose} has too little gas on ${nameOf(mallard.deployment, to)}.`}>
           {quote.gas ? (
@@ -161,6 +167,28 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
         </Notice>
       )}
     </div>
+  );
+}
+
+/** Looks for the message of a purchase that this tab no longer follows through the wallet. */
+function Unconfirmed({ transfer, transaction }: { transfer: Message; transaction: Hex }): JSX.Element {
+  const mallard = useCell(bridge);
+  const search = async (signal: AbortSignal) => {
+    if (!isHash(transaction)) return;
+    const { messages } = await mallard.messages({ tx: transaction, stream: transfer.stream }, signal);
+    const found = messages.find((one) => isPurchase(mallard.deployment, one));
+    if (!found || signal.aborted) return;
+    noteFollowUp('purchase', transfer, { id: found.id, transaction });
+    if (attempt.value?.transferId === transfer.id) attempt.value = undefined;
+  };
+  useAnswer(search, [mallard, transaction], SEARCH_MILLIS);
+  return (
+    <Notice mood="waits" title="A gas purchase may still be pending.">
+      Check it in your wallet.<small>A second purchase would be charged too.</small>
+      <button class="quiet" onClick={() => forgetUnconfirmed('purchase', transfer)}>
+        It was dropped or cancelled
+      </button>
+    </Notice>
   );
 }
 

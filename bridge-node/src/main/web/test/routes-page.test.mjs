@@ -164,6 +164,26 @@ test('a purchase that is declined is offered again, and one that fails is refund
   await checkLayout(page, 'gas-refunded');
 });
 
+test('a purchase that is pending during a reload is not offered again, unless it was dropped', async () => {
+  node.settings.lacksGas = true;
+  await show(13);
+  responses.eth_sendTransaction = () => `0x${'77'.repeat(32)}`;
+  await press(page, 'Buy gas');
+  await page.getByText('The gas purchase is waiting for confirmation.').waitFor();
+  await page.reload();
+  await page.getByText('A gas purchase may still be pending.').waitFor({ timeout: 10_000 });
+  assert.deepEqual(await buttons(), ['Request a refund', 'It was dropped or cancelled']);
+  await press(page, 'It was dropped or cancelled');
+  responses = { eth_getTransactionReceipt: () => Promise.reject({ code: -32603 }) };
+  await page.route('**/v1/messages?*', (route) => route.fulfill({ json: { messages: [] } }));
+  await press(page, 'Buy gas');
+  await page.getByText('The gas purchase is waiting for confirmation.').waitFor();
+  await page.reload();
+  await page.unroute('**/v1/messages?*');
+  await page.getByText('Gas purchase: Arrived').waitFor();
+  assert.deepEqual(called(), ['buy']);
+});
+
 test('a holder without gas buys some, requests the refund, and releases it', async () => {
   node.settings.lacksGas = true;
   await show(14);
