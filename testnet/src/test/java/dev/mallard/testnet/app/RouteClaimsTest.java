@@ -21,6 +21,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -266,7 +267,7 @@ final class RouteClaimsTest {
   void aWaitEndsAtOnceIfTheDestinationsFileLacksTheRoute(@TempDir Path folder) throws IOException {
     link(RouteMode.ERC7802, CAPACITY);
     String id = send();
-    String hash = awaitStatus(id, "delivered").replaceAll("(?s).*?transaction (0x\\w+).*", "$1");
+    String hash = sendingHash(awaitStatus(id, "delivered"));
     Path unlisted = folder.resolve("b.toml");
     destination.chain().file().with(ListedApplications.NONE).write(unlisted);
 
@@ -284,6 +285,28 @@ final class RouteClaimsTest {
                 unlisted)),
         "delivered, but its outcome is unknown",
         "is not listed");
+  }
+
+  @Test
+  void aWaitOutlastsTheVerifiersConfirmation() throws Exception {
+    link(RouteMode.ERC7802, ZERO);
+    String issuer = destination.chain().wallet().address();
+    destination.send(ZERO, destination.wrapper().setRoles(issuer, issuer, issuer));
+    String hash = sendingHash(awaitStatus(send(), "payout-delayed"));
+    var waiting =
+        CompletableFuture.supplyAsync(
+            () -> read("transfer", "--follow", hash, "--wait"), Thread::startVirtualThread);
+    network.awaitBlocks(B, 4);
+    byte[] cause = callView(destination.wrapper().causeOf(ONE));
+    destination.send(ZERO, destination.wrapper().confirm(List.of(ONE), List.of(cause)));
+    asHolder("release");
+
+    assertContains(waiting.get(), "executed");
+  }
+
+  /** Returns the first transaction in the output of {@code mallard message}. */
+  private static String sendingHash(String report) {
+    return report.replaceAll("(?s).*?transaction (0x\\w+).*", "$1");
   }
 
   private void link(RouteMode mode, BigInteger capacity) throws IOException {

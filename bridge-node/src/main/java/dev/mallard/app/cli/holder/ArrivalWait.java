@@ -77,9 +77,10 @@ final class ArrivalWait {
   }
 
   /**
-   * Waits until the transfer is delivered or the timeout expires. It does not wait for a delayed
-   * payout, because that is never released automatically. If a chain's RPC endpoint is unreachable,
-   * it retries until the timeout, because the bridge delivers the transfer regardless.
+   * Waits until the transfer is delivered or the timeout expires. It waits for a delayed payout
+   * only if a route's verifier decides on it, because other delays can take days. If a chain's RPC
+   * endpoint is unreachable, it retries until the timeout, because the bridge delivers the transfer
+   * regardless.
    *
    * @param chains the source and the destination, in that order
    */
@@ -158,7 +159,13 @@ final class ArrivalWait {
               .orElseThrow(() ->
                   new IOException(
                       chains.getFirst().label() + " now shows another message as " + id));
-      return routed.payoutAt(routed.stage());
+      RoutedTransfer.Stage stage = routed.stage();
+      while (routed.isVerifying(stage)
+          && waiting.pause(
+              "waiting until the route's verifier confirms it, and a node releases it")) {
+        stage = routed.stage();
+      }
+      return routed.payoutAt(stage);
     } catch (Refusal unlisted) {
       return new PayoutStatus(PayoutStatus.State.UNKNOWN, String.valueOf(unlisted.getMessage()));
     }

@@ -55,7 +55,9 @@ record TransferToken(
                             + address.toHex()
                             + " is not a listed token route from "
                             + source.label())
-                        + (" to " + destination.label() + ": see `mallard token list`")));
+                        + (" to "
+                            + destination.label()
+                            + ": give its address on the source, as `mallard token list` shows it")));
     if (text.isPresent()) {
       Optional<BridgeAddress> token = choice.address(OPTION, text.get(), source);
       require(

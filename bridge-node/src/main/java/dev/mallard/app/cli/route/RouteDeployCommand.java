@@ -208,7 +208,8 @@ final class RouteDeployCommand extends BaseCommand {
     }
     if (isLinked) {
       if (route.ends().stream().anyMatch(end -> end.roles().verifier().isPresent())) {
-        println("Payouts above the limit wait until the verifier's `mallard watch` confirms them.");
+        println(
+            "On a chain with a verifier, payouts above the limit wait until its `mallard watch` confirms them.");
       }
       println(
           "Check it with `mallard route status`. Operators and holders add it to their chain files with:",

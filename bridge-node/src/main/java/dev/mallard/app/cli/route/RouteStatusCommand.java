@@ -123,7 +123,7 @@ final class RouteStatusCommand extends BaseCommand {
               ? "awaits the verifier"
               : payout.readyAt().map(time -> "is due at " + time).orElse("is due");
       lines.add(
-          "the payout of "
+          (payout.transfer().startsWith(state.chain() + "-") ? "the refund of " : "the payout of ")
               + payout.transfer()
               + " "
               + until

@@ -134,6 +134,14 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
     };
   }
 
+  /** Returns whether a payout needs only the verifier's confirmation and a release. */
+  public boolean isVerifying(Stage stage) throws IOException {
+    RoutePair.End end = pair.destination();
+    return stage instanceof PayoutWaits
+        && !end.link().isPaused()
+        && end.route().roles().verifier().isPresent();
+  }
+
   private String why(Payout payout) throws IOException {
     if (pair.destination().link().isPaused()) {
       return "until the route's issuer ends the pause";

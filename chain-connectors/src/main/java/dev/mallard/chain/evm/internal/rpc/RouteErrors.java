@@ -49,7 +49,7 @@ final class RouteErrors {
     add(TokenRoute.ISREFUND_ERROR, "payout {0} is a refund, which waits until it can be paid");
     add(
         TokenRoute.ABOVELIMIT_ERROR,
-        "the route's rate limit for chain {0} cannot pay the amount {1} within seven days");
+        "the route's rate limit for chain {0} cannot pay this amount within seven days");
     add(TokenRoute.NOTDELIVERED_ERROR, "message {0} has not arrived yet");
     add(TokenRoute.ALREADYPAID_ERROR, "the transfer has been paid");
     add(
