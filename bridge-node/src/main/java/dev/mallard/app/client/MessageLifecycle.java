@@ -302,6 +302,17 @@ public final class MessageLifecycle {
     }
   }
 
+  /** Records that a route has sent the message, although no node lists that route. */
+  public void markAsUnlistedRoute() {
+    facts =
+        facts
+            .with(MessageFacts.Flag.TRANSFER, true)
+            .with(MessageFacts.Flag.REPORTED_BY_CLAIM, true)
+            .with(MessageFacts.Flag.PAYOUT_UNSEEN, true);
+    gap =
+        Optional.of(new Unknown(Unknown.REMOTE_SILENT.reason(), "the nodes do not list its route"));
+  }
+
   /** Returns whether no node knows the status or expects to learn it. */
   public boolean isUnknownToNodes() {
     return gap.filter(why -> !why.resolvesItself()).isPresent();

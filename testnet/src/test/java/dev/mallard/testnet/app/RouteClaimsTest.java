@@ -16,6 +16,7 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -91,7 +92,7 @@ final class RouteClaimsTest {
   }
 
   @Test
-  void aPausedPayoutIsListedAndReleased() throws IOException {
+  void aPausedPayoutIsListedAndReleased(@TempDir Path folder) throws IOException {
     link(RouteMode.ERC7802, CAPACITY);
     setPaused(destination, source, true);
     String id = send();
@@ -104,6 +105,24 @@ final class RouteClaimsTest {
         read("message", id, "--json", "--node", "http://127.0.0.1:" + node.apiPort),
         "payout-delayed",
         source.contract().address().toHex() + '"');
+    Path offline = folder.resolve("b.toml");
+    destination
+        .chain()
+        .file()
+        .withRpc(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
+        .write(offline);
+    assertContains(
+        TestCli.run(
+            ChainNetwork.words(
+                "message",
+                id,
+                "--node",
+                "http://127.0.0.1:" + node.apiPort,
+                "--chain",
+                network.file(A),
+                "--chain",
+                offline)),
+        "status: unknown");
 
     setPaused(destination, source, false);
     asHolder("release", id);

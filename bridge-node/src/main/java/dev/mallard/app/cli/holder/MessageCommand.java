@@ -77,9 +77,10 @@ public final class MessageCommand extends BaseCommand {
     warnOfForgeries(id);
     Optional<MessageLifecycle> reported = MessageLifecycle.read(apis, id.toString());
     if (reported.isPresent()) {
-      boolean needsChains =
-          reported.get().isUnknownToNodes() || isUnrecognizedTransfer(id, reported.get());
-      if (!needsChains || !tryChains(id)) {
+      if (isUnrecognizedTransfer(id, reported.get())) {
+        reported.get().markAsUnlistedRoute();
+      }
+      if (!reported.get().isUnknownToNodes() || !tryChains(id)) {
         showFromNodes(id, reported.get(), apis);
       }
       return ExitCode.OK;
