@@ -43,7 +43,7 @@ final class RoutineReport {
         "see `mallard release --list`; unless `mallard audit` finds a forgery, release them with any"
             + (isOn ? " funded key" : " funded key, or set routine.release-budget");
     HealthId check = HealthCode.PAYOUTS.of(stream);
-    if (isLate || report.abandoned() > 0) {
+    if (isLate || report.abandoned() > 0 || (!isOn && report.due() > 0)) {
       return check.notice(detail, remedy);
     }
     return isVerifierLate
