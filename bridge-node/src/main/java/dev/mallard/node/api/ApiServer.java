@@ -98,8 +98,13 @@ public final class ApiServer implements AutoCloseable {
    * @throws IOException if the token is unusable
    */
   public Runnable prepare(NodeConfig.Api next, BridgeGuide guide) throws IOException {
-    return listener.prepare(
-        next, WebUi.read(WebUi.FOLDER, guide.browserRpcs(), next.algorandWallets()));
+    Runnable replaceRoutes =
+        listener.prepare(
+            next, WebUi.read(WebUi.FOLDER, guide.browserRpcs(), next.algorandWallets()));
+    return () -> {
+      queries.onReload();
+      replaceRoutes.run();
+    };
   }
 
   /** Stops listening, closes all connections and stops the server's threads. */

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -44,6 +45,7 @@ public final class ChainQueries implements AutoCloseable {
   private final InternalErrorLog errorLog;
   private final TokenBuckets<Client> clientRates;
   private final TokenBucket totalRate;
+  private final AtomicLong reloads = new AtomicLong();
 
   /** Creates the executors. {@link #close} also closes {@code guide}. */
   public ChainQueries(
@@ -63,6 +65,16 @@ public final class ChainQueries implements AutoCloseable {
    */
   public boolean canQuery(StreamId stream) {
     return guide.chains().containsAll(List.of(stream.source(), stream.destination()));
+  }
+
+  /** Notes that earlier reads may be of other chain files. May be called from any thread. */
+  public void onReload() {
+    reloads.incrementAndGet();
+  }
+
+  /** Returns the number of reloads. A cached read is valid only while it stays the same. */
+  public long reloads() {
+    return reloads.get();
   }
 
   /** Returns whether any chains are configured. If not, also responds with status 404. */

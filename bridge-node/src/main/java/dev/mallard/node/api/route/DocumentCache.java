@@ -34,6 +34,9 @@ final class DocumentCache {
   private @Nullable Response cached;
   private long expiresAtNanos;
 
+  /** The number of reloads when the latest read began. */
+  private long reloads;
+
   /**
    * A document read from the chains.
    *
@@ -52,19 +55,31 @@ final class DocumentCache {
     if (!queries.checkChains(exchange)) {
       return;
     }
-    if (response != null && System.nanoTime() - expiresAtNanos < 0) {
+    if (response != null
+        && reloads == queries.reloads()
+        && System.nanoTime() - expiresAtNanos < 0) {
       exchange.writer().send(response);
     } else if (waiting.size() >= WAITING_MAX) {
       exchange.sendProblem(Problem.BUSY);
     } else {
       waiting.add(exchange);
       if (waiting.size() == 1) {
-        queries.read(reader, this::onRead, problem -> respondToAll(Response.of(problem)));
+        read();
       }
     }
   }
 
+  private void read() {
+    cached = null;
+    reloads = queries.reloads();
+    queries.read(reader, this::onRead, problem -> respondToAll(Response.of(problem)));
+  }
+
   private void onRead(Document document) {
+    if (reloads != queries.reloads()) {
+      read(); // Some of the waiting requests may have followed the reload.
+      return;
+    }
     Response response = Response.shared(Operation.JSON, Json.write(document.body()));
     cached = response;
     expiresAtNanos =
