@@ -2,7 +2,6 @@
 import type { JSX } from 'preact';
 import { zeroAddress } from 'viem';
 import type { Quote, RouteEnd, TokenRoute } from '../client/index.js';
-import { endOn } from '../client/routes.js';
 import type { ListedToken } from '../client/tokens.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
@@ -50,14 +49,11 @@ export function TokenField({
 }
 
 /** Names the contract that carries the token, which no symbol can fake. */
-export function Carrier({ token, to }: { token: ListedToken; to: number }): JSX.Element {
+export function Carrier({ token }: { token: ListedToken }): JSX.Element {
   return (
     <div>
       <dt>Via</dt>
-      <dd>
-        {token.route ? 'The issuer’s token route' : 'The TokenBridge'}
-        {token.route && endOn(token.route, to)?.verifier && <small class="soft">With a verifier</small>}
-      </dd>
+      <dd>{token.route ? 'The issuer’s token route' : 'The TokenBridge'}</dd>
     </div>
   );
 }

@@ -292,7 +292,7 @@ function Form({ deployment }: { deployment: Deployment }) {
               {assetThere && assetThere !== '0' && <small class="soft">Asset {assetThere}</small>}
             </dd>
           </div>
-          {token && !!deployment.routes?.length && <Carrier token={token} to={to} />}
+          {token && !!deployment.routes?.length && <Carrier token={token} />}
           <div>
             <dt>Fee</dt>
             <dd>
