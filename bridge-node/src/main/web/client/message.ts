@@ -3,7 +3,7 @@ import { guardMethods, MallardError, unknownStatus } from './errors.js';
 import { isSame } from './input.js';
 import { fallbackFor, isPassing, lookUp } from './lookup.js';
 import type { NodeApi } from './node.js';
-import { isLasting, isStuck, withStatus, withUnseenPayout } from './status.js';
+import { isLasting, isStuck, needsRejection, withStatus, withUnseenPayout } from './status.js';
 import type { Deployment, Message, Unknown } from './types.js';
 
 const PAUSE_MILLIS_MIN = 300;
@@ -107,11 +107,14 @@ export class SentMessage {
     }
   }
 
-  /** Waits until nothing more will happen, or a transfer's payout is finalized. Its receipt may follow much later. */
+  /**
+   * Waits until nothing more will happen, or a transfer's payout is finalized. Its receipt may follow much later. Also
+   * returns once a route's transfer needs `Mallard.requestRefund`; that result is not final.
+   */
   async outcome(options: FollowOptions = {}): Promise<Message> {
     let last: Message | undefined;
     for await (const message of this.stages(options)) {
-      if (message.awaitsOnlyReceipt) return message;
+      if (message.awaitsOnlyReceipt || needsRejection(message)) return message;
       last = message;
     }
     return last ?? this.now();

@@ -5,6 +5,8 @@ import { isSame } from './input.js';
 import { endsOf } from './message.js';
 import type { Deployment, Message, RouteEnd, TokenRoute } from './types.js';
 
+export { needsRejection } from './status.js';
+
 const TRANSFER_BYTES = 100;
 const REJECTION_BYTES = 80;
 const PURCHASE_BYTES = 128;
@@ -39,12 +41,6 @@ export function requirePair(deployment: Deployment, from: number, to: number, ad
     `This node lists no token route ${address} from chain ${from} to chain ${to}.`,
     'Choose one of `deployment.routes`, or use a node that lists it.',
   );
-}
-
-/** Whether a route's transfer has ended without a payout, and no refund is known. Only a rejection refunds it. */
-export function needsRejection({ transfer, status = 'unknown' }: Message): boolean {
-  if (!transfer?.route || transfer.claim || transfer.waits) return false;
-  return ['failed', 'expired', 'cancelled'].includes(status);
 }
 
 /** Whether a listed route has sent this message to report a rejected transfer. */

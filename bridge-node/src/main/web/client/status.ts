@@ -14,6 +14,12 @@ export function isStuck({ status, unknown, isRetryable }: Message): boolean {
   return isLasting(unknown) && (status === 'unknown' || !(status === 'payout-delayed' || isRetryable));
 }
 
+/** Whether a route's transfer has ended without a payout, and no refund is known. Only a rejection refunds it. */
+export function needsRejection({ transfer, status = 'unknown' }: Message): boolean {
+  if (!transfer?.route || transfer.claim || transfer.waits) return false;
+  return ['failed', 'expired', 'cancelled'].includes(status);
+}
+
 /** Adds `status` and `unknown` to a message from a node up to release 0.3.0, which sends neither. */
 export function withStatus(message: Message): Message {
   if (message.status) return message;

@@ -5,7 +5,7 @@ import type { MallardError, Message, MessageDetails, NativeToken } from '../clie
 import { isSame } from '../client/index.js';
 import { sleep } from '../client/message.js';
 import { isPurchase, purchaseIn } from '../client/routes.js';
-import { bridge, toError } from './bridge.js';
+import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { amountOf, chainOf, clock, coinOf, coinsOf, count, endsOf, nameOf, namesOf, recipientOf, symbolOf, tokenOf } from './format.js';
 import { isAtGateway } from './gateway.js';
@@ -16,12 +16,23 @@ const PAUSE_MILLIS_MIN = 1_000;
 const PAUSE_MILLIS_MAX = 8_000;
 /** Details may never come from an algod, which searches its last 1,000 blocks for each request. */
 const ALGOD_PAUSE_MILLIS_MAX = 600_000;
+const HELD_MILLIS = 3_000;
 /** Longer data, such as a transfer's payload, is folded. */
 const OPEN_BYTES_MAX = 96;
 
 export interface Detailed {
   details?: MessageDetails;
   error?: MallardError;
+}
+
+/** Polls the route while it holds a transfer's tokens, because no event of the message reports a pause. */
+export function useHeld({ id, transfer }: Message): Shown['held'] {
+  const mallard = useCell(bridge);
+  const isHeld = !!transfer?.route && (!!transfer.waits || transfer.claim === 'delayed');
+  const holder = isHeld && (transfer.waits?.chain ?? 'source');
+  const ask = async (signal: AbortSignal) => (isHeld ? ((await mallard.details(id, signal)).held ?? 'ended') : undefined);
+  const { value } = useAnswer<Shown['held']>(ask, [id, holder], HELD_MILLIS);
+  return isHeld ? value : undefined;
 }
 
 /** Asks again when the message has new transactions, until the chains have shown them all and no gateway stores it. */

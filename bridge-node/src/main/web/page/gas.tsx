@@ -13,6 +13,7 @@ import { coinsOf, endsOf, nameOf, shorten, smallestLike, withChainNames } from '
 import { Notice } from './parts.js';
 import { isReleasable } from './route-actions.js';
 import { connected } from './wallets.js';
+import type { Shown } from './words.js';
 
 export const NO_GAS = 'recipient-without-gas';
 const QUOTE_MILLIS = 6_000;
@@ -104,7 +105,7 @@ function Checkbox({ offer, from, to, isChosen, isDisabled, onChange }: ChoicePro
 }
 
 interface ArrivalProps {
-  message: Message;
+  message: Shown;
   isRefundRequested: boolean;
   /** The wei that the account lacked for its last action. A transfer's quote only knows the cost of sending tokens back. */
   shortfall: bigint | undefined;
@@ -122,7 +123,8 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   const [from, to] = endsOf(message);
   const mustAct = needsRejection(message)
     ? !isRefundRequested
-    : message.transfer?.waits?.chain === to && isReleasable(message, now);
+    : message.transfer?.waits?.chain === to &&
+      (message.transfer.route ? isReleasable(message, now) : (message.transfer.waits.untilMillis ?? 0) <= now);
   const hasReceived = message.status === 'delivered' && isSame(message.transfer?.recipient ?? '', account ?? '');
   // Any sender can name this account as its refund address, so gas for another recipient is offered only after an own attempt.
   const recipient = mustAct ? account : (own?.recipient ?? (hasReceived ? account : undefined));

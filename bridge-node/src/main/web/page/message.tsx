@@ -9,7 +9,7 @@ import { Release } from './algorand/actions.js';
 import { Ask } from './ask.js';
 import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
-import { Details, useDetails } from './details.js';
+import { Details, useDetails, useHeld } from './details.js';
 import { useMessage } from './follow.js';
 import { useFollowUp } from './follow-ups.js';
 import { addressOn, chainOf, duration, endsOf, nameOf, namesOf, roughly, roundedUp, sentence, smallestLike, stageTime, subjectOf, tokenOf } from './format.js';
@@ -153,7 +153,8 @@ function Known({ delivered, now }: { delivered: Message; now: number }) {
   const { deployment } = useCell(bridge);
   const { query } = useCell(route);
   const detailed = useDetails(delivered);
-  const message = withGatewayOutcome(deployment, delivered, detailed.details);
+  const held = useHeld(delivered);
+  const message = { ...withGatewayOutcome(deployment, delivered, detailed.details), held };
   const [source, destination] = endsOf(message);
   const [shortfall, setShortfall] = useState<bigint>();
   const rejection = useFollowUp('rejection', message);

@@ -13,19 +13,7 @@ const RETRY_MILLIS_MAX = 30_000;
 /** The other chain's nodes may have pruned a message, and then never supply its missing facts. */
 const FINAL_READS_MAX = 3;
 
-/** The pause between reads of a message whose refund the user is waiting for. */
-const HURRIED_MILLIS = 2_000;
-
 let queue = Promise.resolve();
-const hurried = new Set<string>();
-
-/** Has `useRefreshed` read a message often, while a change is expected. */
-export function useHurry(id: string, isExpected: boolean): void {
-  useEffect(() => {
-    if (isExpected) hurried.add(id);
-    return () => void hurried.delete(id);
-  }, [id, isExpected]);
-}
 
 /** Paces the reads of all lists in this tab together. */
 function awaitTurn(): Promise<void> {
@@ -34,10 +22,9 @@ function awaitTurn(): Promise<void> {
   return turn;
 }
 
-/** A claim, or a route's rejection, changes a transfer that is already final. */
+/** A claim changes a transfer that is already final. */
 function awaitsClaim({ transfer, status, isReportedByClaim }: Message): boolean {
   if (!transfer || transfer.claim === 'refunded') return false;
-  if (transfer.route) return status !== 'delivered' && status !== 'refunded';
   return status === 'cancelled' || (!!isReportedByClaim && status !== 'refunded');
 }
 
@@ -60,9 +47,9 @@ export function useRefreshed(listed: Message[]): Message[] {
   const latest = (message: Message) => updates.get(message) ?? message;
   useEffect(() => {
     const end = new AbortController();
-    let schedule = new Map<string, { reads: number; due: number; readAt: number }>();
-    const planOf = ({ id }: Message) => schedule.get(id) ?? { reads: 0, due: 0, readAt: 0 };
-    const dueOf = (row: Message) => (hurried.has(row.id) ? planOf(row).readAt + HURRIED_MILLIS : planOf(row).due);
+    let schedule = new Map<string, { reads: number; due: number }>();
+    const planOf = ({ id }: Message) => schedule.get(id) ?? { reads: 0, due: 0 };
+    const dueOf = (row: Message) => planOf(row).due;
     const findNext = () => {
       schedule = new Map(rows.current.map((row) => [row.id, planOf(row)]));
       return rows.current
@@ -73,7 +60,7 @@ export function useRefreshed(listed: Message[]): Message[] {
       const { reads } = planOf(row);
       await awaitTurn();
       const due = Date.now() + Math.min(RETRY_MILLIS_MIN * 2 ** reads, RETRY_MILLIS_MAX);
-      schedule.set(row.id, { reads: reads + 1, due, readAt: Date.now() });
+      schedule.set(row.id, { reads: reads + 1, due });
       updates.set(row, await mallard.message(row.id).now(end.signal));
       setVersion((version) => version + 1);
     };

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Mallard, MallardError, Message } from '../client/index.js';
+import type { Mallard, MallardError } from '../client/index.js';
 import { needsRejection } from '../client/routes.js';
 import { Ask } from './ask.js';
 import { bridge } from './bridge.js';
@@ -9,21 +9,18 @@ import { FollowUpNotice } from './follow-up-notice.js';
 import { type FollowUp, noteFollowUp } from './follow-ups.js';
 import { endsOf, nameOf, tokenOf } from './format.js';
 import { Notice } from './parts.js';
-import { useHurry } from './refresh.js';
+import type { Shown } from './words.js';
 
 /** How long after a request has ended the node may still need to report its refund. */
 const REFUND_MILLIS_MAX = 15_000;
 
-/** Whether a route holds a transfer's tokens, and the node knows of nothing that keeps a release from succeeding. */
-export function isReleasable({ transfer }: Message, now: number): boolean {
-  const waits = transfer?.waits;
-  return waits
-    ? (waits.why !== 'verifier' || !!waits.isConfirmed) && (waits.untilMillis ?? 0) <= now
-    : transfer?.claim === 'delayed';
+/** Whether a route holds a transfer's tokens, and its own state allows their release. */
+export function isReleasable({ held }: Shown, now: number): boolean {
+  return typeof held === 'object' && !held.isPaused && !held.awaitsVerifier && (held.untilMillis ?? 0) <= now;
 }
 
 interface Props {
-  message: Message;
+  message: Shown;
   rejection: FollowUp;
   /** Whether the account is not known to lack gas on the destination. */
   isFunded: boolean;
@@ -33,10 +30,9 @@ interface Props {
 
 /** Offers the one action that a route's transfer needs in its state. */
 export function RouteActions({ now, ...props }: Props & { now: number }): JSX.Element | null {
-  const { message, rejection } = props;
+  const { message } = props;
   const { deployment } = useCell(bridge);
   const isOpen = needsRejection(message);
-  useHurry(message.id, (isOpen && rejection.isAlive) || message.transfer?.claim === 'delayed');
   if (!isOpen && !isReleasable(message, now)) return null;
   if (!tokenOf(deployment, message)) {
     return deployment.chains.length === 0 ? null : (

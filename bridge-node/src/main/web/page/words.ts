@@ -1,4 +1,4 @@
-import type { Deployment, Message, MessageStatus, Stage, Unknown } from '../client/index.js';
+import type { Deployment, Message, MessageDetails, MessageStatus, Stage, Unknown } from '../client/index.js';
 import { isPurchase, isRejection, needsRejection } from '../client/routes.js';
 import { isLasting } from '../client/status.js';
 import { clock, endsOf, nameOf, sentence } from './format.js';
@@ -12,6 +12,8 @@ export type Shown = Message & {
   gateway?: 'stored' | 'unknown';
   /** Whether this browser has sent a rejection of the route's transfer that has not failed. */
   isRefundRequested?: boolean;
+  /** The route's own state of a waiting payout or refund, once it has been read. */
+  held?: MessageDetails['held'] | 'ended' | undefined;
 };
 
 /** A message for people: where it is, and what that means. */
@@ -125,7 +127,8 @@ function tellUnknown(message: Message, unknown: Unknown, destination: string, re
   if (transfer && outcome === 'executed')
     [reading, lasting, known] = ['Confirming payout', 'Payout unconfirmed', `${destination} has accepted the transfer.`];
   else if (transfer && refusal) [reading, lasting, known] = ['Confirming refund', 'Refund unconfirmed', refusal];
-  else if (outcome) known = `${reasonOf(message)} A retry may have succeeded since.`;
+  else if (outcome === 'executed') known = `${destination} has accepted the message.`;
+  else if (outcome) known = refusal || `${reasonOf(message)} A retry may have succeeded since.`;
   const delay = transfer?.waits ? ' The tokens were delayed, and may have been released since.' : '';
   const text = `${known}${delay} ${explain(id, unknown)}`;
   return isLasting(unknown) ? { mood: 'waits', headline: lasting, text } : { mood: 'busy', headline: reading, text };
@@ -138,7 +141,7 @@ function tell(deployment: Deployment, message: Shown, outcome: ReturnType<typeof
   const why = outcome === 'expired' ? 'It was delivered after its deadline.' : isBad ? reasonOf(message) : '';
   if (status === 'unknown' && unknown) return tellUnknown(message, unknown, destination, why);
   const special = transfer?.route
-    ? tellRouteRefund(message, source, destination, why)
+    ? tellRouteTransfer(message, source, destination, why)
     : isPurchase(deployment, message)
       ? tellPurchase(message, source, destination, why)
       : isRejection(deployment, message) && tellRejection(message, destination);
@@ -191,17 +194,13 @@ function tell(deployment: Deployment, message: Shown, outcome: ReturnType<typeof
   return { mood: 'busy', headline: 'Relaying', text: `Waiting for confirmation of its execution on ${destination}.` };
 }
 
-/** Describes a route's transfer that will not be paid. Returns nothing for any other. */
-function tellRouteRefund(message: Shown, source: string, destination: string, why: string): Omit<Story, 'steps'> | undefined {
+/** Describes a route's transfer that waits or will not be paid. Returns nothing for any other. */
+function tellRouteTransfer(message: Shown, source: string, destination: string, why: string): Omit<Story, 'steps'> | undefined {
   const { transfer, status } = message;
   const cause = status === 'cancelled' ? 'Its delayed payout or refund was cancelled.' : why;
   if (transfer?.claim === 'refunded')
     return { mood: 'bad', headline: 'Refunded', text: `${cause} The tokens were refunded on ${source}.` };
-  if (transfer?.claim && transfer.waits) return tellWaiting(transfer.waits, source, cause);
-  if (transfer?.claim) {
-    const text = `${cause} The route on ${source} holds the refund, because of its rate limit, a pause, its verifier or the token.`;
-    return { mood: 'waits', headline: 'Refund delayed', text };
-  }
+  if (transfer?.claim || transfer?.waits) return tellHeld(message, cause ? source : destination, cause);
   if (!needsRejection(message)) return undefined;
   if (message.isRefundRequested)
     return { mood: 'busy', headline: 'Refund requested', text: `${cause} The request is on its way to ${source}.` };
@@ -232,21 +231,35 @@ function tellRejection({ status }: Message, destination: string): Omit<Story, 's
   return status === 'delivered' ? { mood: 'good', headline: 'Arrived', text } : undefined;
 }
 
-/** @param refusal why they come back; empty for tokens on their way there */
-function tellWaiting({ why, untilMillis, isUnpayable, isConfirmed }: Waits, chain: string, refusal: string): Omit<Story, 'steps'> {
+/** Describes tokens that a route holds. Only its own state shows that they can be released. */
+function tellHeld({ transfer, held }: Shown, chain: string, refusal: string): Omit<Story, 'steps'> {
   const mood = 'waits';
-  if (isConfirmed) {
-    const text =
-      `${refusal} The route’s verifier has confirmed it. ` +
-      `Any account can release the tokens to their owner on ${chain}, unless the route is paused.`;
-    return { mood, headline: 'Ready to release', text };
+  const waits = transfer?.waits;
+  if (held === 'ended') {
+    const text = `${refusal} The route on ${chain} no longer holds the tokens. This page updates once the node has seen their release or cancellation.`;
+    return { mood: 'busy', headline: refusal ? 'Confirming refund' : 'Confirming payout', text };
   }
-  if (why === 'verifier') {
+  if (held?.isPaused) {
+    const text = `${refusal} The route on ${chain} is paused, and holds the tokens until its issuer resumes it.`;
+    return { mood, headline: 'Route paused', text };
+  }
+  if (held ? held.awaitsVerifier : waits?.why === 'verifier' && !waits.isConfirmed) {
     const text =
       `${refusal} The route on ${chain} holds the tokens until its verifier confirms that the message is genuine. ` +
       'That takes at least until the other chain’s block is finalized, and longer while the verifier is offline.';
     return { mood, headline: refusal ? 'Refund awaiting verifier' : 'Awaiting verifier', text };
   }
+  const untilMillis = (held ?? waits)?.untilMillis ?? 0;
+  if (untilMillis > Date.now()) return tellWaiting({ why: 'limit', untilMillis }, chain, refusal);
+  if (held)
+    return { mood, headline: 'Ready to release', text: `${refusal} Any account can release the tokens to their owner on ${chain}.` };
+  const text = `${refusal} The route on ${chain} holds the tokens, because of its rate limit, a pause, its verifier or the token.`;
+  return { mood, headline: refusal ? 'Refund delayed' : 'Delayed', text };
+}
+
+/** @param refusal why they come back; empty for tokens on their way there */
+function tellWaiting({ why, untilMillis, isUnpayable }: Partial<Waits>, chain: string, refusal: string): Omit<Story, 'steps'> {
+  const mood = 'waits';
   if (isUnpayable) {
     const text =
       `${refusal} ${chain} could not pay the refund: its owner must be opted in, funded and not frozen, the ` +

@@ -107,9 +107,10 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
           : { name: 'Error', text: 'it says: blocked' };
         const ending = own.isCancelled ? { status: 'cancelled' } : { status: 'failed', outcome: 'failed' };
         const waits =
-          own.claim === 'delayed' ? { why: 'pause', id: '1', chain: here.chain, route: here.address } : undefined;
+          own.claim === 'delayed' && !own.isCancelled ? { why: 'pause', id: '1', chain: here.chain, route: here.address } : undefined;
         if (own.claim && !own.isCancelled) ending.status = waits ? 'refund-delayed' : 'refunded';
-        return { ...message, ...ending, error, transfer: { ...transfer, claim: own.claim, waits } };
+        const isFinal = message.isFinal && own.claim === 'refunded';
+        return { ...message, ...ending, isFinal, error, transfer: { ...transfer, claim: own.claim, waits } };
       }
       if (!own.payout) return { ...message, transfer, status: 'delivered' };
       const why =
@@ -136,6 +137,11 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     const types = ['uint64', 'uint64', 'uint64', 'uint256', 'address', 'address'];
     own.key = keccak256(encodePacked(types, [chain.id, there.chain, own.message.index, amount, refundTo, recipient]));
     transfers.push(own);
+    detailed.set(own.message.id, {
+      get held() {
+        return own.payout ? { isPaused: !!own.isPaused, awaitsVerifier: !own.isConfirmed } : undefined;
+      },
+    });
     return own;
   }
 
@@ -191,7 +197,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     const message = post(chain, { sender, recipient, payloadBytes: 80 }, hash);
     own.state = REJECTED;
     const refund = own.whole === 14n ? { claim: 'delayed', payout: 1n } : { claim: 'refunded' };
-    setTimeout(() => Object.assign(own, refund), 3_100).unref();
+    setTimeout(() => tell(Object.assign(own, refund).message), 3_100).unref();
     return ['TransferRejected', { source, index, transfer: own.key, message: BigInt(message.index) }];
   }
 
@@ -268,8 +274,8 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
       const terms = { amount: BigInt(whole) * 10n ** BigInt(decimals), recipient: account, refundTo: account };
       const own = sendTransfer(chains[from], contract, terms, keccak256(numberToHex(transfers.length)), AGE_MILLIS);
       if (!own.payout && whole !== 13 && whole !== 14) own.state = PAID;
-      const confirm = () => tell(Object.assign(own, { isConfirmed: true }).message);
-      return { id: own.message.id, transfer: own.transfer, confirm };
+      const change = (state) => tell(Object.assign(own, state).message);
+      return { id: own.message.id, transfer: own.transfer, change, confirm: () => change({ isConfirmed: true }) };
     },
   };
 }

@@ -238,6 +238,48 @@ test('a payout awaits its verifier without a button, and is then released', asyn
   await awaitState(page, 'Arrived');
 });
 
+test('a cancelled transfer’s refund has no button until its verifier has confirmed it', async () => {
+  const { change, confirm } = await show(2000);
+  change({ isCancelled: true, claim: 'delayed' });
+  await awaitState(page, 'Refund awaiting verifier');
+  assert.deepEqual(await buttons(), []);
+  confirm();
+  await page.getByRole('button', { name: 'Release refund' }).waitFor();
+});
+
+test('a paused route’s payout is offered neither a release nor gas', async () => {
+  node.settings.lacksGas = true;
+  const { change } = await show(1000);
+  change({ isPaused: true });
+  await awaitState(page, 'Route paused');
+  assert.deepEqual(await buttons(), []);
+  change({ isPaused: false });
+  await awaitState(page, 'Ready to release');
+  await page.getByRole('button', { name: 'Buy gas' }).waitFor();
+  assert.deepEqual(await buttons(), ['Release tokens', 'Buy gas']);
+});
+
+test('the form claims no verifier from the destination’s role alone', async () => {
+  delete lock.verifier;
+  await page.reload();
+  await fill(page, { route: lock.address, amount: '1' });
+  assert.equal(await fact(page, 'Via'), 'The issuer’s token route');
+});
+
+test('an executed transfer of an unlisted route is not described as refused', async () => {
+  const { id } = node.routes.sendEarlier(2000, ME);
+  const message = await (await fetch(`${node.url}/v1/messages/${id}`)).json();
+  const unknown = { reason: 'remote', detail: 'this node no longer lists the token route' };
+  const json = { ...message, transfer: undefined, status: 'unknown', unknown };
+  await page.route(`**/v1/messages/${id}/events*`, (route) =>
+    route.fulfill({ contentType: 'text/event-stream', body: `event: message\ndata: ${JSON.stringify(json)}\n\n` }),
+  );
+  await page.route(`**/v1/messages/${id}`, (route) => route.fulfill({ json }));
+  await page.goto(`${node.url}/#/message/${id}`);
+  await awaitState(page, 'Status unknown');
+  assert.match(await page.locator('.state p').textContent(), /^Southchain has accepted the message\. This node no/);
+});
+
 test('a refused payout is cancelled and refunded, but not by a smart account', async () => {
   await show(3000);
   await press(page, 'Release tokens');

@@ -94,7 +94,7 @@ test('a holder without gas gets the refund of a failed transfer in the browser',
   await awaitState(page, 'Refund needs a request');
   const failed = (await client.connect(url)).message(/message\/([\d-]+)/.exec(page.url())[1]);
   const { status, isFinal, sourceTransaction } = await failed.outcome({ signal: AbortSignal.timeout(60_000) });
-  assert.deepEqual([status, isFinal], ['failed', true]);
+  assert.deepEqual([status, isFinal], ['failed', false]);
   // A page that is reloaded before the transaction is mined has only its hash.
   await page.goto(`${url}/#/message/${sourceTransaction}?from=${lock.chain}&account=${holder.address}`);
   await page.reload();

@@ -1017,7 +1017,8 @@ components:
           type: boolean
           description: |
             Whether this node expects no further updates. It stays false while there is an `unknown`,
-            for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`. A claim can still change a final transfer.
+            for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`. A claim can still change a final transfer of the TokenBridge.
+            A token route's transfer is final only once it is paid or refunded.
             It also stays false until the deciding delivery, receipt, release, cancellation or retry is in a finalized block.
             `state` and `status` show that result earlier, and change back if a reorg removes it. Nodes up to 0.3.0 do not wait for finality.
         outcome: { $ref: "#/components/schemas/Outcome" }
@@ -1123,6 +1124,17 @@ components:
           properties:
             untilAt: { type: string, description: "The last moment for a retry, by the destination's clock. It may have passed." }
             untilMillis: { type: integer }
+        held:
+          title: HeldTokens
+          type: object
+          description: |
+            Present while a listed token route holds the transfer's payout or refund. Unlike `transfer.waits`, it is read from the route.
+            Offer a release only if neither flag is true and `untilMillis` has passed.
+          required: [isPaused, awaitsVerifier]
+          properties:
+            isPaused: { type: boolean, description: Whether the route's link with the other chain is paused. }
+            awaitsVerifier: { type: boolean }
+            untilMillis: { type: integer, description: When the rate limit's delay ends. It may have passed. }
         gatewayFailure:
           title: GatewayFailure
           type: object
@@ -1212,7 +1224,7 @@ components:
           description: |
             The finalized result of `mallard claim`, if `status` is `cancelled`, `failed` or `expired`. With `delayed`, the source's
             TokenBridge holds the refund until `mallard release ID`. Absent if the node knows of no claim, or if the claim's refund
-            was cancelled too. It changes after `isFinal`, when event streams have ended, so read the message again.
+            was cancelled too. For the TokenBridge it changes after `isFinal`, when event streams have ended, so read the message again.
             A route's transfer also has it with the status `refund-delayed` or `refunded`.
     TransferPage:
       type: object

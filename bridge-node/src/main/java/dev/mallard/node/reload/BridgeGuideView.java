@@ -6,7 +6,10 @@ import dev.mallard.bridge.family.model.guide.EscrowCover;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.bridge.family.model.route.RouteHold;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.chain.MessageId;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -58,6 +61,12 @@ public final class BridgeGuideView implements BridgeGuide {
   public Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
       throws IOException {
     return view.get(present -> present.details(id, sentIn, deliveredIn));
+  }
+
+  @Override
+  public Optional<RouteHold> hold(RsmId chain, BridgeAddress route, RouteTransfer transfer)
+      throws IOException {
+    return view.get(present -> present.hold(chain, route, transfer));
   }
 
   @Override

@@ -68,10 +68,11 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
 
   /** Returns whether a route's transfer is unpaid, and no refund of it is known. */
   boolean awaitsRejection() {
-    return facts.has(Flag.ROUTE)
-        && callsForClaim()
-        && !facts.has(Flag.REFUND_PAID)
-        && !facts.has(Flag.REFUND_DELAYED);
+    return awaitsRouteRefund() && !facts.has(Flag.REFUND_DELAYED);
+  }
+
+  private boolean awaitsRouteRefund() {
+    return facts.has(Flag.ROUTE) && callsForClaim() && !facts.has(Flag.REFUND_PAID);
   }
 
   /** Returns the status on the assumption that no fact is missing. */
@@ -134,7 +135,8 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
         && !facts.has(Flag.UNFINALIZED)
         && unknown().isEmpty()
         && !facts.isRetryable()
-        && !facts.has(Flag.RESPONSE_FAILED);
+        && !facts.has(Flag.RESPONSE_FAILED)
+        && !awaitsRouteRefund();
   }
 
   /** Returns whether a transfer's payout is finalized, and only its receipt is outstanding. */

@@ -25,6 +25,12 @@ final class MessageVerdictTest {
           QUACKED          | -        | NONE      | -                          | -    | pending
           QUACKED          | -        | NONE      | -                          | dest | unknown remote
           HELD             | -        | NONE      | EXPECTS_RECEIPT            | src  | pending
+          EXECUTED RECEIPT | FAILED   | NONE      | ROUTE                      | -    | failed
+          EXECUTED RECEIPT | EXPIRED  | NONE      | ROUTE                      | -    | expired
+          EXECUTED RECEIPT | EXECUTED | CANCELLED | ROUTE                      | -    | cancelled
+          EXECUTED RECEIPT | EXECUTED | CANCELLED | ROUTE REFUND_DELAYED       | -    | cancelled
+          EXECUTED RECEIPT | EXECUTED | CANCELLED | ROUTE REFUND_PAID          | -    | cancelled final
+          EXECUTED RECEIPT | EXECUTED | RELEASED  | ROUTE                      | -    | delivered final
           EXECUTED         | EXECUTED | NONE      | -                          | dest | delivered final
           EXECUTED         | EXECUTED | NONE      | EXPECTS_RECEIPT            | -    | delivered
           EXECUTED         | EXECUTED | NONE      | EXPECTS_RECEIPT            | src  | delivered remote

@@ -130,7 +130,7 @@ final class RouteListingTest {
     String before = route.send();
     String failed = closed.send();
     awaitStatus(node, before, "payout-delayed", "delivered");
-    awaitFinal(node, failed);
+    await(node, failed, "answered", message -> message.has("receiptTransaction"));
 
     String config = Files.readString(node.config());
     node.stop();

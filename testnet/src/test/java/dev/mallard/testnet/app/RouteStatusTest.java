@@ -186,6 +186,55 @@ final class RouteStatusTest {
   }
 
   @Test
+  void detailsSayWhatHoldsAPayoutAndTheRefundAfterItsCancellation() throws IOException {
+    Route route = nodes.deploy(RECEIVED.multiply(TEN));
+    TestRoute lock = route.lock();
+    String issuer = lock.chain().wallet().address();
+    lock.send(ZERO, lock.wrapper().setRoles(issuer, issuer, issuer));
+    lock.send(ZERO, lock.wrapper().setLimit(route.mint().chain().number(), ZERO, ZERO));
+    listEverywhere(route);
+    route.pausePayouts(true);
+    String id = route.send();
+    for (Node node : nodes.both()) {
+      awaitStatus(node, id, "payout-delayed", "delivered");
+      assertEquals(List.of(true, false), holdOf(node, id));
+    }
+
+    route.mint().send(ZERO, route.mint().wrapper().cancel(ONE));
+    route.reject(id);
+    assertFalse(awaitClaim(id, "cancelled", "delayed").path("isFinal").asBoolean());
+    for (Node node : nodes.both()) {
+      assertEquals(List.of(false, true), holdOf(node, id));
+    }
+
+    confirm(lock, ONE);
+    for (Node node : nodes.both()) {
+      JsonNode last = await(node, id, "final", seen -> seen.path("isFinal").asBoolean());
+      assertEquals("refunded", last.at("/transfer/claim").asString(""));
+      assertFalse(node.get("/v1/messages/" + id + "/details").has("held"));
+    }
+  }
+
+  /** Returns whether a pause holds a transfer's tokens, and whether the verifier does. */
+  private static List<Boolean> holdOf(Node node, String id) throws IOException {
+    JsonNode details = node.get("/v1/messages/" + id + "/details");
+    assertTrue(details.has("held"), details::toString);
+    return List.of(
+        details.at("/held/isPaused").asBoolean(), details.at("/held/awaitsVerifier").asBoolean());
+  }
+
+  @Test
+  void theDeploymentHasTheNewListingOnceAReloadReturns() throws IOException {
+    Route route = nodes.deploy(RECEIVED);
+    Node node = nodes.source;
+    assertFalse(node.get("/v1/deployment").toString().contains(address(route.lock())));
+    nodes.list(node, route);
+    assertTrue(node.get("/v1/deployment").toString().contains(address(route.lock())));
+    nodes.list(node);
+    assertFalse(node.get("/v1/deployment").toString().contains(address(route.lock())));
+  }
+
+  @Test
   void aListedContractThatIsNoRouteIsReportedAndHoldsUpNoOther() throws IOException {
     Route route = nodes.deploy(RECEIVED.divide(TWO));
     Node node = nodes.destination;
@@ -251,9 +300,13 @@ final class RouteStatusTest {
   }
 
   private static void assertNeedsClaim(Node node, String id, String status) {
-    JsonNode message = await(node, id, "final", seen -> seen.path("isFinal").asBoolean());
-    assertEquals(status, statusOf(message), message::toString);
-    assertTrue(message.has("receiptTransaction"), message::toString);
+    JsonNode message =
+        await(
+            node,
+            id,
+            status,
+            seen -> seen.has("receiptTransaction") && statusOf(seen).equals(status));
+    assertFalse(message.path("isFinal").asBoolean(), message::toString);
     assertFalse(message.path("transfer").has("claim"));
     assertEquals("claim", message.at("/wait/kind").asString());
     assertTrue(message.path("waitsOn").asString().contains("`mallard claim " + id + "`"));

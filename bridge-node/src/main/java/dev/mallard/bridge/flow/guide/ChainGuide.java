@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.guide.BridgeDirectory;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
@@ -12,9 +13,13 @@ import dev.mallard.bridge.family.model.guide.MessageDetails;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.route.RouteHold;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.flow.escrow.EscrowList;
 import dev.mallard.chain.MessageId;
 import dev.mallard.picsou.internal.limit.ReadLimit;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -126,6 +131,21 @@ public final class ChainGuide implements BridgeGuide {
         : Optional.of(
             limitOf(destination)
                 .run(() -> destination.history().deliveryDetails(id, sent.get(), deliveredIn)));
+  }
+
+  @Override
+  public Optional<RouteHold> hold(RsmId chain, BridgeAddress route, RouteTransfer transfer)
+      throws IOException {
+    StreamId stream = transfer.id().stream();
+    RsmId remote = chain.equals(stream.source()) ? stream.destination() : stream.source();
+    for (RoutePort port : chain(chain).routes()) {
+      if (port.address().equals(route) && port.custody().isPresent()) {
+        boolean isPaused = port.link(remote).filter(RouteLink::isPaused).isPresent();
+        return port.held(remote, port.progress(transfer).payout())
+            .map(payout -> new RouteHold(isPaused, payout.readyAt()));
+      }
+    }
+    return Optional.empty();
   }
 
   private ReadLimit limitOf(Deployment chain) {

@@ -2,10 +2,12 @@ package dev.mallard.node.api.json;
 
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
+import dev.mallard.bridge.family.model.route.RouteHold;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.tuweni.bytes.Bytes;
@@ -23,6 +25,7 @@ public record DetailsJson(
     Optional<Bytes> result,
     Optional<Retry> retry,
     Optional<GatewayFailure> gatewayFailure,
+    Optional<Held> held,
     Optional<Display> display) {
   /** The address of the sending account, of which the entry holds only a hash. */
   record Display(String sender) {}
@@ -35,10 +38,13 @@ public record DetailsJson(
    */
   record Retry(Optional<String> untilAt, Optional<Long> untilMillis) {}
 
+  record Held(boolean isPaused, boolean awaitsVerifier, Optional<Long> untilMillis) {}
+
   record GatewayFailure(String name, String text, Bytes data, Hash32 entryHash) {}
 
   /** Converts a message's details to their JSON form, using {@code guide} to decode revert data. */
-  public static DetailsJson of(MessageDetails details, BridgeGuide guide) {
+  public static DetailsJson of(
+      MessageDetails details, Optional<RouteHold> hold, BridgeGuide guide) {
     OutboxEntry entry = details.entry();
     return new DetailsJson(
         entry.payload(),
@@ -52,6 +58,7 @@ public record DetailsJson(
         details.result(),
         details.keptUntilSeconds().stream().mapToObj(DetailsJson::retryUntil).findAny(),
         details.gatewayFailure().map(failure -> failure(failure, guide.explain(failure.reason()))),
+        hold.map(DetailsJson::held),
         details.senderAccount().map(Display::new));
   }
 
@@ -61,6 +68,13 @@ public record DetailsJson(
         cost.gasUsed(),
         cost.messages(),
         cost.weiPerGas().map(gas::multiply).map(cost.dataFeeWei()::add));
+  }
+
+  private static Held held(RouteHold hold) {
+    return new Held(
+        hold.isPaused(),
+        hold.readyAt().isEmpty(),
+        hold.readyAt().map(Instant::toEpochMilli).flatMap(Json::unlessZero));
   }
 
   private static Retry retryUntil(long seconds) {

@@ -3,8 +3,12 @@ package dev.mallard.node.api.route;
 import dev.mallard.bridge.family.model.guide.BridgeDirectory;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.family.model.guide.EscrowCover;
+import dev.mallard.bridge.family.model.guide.MessageDetails;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.bridge.family.model.route.RouteHold;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.node.api.http.Exchange;
@@ -22,6 +26,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -270,14 +275,37 @@ public final class ChainRoutes {
       queries.submit(
           exchange,
           id.stream(),
-          () -> guide.details(id, sentIn.get(), message.status().deliveryTransaction()),
+          () -> readDetails(id, sentIn.get(), message),
           found ->
-              found
-                  .filter(details -> isSameMessage(details.entry(), message))
-                  .ifPresentOrElse(
-                      details -> exchange.sendJson(DetailsJson.of(details, guide)),
-                      () -> exchange.sendProblem(Problem.NO_DETAILS_YET)));
+              found.ifPresentOrElse(
+                  exchange::sendJson, () -> exchange.sendProblem(Problem.NO_DETAILS_YET)));
     }
+  }
+
+  private Optional<DetailsJson> readDetails(MessageId id, Hash32 sentIn, MessageRecord message)
+      throws IOException {
+    Optional<MessageDetails> details =
+        guide
+            .details(id, sentIn, message.status().deliveryTransaction())
+            .filter(found -> isSameMessage(found.entry(), message));
+    return details.isEmpty()
+        ? Optional.empty()
+        : Optional.of(DetailsJson.of(details.get(), readHold(id, message), guide));
+  }
+
+  /**
+   * Reads the route that holds a transfer's tokens. The index follows neither pauses nor changes of
+   * the verifier, and keeps a cancelled payout's delay in place of its refund's.
+   */
+  private Optional<RouteHold> readHold(MessageId id, MessageRecord message) throws IOException {
+    Optional<RsmId> chain =
+        message.status().refund() == EntryFact.Refund.DELAYED
+            ? Optional.of(id.stream().source())
+            : message.delayedOn();
+    Optional<BridgeAddress> route = chain.flatMap(message::routeOn);
+    return route.isEmpty() || message.transfer().isEmpty()
+        ? Optional.empty()
+        : guide.hold(chain.get(), route.get(), RouteTransfer.of(id, message.transfer().get()));
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.mallard.bridge.family.model.guide;
 
+import dev.mallard.bridge.family.model.route.RouteHold;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.chain.MessageId;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -59,6 +62,18 @@ public interface BridgeGuide extends AutoCloseable {
    */
   Optional<MessageDetails> details(MessageId id, Hash32 sentIn, Optional<Hash32> deliveredIn)
       throws IOException;
+
+  /**
+   * Returns the conditions under which a listed route releases a transfer's payout or refund, or
+   * empty if it holds neither.
+   *
+   * @param chain the transfer's source or destination, which must be among {@link #chains}
+   * @throws IOException if that chain is unreachable
+   */
+  default Optional<RouteHold> hold(RsmId chain, BridgeAddress route, RouteTransfer transfer)
+      throws IOException {
+    return Optional.empty();
+  }
 
   /** Decodes the revert data of a message's recipient, without blocking. */
   Revert explain(Bytes data);
