@@ -83,6 +83,9 @@ final class ContractCodeTest {
     FullDeployment deployment =
         new FullDeployment(
             chain, build, build.target().equals("prague") ? "SonicStake" : "QbftContractStake");
+    // Release 0.5.0 has only added contracts, so these have the sources of 0.4.0.
+    Compilation first =
+        build.release().equals("0.5.0") ? new Compilation("0.4.0", build.target()) : build;
     for (var exported : deployment.export(out).entrySet()) {
       Path folder = exported.getValue();
       String name = Files.readString(folder.resolve("contract-name.txt")).split(":", 2)[1];
@@ -92,7 +95,7 @@ final class ContractCodeTest {
               + Files.readString(folder.resolve("constructor-arguments.txt")),
           name);
       assertEquals(
-          new String(build.standardInput(), StandardCharsets.UTF_8),
+          new String(first.standardInput(), StandardCharsets.UTF_8),
           Files.readString(folder.resolve("standard-input.json")),
           name);
     }

@@ -55,7 +55,7 @@ public final class ContractInventory {
               code.contract().name(),
               address,
               Status.RELEASED,
-              Optional.of(code.contract().release()),
+              Optional.of(build.release()),
               Optional.of(build.target())),
           Optional.of(code));
     }

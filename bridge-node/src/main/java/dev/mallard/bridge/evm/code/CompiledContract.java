@@ -29,13 +29,6 @@ public record CompiledContract(
     immutables = Map.copyOf(immutables);
   }
 
-  /** Returns the release of this code. A compilation can gain contracts after its first release. */
-  public String release() {
-    return compilation.release().equals("0.4.0") && file.startsWith("route/")
-        ? "0.5.0"
-        : compilation.release();
-  }
-
   /** Returns the runtime code in hex, with zeros for the immutable variables. */
   public String runtime() {
     return creation.substring(2 * runtimeOffset, 2 * (runtimeOffset + runtimeLength));
