@@ -288,7 +288,7 @@ export function reasonOf({ error, reason, destinationFamily, transfer }: Message
   const author = destinationFamily === 'algorand' ? onAlgorand : transfer?.route ? 'The token' : 'The recipient';
   // Whoever wrote the recipient chooses these words. They are plain ASCII, so that they can't end the quotes.
   if (error?.name === 'Error') return `${author} says: “${error.text.replace(/^it says: /, '')}”.`;
-  // The node's text has the amount in the destination's smallest unit.
+  // The node's text names the source by its ID, which adds nothing on the transfer's page.
   if (transfer?.route && error?.name === 'AboveLimit') return 'The route’s rate limit could not pay it within seven days.';
   return sentence(error?.text ?? reason ?? 'Its recipient gave no reason');
 }
