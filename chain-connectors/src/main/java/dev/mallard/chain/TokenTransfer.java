@@ -14,8 +14,10 @@ import org.apache.tuweni.bytes.Bytes;
  *     follows, for 120 bytes in total
  */
 public record TokenTransfer(Bytes head) {
+  /** The payload size of a transfer without a call. A route's rejections are shorter. */
+  public static final int HEAD_BYTES = 100;
+
   private static final int ADDRESS_BYTES = BridgeAddress.ADDRESS_BYTES;
-  private static final int HEAD_BYTES = 100;
   private static final int CALL_HEAD_BYTES = HEAD_BYTES + ADDRESS_BYTES;
 
   public TokenTransfer {

@@ -17,6 +17,7 @@ import dev.mallard.bridge.flow.message.MessageTrace;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.Printable;
+import dev.mallard.chain.TokenTransfer;
 import dev.mallard.node.status.Unknown;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -116,11 +117,12 @@ public final class MessageCommand extends BaseCommand {
     return ExitCode.FAILED;
   }
 
-  /** Returns whether the sender is a route that the chain file lists, and the nodes do not. */
+  /** Returns whether this is a transfer of a route that the chain file lists, but no node does. */
   private boolean isUnrecognizedTransfer(MessageId id, MessageLifecycle reported) {
     String sender = reported.field("sender").orElse("");
     try {
       return reported.field("transfer").isEmpty()
+          && reported.payloadBytes() == TokenTransfer.HEAD_BYTES
           && ChainDescriptor.find(bridge.findDescriptors(), id.stream().source()).stream()
               .flatMap(file -> file.applications().routes().stream())
               .anyMatch(route -> route.toHex().equalsIgnoreCase(sender));

@@ -1,6 +1,7 @@
 package dev.mallard.node.store.index;
 
 import dev.mallard.bridge.family.model.transfer.TransferAccounts;
+import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.store.index.MessageRecord.Route;
 import dev.mallard.stake.BridgeAddress;
@@ -18,9 +19,6 @@ import org.apache.tuweni.bytes.Bytes;
  * routes. Thread-safe.
  */
 final class TokenBridges {
-  /** A route's other messages are rejections, which are shorter. */
-  private static final int ROUTE_TRANSFER_BYTES = 100;
-
   private final Map<RsmId, List<BridgeAddress>> routes = new ConcurrentHashMap<>();
   private final Map<RsmId, Bytes> addresses = new ConcurrentHashMap<>();
   private final Set<RsmId> expected = ConcurrentHashMap.newKeySet();
@@ -40,7 +38,7 @@ final class TokenBridges {
 
   /** Returns whether a message is a transfer of a route that its source chain lists. */
   boolean isRouteTransfer(StreamId stream, Bytes sender, int payloadBytes) {
-    return payloadBytes == ROUTE_TRANSFER_BYTES
+    return payloadBytes == TokenTransfer.HEAD_BYTES
         && sender.size() == BridgeAddress.ADDRESS_BYTES
         && routes
             .getOrDefault(stream.source(), List.of())

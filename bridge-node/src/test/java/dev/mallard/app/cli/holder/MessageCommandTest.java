@@ -8,19 +8,26 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dev.mallard.app.cli.CommandRun;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.config.ConfigFolder;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@code mallard message} with a node and no chain files. */
+/** Tests {@code mallard message} with a node and no chains. */
 final class MessageCommandTest {
   @TempDir private Path folder = Path.of("");
 
@@ -30,6 +37,21 @@ final class MessageCommandTest {
     assertTrue(show(fields + 3_963).contains("`mallard claim 1-2-7`"));
     assertFalse(show(fields + 3_962).contains("claim"));
     assertFalse(show("'outcome': 'failed', 'payloadBytes': 8192").contains("claim"));
+  }
+
+  @Test
+  void aRoutesRejectionIsNotTakenForAnUnrecognizedTransfer() throws IOException {
+    BridgeAddress route = BridgeAddress.fromHex("0x" + "aa".repeat(20));
+    URI offline = URI.create("http://127.0.0.1:" + closedPort());
+    new ChainFile(new RsmId(1), offline, route, route, route, route, 1, List.of())
+        .with(ListedApplications.NONE.withRoute(route))
+        .write(folder.resolve("chain-1.toml"));
+    String fields = "'sender': '" + route.toHex() + "', 'payloadBytes': ";
+
+    String transfer = show(fields + 100);
+    assertTrue(transfer.contains("do not list its route"), transfer);
+    String rejection = show(fields + 80);
+    assertFalse(rejection.contains("do not list its route"), rejection);
   }
 
   @Test
@@ -100,6 +122,12 @@ final class MessageCommandTest {
         });
     assertEquals(0, run.exitCode(), run.err());
     return run.out();
+  }
+
+  private static int closedPort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
   }
 
   private static void respond(HttpExchange exchange, String json) throws IOException {
