@@ -6,6 +6,7 @@ import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.message.Arrival;
 import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus;
@@ -160,15 +161,19 @@ final class ArrivalWait {
                   new IOException(
                       chains.getFirst().label() + " now shows another message as " + id));
       RoutedTransfer.Stage stage = routed.stage();
-      while (routed.isVerifying(stage)
-          && waiting.pause(
-              "waiting until the route's verifier confirms it, and a node releases it")) {
+      while (routed.isVerifying(stage) && waiting.pause(describeWait(stage, id))) {
         stage = routed.stage();
       }
       return routed.payoutAt(stage);
     } catch (Refusal unlisted) {
       return new PayoutStatus(PayoutStatus.State.UNKNOWN, String.valueOf(unlisted.getMessage()));
     }
+  }
+
+  private static String describeWait(RoutedTransfer.Stage stage, MessageId id) {
+    return stage.waiting().filter(Payout::awaitsVerifier).isPresent()
+        ? "waiting until the route's verifier confirms it"
+        : "confirmed; waiting until a node releases it, or you run `mallard release " + id + "`";
   }
 
   private void printUnknown(String why) {
