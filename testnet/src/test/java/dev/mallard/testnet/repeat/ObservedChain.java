@@ -27,8 +27,10 @@ import java.util.stream.Collectors;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.crypto.Hash;
 import org.web3j.crypto.TransactionDecoder;
+import org.web3j.crypto.transaction.type.Transaction1559;
 import org.web3j.protocol.core.methods.response.Transaction;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -74,6 +76,11 @@ public interface ObservedChain {
     private final Set<String> underpriced = new HashSet<>();
 
     private String newestHash = "";
+    private BigInteger newestTip = BigInteger.ZERO;
+
+    /** The lowest tip to suggest, which is zero unless a pending transaction is underpriced. */
+    private volatile BigInteger tipMin = BigInteger.ZERO;
+
     private long block;
     private volatile boolean hasReceipts = true;
     private BigInteger emptyNonce;
@@ -115,11 +122,15 @@ public interface ObservedChain {
     @Override
     public void raiseFees() {
       underpriced.add(newestHash);
+      tipMin = newestTip.add(BigInteger.ONE);
     }
 
-    /** Adds one wei to the suggested tip for each underpriced transaction so far. */
+    /**
+     * Suggests a tip above that of the underpriced transaction. Anvil's own suggestion follows the
+     * newest block, so it may have fallen since the command read it.
+     */
     private byte[] withRaisedTip(String request, byte[] response) {
-      if (underpriced.isEmpty() || !request.contains(TIP)) {
+      if (tipMin.signum() == 0 || !request.contains(TIP)) {
         return response;
       }
       JsonMapper json = JsonMapper.shared();
@@ -128,8 +139,8 @@ public interface ObservedChain {
         for (JsonNode result : results.findParents("result")) {
           if (call.get("method").asString().equals(TIP)
               && call.get("id").equals(result.get("id"))) {
-            long tip = Long.decode(result.get("result").asString()) + underpriced.size();
-            ((ObjectNode) result).put("result", "0x" + Long.toHexString(tip));
+            BigInteger tip = Numeric.decodeQuantity(result.get("result").asString()).max(tipMin);
+            ((ObjectNode) result).put("result", Numeric.encodeQuantity(tip));
           }
         }
       }
@@ -150,6 +161,10 @@ public interface ObservedChain {
           .map(raw -> {
             var sent = TransactionDecoder.decode(raw);
             newestHash = Hash.sha3(raw);
+            newestTip =
+                sent.getTransaction() instanceof Transaction1559 dynamic
+                    ? dynamic.getMaxPriorityFeePerGas()
+                    : BigInteger.ZERO;
             if (isEmpty(sent.getValue(), sent.getData())) {
               emptyNonce = sent.getNonce();
               return "a block on " + url;
@@ -191,6 +206,7 @@ public interface ObservedChain {
 
     @Override
     public void includePending() throws IOException {
+      tipMin = BigInteger.ZERO;
       client.node().order("anvil_mine", 1);
       client.node().order("evm_setAutomine", true);
     }

@@ -8,15 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.Mallard;
 import dev.mallard.app.SendingCommand;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.fixture.Seeds;
+import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
+import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import dev.mallard.testnet.repeat.Interrupter.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +100,33 @@ final class RepeatedCommandsTest {
             random.nextInt(SAMPLED_ONE_IN) == 0
                 ? POINTS.get(random.nextInt(POINTS.size()))
                 : Point.NEVER);
+  }
+
+  /**
+   * The third transfer has the high tip that anvil suggested after the first one's replacement. The
+   * second one's original is mined in between, which lowers that suggestion again.
+   */
+  @Test
+  @Tag("system")
+  void aTransactionIsReplacedAlthoughAnvilsTipHasFallen() throws Exception {
+    Story transfers =
+        (folder, interrupter, commands) -> {
+          try (AnvilChain anvil = AnvilChain.start(new RsmId(71), 0, 1, 1, folder);
+              ChainClient client = anvil.client()) {
+            interrupter.observe(new ObservedChain.Evm(anvil.rpcUrl(), client));
+            commands.run(
+                ("key send 0x"
+                        + "5a".repeat(20)
+                        + " 0x"
+                        + "5b".repeat(20)
+                        + " 0x"
+                        + "5c".repeat(20))
+                    + (" --amount 1 --rpc " + anvil.rpcUrl() + Story.key(folder, "payer", 0)));
+          }
+        };
+    Iterator<Point> points =
+        List.of(Point.WHILE_UNDERPRICED, Point.WHILE_PENDING, Point.WHILE_UNDERPRICED).iterator();
+    assertEquals(3, tell(transfers, points::next).getFirst().transactions().size());
   }
 
   @TestFactory
