@@ -60,8 +60,16 @@ record Readers(Interrupter proxies, Path folder) {
   /** Enough for a follower to read all blocks, and to repeat a poll that has failed. */
   private static final int POLLS = 5;
 
-  String command(String line) throws Exception {
+  /** Runs a command, and undoes its changes to the chain files, so that it can run again. */
+  String command(String line, List<Path> files) throws Exception {
+    List<String> before = new ArrayList<>();
+    for (Path file : files) {
+      before.add(Files.readString(file));
+    }
     Interrupter.Result result = proxies.run(line);
+    for (int i = 0; i < files.size(); i++) {
+      Files.writeString(files.get(i), before.get(i));
+    }
     boolean isMismatch = line.startsWith("audit") && result.code() == 1;
     return result.out()
         + result.err()

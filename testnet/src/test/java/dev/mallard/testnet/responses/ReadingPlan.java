@@ -10,8 +10,9 @@ import java.util.Map;
  * Says where in a family's story each command is examined that only reads.
  *
  * @param reading those commands, by the story's command before which they run. FILES stands for
- *     that command's chain files, FIRST and LAST for one of them, ID for its first argument, and
- *     RPC for the first chain's endpoint. A command after "!" must fail without any change
+ *     that command's chain files, FIRST and LAST for one of them, ID for its first argument, ROUTE
+ *     and POOL for the first file's first listed route and gas pool, and RPC for the first chain's
+ *     endpoint. A command after "!" must fail without any change
  * @param exempt the commands that are not examined, with the reason for each
  */
 record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, String> exempt) {
@@ -39,6 +40,13 @@ record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, S
                   "run FIRST",
                   "run LAST",
                   "run LAST since its last command"),
+              "route cancel",
+              List.of("route status FILES", "route list ROUTE FILES", "route unlist ROUTE FILES"),
+              "gas-pool withdraw",
+              List.of(
+                  "gas-pool status FILES",
+                  "gas-pool list POOL FILES",
+                  "gas-pool unlist POOL FILES"),
               "council approve",
               List.of(
                   "council show FILES",
@@ -84,7 +92,8 @@ record ReadingPlan(Story story, Map<String, List<String>> reading, Map<String, S
               "uses only files",
               "status|doctor",
               "asks bridge nodes",
-              "(ledger|mirror|reconcile|gateway) .*|council (propose|approve|show)|migrate|sources"
+              "(ledger|mirror|reconcile|gateway|route|gas-pool) .*"
+                  + "|council (propose|approve|show)|migrate|sources"
                   + "|validator (authorize|rotate-key)|recover (report|run|status|unwind)",
               "does not serve Algorand",
               "init",

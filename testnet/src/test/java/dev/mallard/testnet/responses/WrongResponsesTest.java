@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.repeat.Interrupter;
@@ -182,21 +184,26 @@ final class WrongResponsesTest {
           }
           default -> {
             String filled = fill(reading, line, files);
-            examine(filled, reading.startsWith("! "), () -> readers.command(filled));
+            examine(filled, reading.startsWith("! "), () -> readers.command(filled, files));
           }
         }
       }
     }
-    examine(line, false, () -> readers.command(line + " --dry-run"));
+    examine(line, false, () -> readers.command(line + " --dry-run", files));
   }
 
   /** Replaces the placeholders that {@link ReadingPlan} describes. */
-  private String fill(String reading, String line, List<Path> files) {
+  private String fill(String reading, String line, List<Path> files) throws IOException {
     String filled =
         reading
             .replace("! ", "")
             .replace("RPC", "http://127.0.0.1:" + proxies.chains().getFirst().port())
             .replace("ID", line.split(" ", -1)[1]);
+    if (reading.contains("ROUTE") || reading.contains("POOL")) {
+      ListedApplications listed = ChainFile.read(files.getFirst()).applications();
+      var addresses = reading.contains("ROUTE") ? listed.routes() : listed.gasPools();
+      filled = filled.replaceAll("ROUTE|POOL", addresses.getFirst().toHex());
+    }
     return files.isEmpty()
         ? filled
         : filled
