@@ -1,4 +1,4 @@
-/** What the watcher reads and remembers of a token route's link. */
+/** Reads a token route's link for the watcher, and tracks its waiting payouts. */
 @NullMarked
 package dev.mallard.watch.route;
 

@@ -69,7 +69,7 @@ final class PoolOptions extends CommandSupport {
         .toList();
   }
 
-  /** Returns the only selected pool on a chain, whoever sponsors it. */
+  /** Returns the only selected pool on a chain, regardless of its sponsor. */
   PoolEnd select(RsmId chain) throws IOException {
     return only(chain, find(chain, List.of(key().evmAddress())));
   }

@@ -47,7 +47,7 @@ public final class PoolSetup {
   private final SequencedMap<RsmId, BridgeAddress> deployed = new LinkedHashMap<>();
 
   /**
-   * The sale that a sponsor asks for.
+   * The terms on which a sponsor wants to sell gas.
    *
    * @param rate the price of one of the destination's tokens, in the source's wei
    * @param caps in the destination's wei
