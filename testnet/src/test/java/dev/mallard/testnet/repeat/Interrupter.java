@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -90,7 +91,10 @@ public final class Interrupter implements AutoCloseable {
   /** Uses a folder that holds all files of the commands. In arguments, "./" stands for it. */
   public Interrupter(Path folder) {
     this.folder = folder;
-    this.previousState = System.getProperty(SendingCommand.STATE_PROPERTY, "");
+    this.previousState =
+        Objects.requireNonNull(
+            System.getProperty(SendingCommand.STATE_PROPERTY),
+            "without TemporaryState, later tests would keep their records in the home folder");
     System.setProperty(SendingCommand.STATE_PROPERTY, folder.resolve("state").toString());
   }
 
