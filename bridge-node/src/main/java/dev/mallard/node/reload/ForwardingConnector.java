@@ -42,7 +42,9 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Passes every call to another connector, and tells the calls that may block from the others. */
+/**
+ * Passes every call to another connector, through one method if it may block and another if not.
+ */
 public abstract class ForwardingConnector implements ChainConnector {
   /** Makes a call that does not block. */
   protected abstract <R> R get(Function<ChainConnector, R> call);
