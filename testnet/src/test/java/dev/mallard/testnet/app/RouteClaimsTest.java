@@ -7,6 +7,7 @@ import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.route.RouteContract;
@@ -18,11 +19,13 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -169,10 +172,65 @@ final class RouteClaimsTest {
   void anAccountWithoutGasIsToldHowToBuyIt(@TempDir Path folder) throws IOException {
     String id = failedTransfer();
     String key = TestCli.account(folder, "newcomer", 77);
+    String[] claim = ChainNetwork.words(withChains("claim", id, "--key", key, "--yes"));
+    String withoutPool = TestCli.runFailing(claim);
+    assertContains(withoutPool, "mallard key send");
+    assertFalse(withoutPool.contains("--only-gas"), withoutPool);
+    try (ListedContracts listed = new ListedContracts(network, A, B)) {
+      listed.pools(A, B);
+      assertContains(
+          TestCli.runFailing(claim),
+          "mallard transfer --only-gas 0.",
+          "--from " + A + " --to " + B);
+    }
+  }
+
+  @Test
+  void aUsedRouteThatOnlyTheSourceListsIsNamed(@TempDir Path folder) throws IOException {
+    link(RouteMode.ERC7802, ZERO);
+    ListedApplications listing = ChainFile.read(network.file(B)).applications();
+    new ListingFile(network.file(B)).write(ListedApplications.NONE);
+    assertContains(asHolder("claim"), "no open claim");
+
+    new ListingFile(network.file(B)).write(listing);
+    awaitStatus(send(), "failed");
+    new ListingFile(network.file(B)).write(ListedApplications.NONE);
+    String key = TestCli.account(folder, "admin", 0);
     assertContains(
-        TestCli.runFailing(ChainNetwork.words(withChains("claim", id, "--key", key, "--yes"))),
-        "mallard transfer --only-gas 0.",
-        "--from " + A + " --to " + B);
+        TestCli.runFailing(ChainNetwork.words(withChains("claim", "--key", key, "--yes"))),
+        source.contract().address().toHex() + " on chain " + A + " was not checked");
+  }
+
+  @Test
+  void aPayoutThatIsReleasedDuringTheReadIsPaid(@TempDir Path folder) throws IOException {
+    link(RouteMode.ERC7802, CAPACITY);
+    setPaused(destination, source, true);
+    String id = send();
+    awaitStatus(id, "payout-delayed");
+    setPaused(destination, source, false);
+    AtomicBoolean isReleased = new AtomicBoolean();
+    Path file =
+        withRule(
+            B,
+            call -> {
+              if (call.is("eth_getLogs") && !isReleased.getAndSet(true)) {
+                release();
+              }
+              return null;
+            },
+            folder);
+    assertContains(
+        network.asAdmin("claim", id, "--chain", network.file(A), "--chain", file),
+        id + " is paid to");
+    assertTrue(isReleased.get());
+  }
+
+  private void release() {
+    try {
+      destination.send(ZERO, destination.wrapper().release(ONE));
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   @Test
@@ -250,12 +308,18 @@ final class RouteClaimsTest {
 
   /** Returns a copy of a chain's file whose RPC refuses to search one contract's logs. */
   private static Path withoutLogs(long chain, String contract, Path folder) throws IOException {
-    DialectProxy rpc = network.newRpc(chain);
-    rpc.setRules(
-        List.of(call ->
+    return withRule(
+        chain,
+        call ->
             call.is("eth_getLogs") && call.params().encode().contains(contract)
                 ? DialectProxy.error(-32_000, "the index is damaged")
-                : null));
+                : null,
+        folder);
+  }
+
+  private static Path withRule(long chain, DialectProxy.Rule rule, Path folder) throws IOException {
+    DialectProxy rpc = network.newRpc(chain);
+    rpc.setRules(List.of(rule));
     Path copy = folder.resolve("copy.toml");
     ChainFile.read(network.file(chain)).withRpc(URI.create(rpc.url())).write(copy);
     return copy;

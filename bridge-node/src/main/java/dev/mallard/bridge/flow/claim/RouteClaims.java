@@ -1,5 +1,6 @@
 package dev.mallard.bridge.flow.claim;
 
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.TokenPlanner;
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Plan;
@@ -11,6 +12,7 @@ import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.flow.guide.GasQuote;
+import dev.mallard.bridge.flow.route.GasPoolPair;
 import dev.mallard.bridge.flow.route.RoutePair;
 import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.config.input.Amounts;
@@ -30,23 +32,30 @@ record RouteClaims(ClaimChains chains) {
     if (payer.isEmpty()) {
       return found;
     }
-    for (RoutePair pair :
-        RoutePair.between(chains.get(stream.source()), chains.get(stream.destination()))) {
+    for (RoutePort route : chains.get(stream.source()).routes()) {
       try {
-        found.addAll(own(pair, payer.get()));
+        found.addAll(own(route, stream, payer.get()));
       } catch (IOException unreadable) {
-        found.add(
-            new Claimable.Unknown(
-                chains.unchecked(pair.source().route(), stream.source(), unreadable)));
+        found.add(new Claimable.Unknown(chains.unchecked(route, stream.source(), unreadable)));
       }
     }
     return found;
   }
 
-  private List<Claimable> own(RoutePair pair, AccountAddress payer) throws IOException {
+  private List<Claimable> own(RoutePort route, StreamId stream, AccountAddress payer)
+      throws IOException {
     List<Claimable> found = new ArrayList<>();
-    for (RouteTransfer sent :
-        pair.source().route().sentBy(payer.address(), pair.destination().chain().id())) {
+    if (route.custody().isEmpty() || route.link(stream.destination()).isEmpty()) {
+      return found;
+    }
+    List<RouteTransfer> transfers = route.sentBy(payer.address(), stream.destination());
+    if (transfers.isEmpty()) {
+      return found;
+    }
+    RoutePair pair =
+        RoutePair.require(
+            route.address(), "it", chains.get(stream.source()), chains.get(stream.destination()));
+    for (RouteTransfer sent : transfers) {
       RoutedTransfer routed = new RoutedTransfer(pair, sent);
       if (routed.stage() instanceof RoutedTransfer.Unpaid) {
         found.add(reject(routed, Optional.empty()));
@@ -124,13 +133,18 @@ record RouteClaims(ClaimChains chains) {
     Currency currency = estimate.currency();
     BigInteger amount = GasQuote.withMargin(estimate.cost());
     StreamId stream = routed.id().stream();
+    RoutePair pair = routed.pair();
+    String purchase =
+        GasPoolPair.between(pair.source().chain(), pair.destination().chain()).isEmpty()
+            ? ""
+            : ", or buy gas from a listed gas pool with"
+                + (" `mallard transfer --only-gas " + Amounts.format(amount, currency.decimals()))
+                + (" --from " + stream.source() + " --to " + stream.destination() + "`");
     return new Claimable.Unaffordable(
-        ("account " + estimate.payer() + " on " + routed.pair().destination().chain().label())
+        ("account " + estimate.payer() + " on " + pair.destination().chain().label())
             + (" has " + currency.balance(estimate.balance()))
             + (" and needs " + currency.estimate(estimate.cost()) + " to claim " + routed.id())
-            + ": fund it with `mallard key send`, or buy gas from a listed gas pool with"
-            + (" `mallard transfer --only-gas " + Amounts.format(amount, currency.decimals()))
-            + (" --from " + stream.source() + " --to " + stream.destination() + "`"));
+            + (": fund it with `mallard key send`" + purchase));
   }
 
   private TokenPlanner destination(RoutedTransfer routed) throws IOException {

@@ -2,6 +2,7 @@ package dev.mallard.bridge.flow.route;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
@@ -56,6 +57,22 @@ public record RoutePair(End source, End destination) {
     return between(source, destination).stream()
         .filter(pair -> pair.source.route.address().equals(route))
         .findFirst();
+  }
+
+  /**
+   * Returns the pair of a route that has sent a transfer.
+   *
+   * @param name how the refusal names the route
+   * @throws Refusal if the route cannot be followed to the destination
+   */
+  public static RoutePair require(
+      BridgeAddress route, String name, Deployment source, Deployment destination)
+      throws IOException {
+    return at(route, source, destination)
+        .orElseThrow(() ->
+            new Refusal(
+                (name + " is not listed in the file of " + destination.label())
+                    + ", or not linked there: see `mallard route status`"));
   }
 
   /** Returns whether a route without a verifier would revert with {@code AboveLimit}. */

@@ -18,6 +18,9 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** A transfer that a listed route has sent. The records of its two chains give its stage. */
 public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
+  /** The payout and then the refund may each stop waiting during a read. */
+  private static final int READS_MAX = 3;
+
   /** How far a transfer has come. */
   public sealed interface Stage {
     /** Returns the payout or the refund that waits at this stage. */
@@ -79,14 +82,7 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
       return Optional.empty();
     }
     RoutePair pair =
-        RoutePair.between(source, destination).stream()
-            .filter(found -> found.source().route().address().equals(sender.get()))
-            .findAny()
-            .orElseThrow(() ->
-                new Refusal(
-                    ("the route of " + logged.id() + " is not listed in the file of ")
-                        + (destination.label()
-                            + ", or not linked there: see `mallard route status`")));
+        RoutePair.require(sender.get(), "the route of " + logged.id(), source, destination);
     return Optional.of(new RoutedTransfer(pair, RouteTransfer.of(logged.id(), payload.get())));
   }
 
@@ -94,15 +90,29 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
     return transfer.id();
   }
 
-  /** Reads the stage. Each Inbox is read before its route, which may then only be further ahead. */
   public Stage stage() throws IOException {
+    for (int read = 0; read < READS_MAX; read++) {
+      Optional<Stage> stage = readStage();
+      if (stage.isPresent()) {
+        return stage.get();
+      }
+    }
+    throw new IOException(
+        "the route's records of " + id() + " do not match its logs: an RPC may lag, so try again");
+  }
+
+  /**
+   * Returns empty if the payout stopped waiting during the read. Each Inbox is read before its
+   * route, which may then only be further ahead.
+   */
+  private Optional<Stage> readStage() throws IOException {
     boolean hasArrived = hasAccepted(pair.destination(), id());
     Progress arrival = pair.destination().route().progress(transfer);
     if (arrival.state() == State.PAID) {
-      return new Paid();
+      return Optional.of(new Paid());
     }
     if (arrival.payout() != 0) {
-      return new PayoutWaits(payout(pair.destination(), arrival));
+      return payout(pair.destination(), arrival).map(PayoutWaits::new);
     }
     Optional<MessageId> rejection =
         arrival.state() == State.REJECTED
@@ -112,15 +122,15 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
         rejection.isPresent() && !hasAccepted(pair.source(), rejection.get());
     Progress departure = pair.source().route().progress(transfer);
     if (departure.state() == State.REFUNDED) {
-      return new Refunded();
+      return Optional.of(new Refunded());
     }
     if (departure.payout() != 0) {
-      return new RefundWaits(payout(pair.source(), departure));
+      return payout(pair.source(), departure).map(RefundWaits::new);
     }
     if (isRejectionInFlight) {
-      return new Rejected(rejection.get());
+      return rejection.map(Rejected::new);
     }
-    return hasArrived ? new Unpaid() : new InFlight();
+    return Optional.of(hasArrived ? new Unpaid() : new InFlight());
   }
 
   /** Returns the state of the payout at a stage, if the Inbox has executed the transfer. */
@@ -160,16 +170,9 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
     return end.chain().inbox().stream(id.stream().source()).accepted().last() >= id.index();
   }
 
-  private Payout payout(RoutePair.End end, Progress record) throws IOException {
+  private Optional<Payout> payout(RoutePair.End end, Progress record) throws IOException {
     return end.route().payoutsOf(Payout.Selection.of(end.chain().id(), id())).stream()
         .filter(payout -> payout.key().longValue() == record.payout())
-        .findAny()
-        .orElseThrow(() ->
-            new IOException(
-                "the payout of "
-                    + id()
-                    + " on "
-                    + end.chain().label()
-                    + " has just changed: try again"));
+        .findAny();
   }
 }
