@@ -6,6 +6,7 @@ import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.Mallard;
@@ -22,6 +23,7 @@ import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
+import dev.mallard.testnet.signer.TestSafe;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,8 +31,10 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -51,6 +55,9 @@ final class RouteCommandsTest {
       "route deploy --lock 71=native --new 72=6 --name Coin --symbol CN";
   private static final String SALE =
       "gas-pool deploy --from 71 --to 72 --rate 2 --purchase-max 0.1 --daily-max 1 --fund 5";
+  private static final String GUARDIAN = "0x" + "61".repeat(20);
+  private static final String VERIFIER = "0x" + "62".repeat(20);
+  private static final String ROLES = " --guardian " + GUARDIAN + " --verifier " + VERIFIER;
 
   /** Code that returns the word 1 for any call. */
   private static final String ALWAYS_ONE = "0x600160005260206000f3";
@@ -239,6 +246,59 @@ final class RouteCommandsTest {
     assertEquals(nonces, nonces());
     asIssuer(deploy + 9).expect(0, "send 4 native tokens");
     read("route status").expect(0, "holds 7 native tokens; 2 native tokens may leave");
+  }
+
+  @Test
+  void theVerifierAndTheGuardianAreToppedUpOnEachChain() throws Exception {
+    String deploy = NATIVE_ROUTE + " --limit 0" + ROLES;
+    asIssuer(deploy + " --dry-run").expect(0, "has no gas on chain 72: add --fund AMOUNT");
+    asIssuer(deploy + " --fund=-1").expect(2, "negative");
+    String funded = deploy + " --fund 2 --fund 72=3";
+    Result planned =
+        asIssuer(funded + " --dry-run").expect(0, "top up the verifier " + VERIFIER + " to 3");
+    assertFalse(planned.text().contains("has no gas"), planned.text());
+    chains.a.rpc.order("anvil_setBalance", GUARDIAN, "0x" + tokens(1).toString(16));
+
+    asIssuer(funded).expect(0, "send 1 native token to the guardian", "The route is linked");
+    assertEquals(List.of(tokens(2), tokens(2), tokens(3), tokens(3)), roleBalances());
+    List<BigInteger> nonces = nonces();
+    asIssuer(funded).expect(0, "The route is linked");
+    assertEquals(nonces, nonces());
+
+    asIssuer("route roles --guardian " + VERIFIER).expect(0);
+    asIssuer(deploy + " --fund 4").expect(0, "to the guardian and verifier " + VERIFIER);
+    assertEquals(List.of(tokens(2), tokens(4), tokens(3), tokens(4)), roleBalances());
+  }
+
+  @Test
+  void aSafePaysTheRolesInItsOnlyBatchOfEachChain(@TempDir Path batches) throws Exception {
+    Map<Long, TestSafe> safes =
+        Map.of(71L, TestSafe.create(chains.a.client), 72L, TestSafe.create(chains.b.client));
+    String safe = safes.get(71L).address;
+    String deploy = "route deploy --lock 71=native --reserve 72=5 --limit 0 --fund 2" + ROLES;
+    asIssuer(deploy + " --issuer " + safe).expect(0, "must finish the set-up");
+    assertEquals(Collections.nCopies(4, BigInteger.ZERO), roleBalances());
+
+    String export = deploy + " --yes --export " + batches + " --account " + safe;
+    read(export).expect(75);
+    read(export).expect(75, "is outstanding");
+    try (Stream<Path> written = Files.list(batches)) {
+      for (Path file : written.toList()) {
+        safes.get(JsonMapper.shared().readTree(file).get("chainId").asLong()).execute(file);
+      }
+    }
+    read(export).expect(0, "The route is linked");
+    assertEquals(Collections.nCopies(4, tokens(2)), roleBalances());
+    asIssuer(NATIVE_ROUTE + " --limit 1 --fund 1 --dry-run --guardian " + safe)
+        .expect(0, "which is a contract");
+  }
+
+  private static List<BigInteger> roleBalances() throws IOException {
+    return List.of(
+        chains.a.client.balance(GUARDIAN),
+        chains.a.client.balance(VERIFIER),
+        chains.b.client.balance(GUARDIAN),
+        chains.b.client.balance(VERIFIER));
   }
 
   @Test

@@ -32,7 +32,8 @@ final class RoleChecks {
   }
 
   /** Warns of a guardian or a verifier that could not pay for its transactions. */
-  static void warnOfUnfunded(CommandSupport command, DeployedChain chain, RouteRoles roles)
+  static void warnOfUnfunded(
+      CommandSupport command, DeployedChain chain, RouteRoles roles, String remedy)
       throws IOException {
     Map<String, Optional<BridgeAddress>> holders =
         new TreeMap<>(Map.of("guardian", roles.guardian(), "verifier", roles.verifier()));
@@ -42,7 +43,7 @@ final class RoleChecks {
           && new EvmRoles(chain).inspect(AccountAddress.of(holder.get())).lacksFunds()) {
         command.warn(
             ("the " + role.getKey() + " " + Eip55.checksummed(holder.get()) + " has no gas on ")
-                + (chainLabel(chain.id()) + ": fund it with `mallard key send`"));
+                + (chainLabel(chain.id()) + ": " + remedy));
       }
     }
   }

@@ -131,6 +131,13 @@ final class RouteDeployCommand extends BaseCommand {
       description = "The account with which `mallard watch` confirms the payouts above the limit.")
   private List<String> verifiers = List.of();
 
+  @Option(
+      names = "--fund",
+      paramLabel = "[CHAIN=]AMOUNT",
+      description =
+          "Top up the guardian's and the verifier's accounts to this many native tokens on each chain, for gas. The issuer pays. With CHAIN, only there. May be repeated.")
+  private List<String> funds = List.of();
+
   @Mixin private NomineeCheck nominees = new NomineeCheck();
   @Mixin private ChainOptions files = new ChainOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -141,7 +148,14 @@ final class RouteDeployCommand extends BaseCommand {
     AccountKey key = files.account(options);
     RouteSetup setup = RouteSetup.prepare(files.chains(), request, key, this::println, this::warn);
     files.requireWritable(setup.routeChains());
-    checkRoles(setup.newRoles(), key.evmAddress());
+    checkIssuers(setup.newRoles(), key.evmAddress());
+    for (Map.Entry<RsmId, RouteRoles> one : setup.unfundedRoles().entrySet()) {
+      RoleChecks.warnOfUnfunded(
+          this,
+          files.chains().open(one.getKey()),
+          one.getValue(),
+          "add --fund AMOUNT to this command");
+    }
     try {
       return deploy(setup, key.evmAddress());
     } finally {
@@ -221,14 +235,14 @@ final class RouteDeployCommand extends BaseCommand {
   }
 
   /** A mistyped issuer could never link or resume the route. It can replace the other holders. */
-  private void checkRoles(Map<RsmId, RouteRoles> roles, BridgeAddress account) throws IOException {
+  private void checkIssuers(Map<RsmId, RouteRoles> roles, BridgeAddress account)
+      throws IOException {
     PerChain<String> typed = files.perChain("--issuer", issuers, Function.identity());
     for (Map.Entry<RsmId, RouteRoles> one : roles.entrySet()) {
       DeployedChain chain = files.chains().open(one.getKey());
       if (!one.getValue().issuer().equals(account)) {
         RoleChecks.verifyOwner(nominees, chain, "issuer", typed.on(chain.id()).orElseThrow());
       }
-      RoleChecks.warnOfUnfunded(this, chain, one.getValue());
     }
   }
 
@@ -259,7 +273,9 @@ final class RouteDeployCommand extends BaseCommand {
               text.contains("=") ? OptionalInt.of(decimals(text)) : OptionalInt.empty()));
     }
     for (String text : reserves) {
-      ends.add(new RouteRequest.Reserve(chainOf("--reserve", text), reserveWei(text)));
+      ends.add(
+          new RouteRequest.Reserve(
+              chainOf("--reserve", text), wei("--reserve", valueOf("--reserve", text))));
     }
     require(
         !ends.isEmpty() || existing != null,
@@ -290,7 +306,8 @@ final class RouteDeployCommand extends BaseCommand {
         limits.parse(files),
         files.accounts("--issuer", issuers),
         files.accounts("--guardian", guardians),
-        files.accounts("--verifier", verifiers));
+        files.accounts("--verifier", verifiers),
+        files.perChain("--fund", funds, text -> wei("--fund", text)));
   }
 
   private RsmId chainOf(String option, String text) throws IOException {
@@ -326,11 +343,11 @@ final class RouteDeployCommand extends BaseCommand {
     return Integer.parseInt(number);
   }
 
-  private BigInteger reserveWei(String text) {
+  private BigInteger wei(String option, String text) {
     try {
-      return Amounts.toWei(files.amount("--reserve", valueOf("--reserve", text)));
+      return Amounts.toWei(files.amount(option, text));
     } catch (IllegalArgumentException invalid) {
-      throw usageError("--reserve '" + text + "': " + invalid.getMessage());
+      throw usageError(option + " '" + text + "': " + invalid.getMessage());
     }
   }
 }

@@ -83,7 +83,11 @@ final class RouteRolesCommand extends BaseCommand {
     if (issuer != null && !wanted.issuer().equals(end.roles().issuer())) {
       RoleChecks.verifyOwner(nominees, end.chain(), "issuer", issuer);
     }
-    RoleChecks.warnOfUnfunded(this, end.chain(), wanted);
+    RoleChecks.warnOfUnfunded(
+        this,
+        end.chain(),
+        wanted,
+        "fund it with `mallard key send`, or afterwards on all chains by repeating `mallard route deploy` with --fund AMOUNT");
     if (wanted.verifier().isPresent() || end.roles().verifier().isEmpty()) {
       return;
     }

@@ -251,6 +251,44 @@ public final class Wallet implements TransactionPort.Payer {
         });
   }
 
+  /**
+   * Returns a step that sends an account the native tokens that it lacks to reach a balance.
+   *
+   * @param recipient describes the account in the plan
+   */
+  public Step topUp(BridgeAddress funded, BigInteger target, String recipient) throws IOException {
+    String account = funded.toHex();
+    BigInteger missing = target.subtract(chain.balance(account)).max(BigInteger.ZERO);
+    return new Step(
+        "send " + chain.currency().exact(missing) + " to " + recipient,
+        chain.transferGas(account),
+        () -> chain.balance(account).compareTo(target) >= 0,
+        () -> fund(account, target, missing),
+        missing,
+        List.of(),
+        "");
+  }
+
+  /** Another command's payment may have arrived since planning, or may take this one's nonce. */
+  private void fund(String account, BigInteger target, BigInteger paymentMax) throws IOException {
+    awaitEarlier();
+
+    BigInteger before = chain.balance(account);
+    BigInteger missing = target.subtract(before).min(paymentMax);
+    if (missing.signum() <= 0) {
+      return;
+    }
+    if (isSafe()) {
+      Runner.export(new EvmTransactions(this, chain), template(chain, account, missing, "0x"));
+      return;
+    }
+    Step.Check hasRisen = () -> chain.balance(account).compareTo(before) > 0;
+    boolean isSent = chain.transactUnless(hasRisen, this, account, missing, "0x").isPresent();
+    if (!isSent && chain.balance(account).compareTo(target) < 0) {
+      throw new IOException("the balance has changed meanwhile: repeat the command");
+    }
+  }
+
   boolean maySendUnrecorded() {
     return key instanceof UnrecordedKey;
   }
@@ -281,8 +319,8 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Returns a transaction plan with the given steps, whose gas this account pays. The steps must
-   * not transfer native tokens.
+   * Returns a transaction plan with the given steps, whose gas this account pays. A step that
+   * transfers native tokens must give their amount as {@link Step#sent}.
    */
   public Plan plan(List<Step> steps) {
     return new Plan(this, BigInteger.ZERO, steps);

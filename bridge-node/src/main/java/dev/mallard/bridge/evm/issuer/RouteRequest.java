@@ -25,6 +25,7 @@ import java.util.OptionalInt;
  * @param namedByAddress those of its contracts whose own address the user has given
  * @param name that of new tokens; empty for the existing token's
  * @param issuers without a value, the acting account
+ * @param funds the balance in wei to which the guardian and the verifier are topped up
  */
 public record RouteRequest(
     List<End> ends,
@@ -35,7 +36,8 @@ public record RouteRequest(
     Limits limits,
     PerChain<BridgeAddress> issuers,
     PerChain<BridgeAddress> guardians,
-    PerChain<BridgeAddress> verifiers) {
+    PerChain<BridgeAddress> verifiers,
+    PerChain<BigInteger> funds) {
 
   /** How the route holds the token on one chain. */
   public sealed interface End {

@@ -55,6 +55,8 @@ public final class RouteSetup {
   /** The links that are missing between connected chains. */
   private final List<Link> links = new ArrayList<>();
 
+  private final Map<RsmId, RoleFunding> funding = new LinkedHashMap<>();
+
   private record Link(RsmId chain, RsmId remote, Rate rate) {}
 
   private RouteSetup(
@@ -98,6 +100,7 @@ public final class RouteSetup {
     if (!setup.links.isEmpty()) {
       setup.requireOwn(route);
     }
+    setup.findFunding();
     return setup;
   }
 
@@ -444,6 +447,28 @@ public final class RouteSetup {
     }
   }
 
+  private void findFunding() throws IOException {
+    for (RsmId chain : request.funds().specific().keySet()) {
+      if (!roles.containsKey(chain)) {
+        throw new Refusal(
+            "--fund names " + chainLabel(chain) + ", which is not a chain of the route");
+      }
+    }
+    for (RsmId chain : roles.keySet()) {
+      BigInteger target = request.funds().on(chain).orElse(BigInteger.ZERO);
+      if (target.signum() > 0) {
+        funding.put(chain, RoleFunding.of(chains, chain, rolesOn(chain), target, warnings));
+      }
+    }
+  }
+
+  /** Returns the roles on the chains where the request funds no account. */
+  public Map<RsmId, RouteRoles> unfundedRoles() {
+    Map<RsmId, RouteRoles> unfunded = new LinkedHashMap<>(roles);
+    unfunded.keySet().removeAll(funding.keySet());
+    return unfunded;
+  }
+
   private RouteRoles rolesOn(RsmId chain) {
     return Objects.requireNonNull(roles.get(chain));
   }
@@ -496,6 +521,12 @@ public final class RouteSetup {
                 + ", link "
                 + chainLabel(link.remote())
                 + " permanently"));
+    for (Map.Entry<RsmId, RoleFunding> one : funding.entrySet()) {
+      String balance = chains.file(one.getKey()).currency().exact(one.getValue().target());
+      for (String recipient : one.getValue().recipients().values()) {
+        steps.add("on " + chainLabel(one.getKey()) + ", top up " + recipient + " to " + balance);
+      }
+    }
     for (RouteRequest.End end : request.ends()) {
       if (end instanceof RouteRequest.Reserve reserve && reserve.wei().signum() > 0) {
         steps.add(
@@ -525,6 +556,11 @@ public final class RouteSetup {
         steps.add(
             end.link(
                 wallet, Objects.requireNonNull(route.byChain().get(link.remote())), link.rate()));
+      }
+      // A payment to the reserve ends a Safe's batch, so it comes last.
+      RoleFunding gas = funding.get(end.id());
+      if (gas != null) {
+        steps.addAll(gas.steps(wallet));
       }
       for (RouteRequest.End asked : request.ends()) {
         if (asked instanceof RouteRequest.Reserve reserve && reserve.chain().equals(end.id())) {

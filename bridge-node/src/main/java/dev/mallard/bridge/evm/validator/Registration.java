@@ -409,38 +409,8 @@ public final class Registration implements RegistryPlanner {
    */
   @Override
   public Plan planFunding(BridgeAddress funded, BigInteger wei) throws IOException {
-    String account = funded.toHex();
-    BigInteger missing = wei.subtract(chain.balance(account)).max(BigInteger.ZERO);
-    Step fund =
-        new Step(
-            "send "
-                + chain.currency().exact(missing)
-                + " to "
-                + account
-                + ", which pays for deliveries",
-            chain.transferGas(account),
-            () -> chain.balance(account).compareTo(wei) >= 0,
-            () -> fund(account, wei, missing));
-    return new Plan(owner, missing, List.of(fund));
-  }
-
-  /**
-   * Tops up the key's account. Another command's payment may have arrived since planning, or may
-   * take this payment's nonce.
-   */
-  private void fund(String account, BigInteger target, BigInteger paymentMax) throws IOException {
-    owner.awaitEarlier();
-
-    BigInteger before = chain.balance(account);
-    BigInteger missing = target.subtract(before).min(paymentMax);
-    if (missing.signum() <= 0) {
-      return;
-    }
-    Step.Check hasRisen = () -> chain.balance(account).compareTo(before) > 0;
-    boolean isSent = chain.transactUnless(hasRisen, owner, account, missing, "0x").isPresent();
-    if (!isSent && chain.balance(account).compareTo(target) < 0) {
-      throw new IOException("the balance has changed meanwhile: repeat the command");
-    }
+    Step fund = owner.topUp(funded, wei, funded.toHex() + ", which pays for deliveries");
+    return owner.plan(List.of(fund));
   }
 
   private String describeBond(BigInteger wei) {
