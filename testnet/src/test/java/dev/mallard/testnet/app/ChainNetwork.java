@@ -23,13 +23,13 @@ import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import io.netty.channel.Channel;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +44,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Any number of anvil chains and their validators, set up and run through the commands. */
 final class ChainNetwork implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ChainNetwork.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final Path folder;
@@ -67,12 +70,13 @@ final class ChainNetwork implements AutoCloseable {
   }
 
   private void mine() {
-    try {
-      for (long id : chains.keySet()) {
+    for (long id : chains.keySet()) {
+      try {
         mine(id);
+      } catch (IOException failure) {
+        // An exception would cancel all later blocks, on every chain.
+        LOG.warn("chain {} did not mine a block: {}", id, failure.toString());
       }
-    } catch (IOException stopped) {
-      throw new UncheckedIOException(stopped);
     }
   }
 
@@ -96,6 +100,22 @@ final class ChainNetwork implements AutoCloseable {
   synchronized void reorganize(long chain, int depth) throws IOException {
     chains.get(chain).rpc().order("evm_increaseTime", 5);
     chains.get(chain).rpc().order("anvil_reorg", depth, List.of());
+  }
+
+  /** Saves the state of every chain between two blocks, and returns the snapshots' IDs by chain. */
+  synchronized Map<Long, String> snapshot() throws IOException {
+    Map<Long, String> snapshots = new HashMap<>();
+    for (long id : chains.keySet()) {
+      snapshots.put(id, rpc(id).ask("evm_snapshot"));
+    }
+    return snapshots;
+  }
+
+  /** Restores the chains' snapshots while no block is being mined. */
+  synchronized void revert(Map<Long, String> snapshots) throws IOException {
+    for (Map.Entry<Long, String> snapshot : snapshots.entrySet()) {
+      rpc(snapshot.getKey()).order("evm_revert", snapshot.getValue());
+    }
   }
 
   long height(long chain) throws IOException {

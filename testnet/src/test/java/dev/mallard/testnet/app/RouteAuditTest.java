@@ -31,7 +31,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +60,7 @@ final class RouteAuditTest {
 
   @TempDir Path folder;
   private final Chains chains = new Chains(Access.COMMAND);
-  private final Map<Long, String> snapshots = new HashMap<>();
+  private Map<Long, String> snapshots;
   private final List<TestRoute> listed = new ArrayList<>();
   private TestRoute lock;
   private TestRoute six;
@@ -78,9 +77,7 @@ final class RouteAuditTest {
 
   @BeforeEach
   void deploy() throws IOException {
-    for (long chain : List.of(A, B, C)) {
-      snapshots.put(chain, net.network.rpc(chain).ask("evm_snapshot"));
-    }
+    snapshots = net.network.snapshot();
     lock = deploy(A, RouteMode.LOCK, 18);
     six = deploy(B, RouteMode.ERC7802, 6);
   }
@@ -88,9 +85,7 @@ final class RouteAuditTest {
   @AfterEach
   void revert() throws IOException {
     chains.close();
-    for (long chain : List.of(A, B, C)) {
-      net.network.rpc(chain).order("evm_revert", snapshots.get(chain));
-    }
+    net.network.revert(snapshots);
   }
 
   private TestRoute deploy(long chain, RouteMode mode, int decimals) throws IOException {

@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +65,7 @@ final class RouteWatchTest {
 
   @TempDir Path folder;
   private final Chains chains = new Chains(Access.COMMAND);
-  private final Map<Long, String> snapshots = new HashMap<>();
+  private Map<Long, String> snapshots;
   private SteppedWatcher watcher;
   private Instant now;
   private TestRoute lock;
@@ -85,8 +84,8 @@ final class RouteWatchTest {
   /** Each test forges entries, so each begins with the chains as they were connected. */
   @BeforeEach
   void deploy() throws Exception {
+    snapshots = net.network.snapshot();
     for (long chain : List.of(A, B)) {
-      snapshots.put(chain, net.network.rpc(chain).ask("evm_snapshot"));
       fund(chain, "0x" + "1".repeat(17));
     }
     net.deliver(A, B);
@@ -102,9 +101,7 @@ final class RouteWatchTest {
       watcher.close();
     }
     chains.close();
-    for (long chain : List.of(A, B)) {
-      net.network.rpc(chain).order("evm_revert", snapshots.get(chain));
-    }
+    net.network.revert(snapshots);
   }
 
   private static void fund(long chain, String wei) throws IOException {
