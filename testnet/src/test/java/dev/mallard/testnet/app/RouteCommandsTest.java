@@ -200,12 +200,14 @@ final class RouteCommandsTest {
   @Test
   void detectsEachStandardAndNamesTheCallThatGrantsMinting() throws Exception {
     Path file = bridge.b.file();
-    Map<IssuerTokens.Token, String> grants =
-        Map.of(
-            IssuerTokens.fiatToken(file), "configureMinter(ROUTE, 10e6)",
-            IssuerTokens.xErc20(file, 8), "setLimits(ROUTE, 10e8, 10e8)",
-            IssuerTokens.erc7802(file, 18), "let ROUTE call crosschainMint and crosschainBurn");
-    for (var grant : grants.entrySet()) {
+    List<Map.Entry<IssuerTokens.Token, String>> grants =
+        List.of(
+            Map.entry(IssuerTokens.fiatToken(file), "configureMinter(ROUTE, 10e6)"),
+            Map.entry(IssuerTokens.xErc20(file, 8), "setLimits(ROUTE, 10e8, 10e8)"),
+            Map.entry(
+                IssuerTokens.erc7802(file, 18),
+                "let ROUTE call crosschainMint and crosschainBurn"));
+    for (var grant : grants) {
       restoreFiles();
       IssuerTokens.Token token = grant.getKey();
       Result deployed =
