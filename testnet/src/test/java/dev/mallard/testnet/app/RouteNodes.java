@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -60,14 +61,17 @@ final class RouteNodes implements AutoCloseable {
       lock.send(ZERO, lock.wrapper().setPaused(mint.chain().number(), isPaused));
     }
 
-    /** Rejects a transfer on the destination, as {@code mallard claim} does. */
-    void reject(String id) throws IOException {
+    /** Rejects a transfer as {@code mallard claim} does, and returns the rejection's message ID. */
+    String reject(String id) throws IOException {
       BigInteger from = lock.chain().number();
       BigInteger index = new BigInteger(id.substring(id.lastIndexOf('-') + 1));
       String sender = lock.chain().wallet().address();
-      mint.send(
-          callView(mint.wrapper().quoteRejection(from)),
-          mint.wrapper().reject(from, index, SENT, sender, BOB.toHex(), ZERO));
+      var receipt =
+          mint.send(
+              callView(mint.wrapper().quoteRejection(from)),
+              mint.wrapper().reject(from, index, SENT, sender, BOB.toHex(), ZERO));
+      BigInteger rejection = Outbox.getSentEvents(receipt).getFirst().index;
+      return mint.chain().number() + "-" + from + "-" + rejection;
     }
 
     BigInteger received() throws IOException {

@@ -28,6 +28,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -83,7 +84,7 @@ final class RouteStatusTest {
       awaitStatus(node, held, "payout-delayed", "delivered");
     }
     assertEquals(RECEIVED.multiply(TWO), limited.received());
-    assertEquals(0, metric("mallard_payouts_due"));
+    nodes.destination.await("no payout to be due", () -> metric("mallard_payouts_due") == 0);
 
     paused.pausePayouts(false);
     nodes.network.advanceTime(Duration.ofMinutes(2));
@@ -154,13 +155,14 @@ final class RouteStatusTest {
       assertNeedsClaim(node, cancelled, "cancelled");
     }
 
-    closed.reject(expired);
-    paused.reject(cancelled);
+    List<String> rejections = new ArrayList<>();
+    rejections.add(closed.reject(expired));
+    rejections.add(paused.reject(cancelled));
     assertFalse(awaitClaim(expired, "refunded", "refunded").path("transfer").has("wasDelayed"));
     awaitClaim(cancelled, "cancelled", "refunded");
 
     closed.pauseRefunds(true);
-    closed.reject(failed);
+    rejections.add(closed.reject(failed));
     awaitClaim(failed, "refund-delayed", "delayed");
     for (Node node : nodes.both()) {
       assertWaits(
@@ -175,14 +177,12 @@ final class RouteStatusTest {
     assertEquals(
         ZERO,
         closed.lock().chain().balance(BridgeAddress.ZERO, closed.lock().contract().address()));
-    assertFalse(
-        nodes
-            .source
-            .get("/v1/messages?stream=" + nodes.destinationId + "-" + nodes.sourceId)
-            .path("messages")
-            .valueStream()
-            .anyMatch(message -> message.has("transfer")),
-        "a rejection is no transfer");
+    String stream = "/v1/messages?stream=" + nodes.destinationId + "-" + nodes.sourceId;
+    nodes.source.await(
+        rejections + " to be listed",
+        () -> nodes.source.get(stream).findValuesAsString("id").containsAll(rejections));
+    assertEquals(
+        List.of(), nodes.source.get(stream).findValues("transfer"), "a rejection is no transfer");
   }
 
   @Test
@@ -217,6 +217,7 @@ final class RouteStatusTest {
 
   /** Returns whether a pause holds a transfer's tokens, and whether the verifier does. */
   private static List<Boolean> holdOf(Node node, String id) throws IOException {
+    await(node, id, "found on its source", seen -> seen.has("sourceTransaction"));
     JsonNode details = node.get("/v1/messages/" + id + "/details");
     assertTrue(details.has("held"), details::toString);
     return List.of(
@@ -318,10 +319,14 @@ final class RouteStatusTest {
         nodes.both().stream()
             .map(node ->
                 await(
-                    node, id, claim, seen -> seen.at("/transfer/claim").asString("").equals(claim)))
+                    node,
+                    id,
+                    status + " with the claim " + claim,
+                    seen ->
+                        statusOf(seen).equals(status)
+                            && seen.at("/transfer/claim").asString("").equals(claim)))
             .toList();
     for (JsonNode message : messages) {
-      assertEquals(status, statusOf(message), message::toString);
       assertFalse(message.path("waitsOn").asString("").contains("mallard claim"));
     }
     return messages.getFirst();
@@ -340,6 +345,7 @@ final class RouteStatusTest {
     return route.contract().address().toHex();
   }
 
+  /** Returns a gauge of the destination's node, or NaN while the node does not export it. */
   private static double metric(String name) throws IOException {
     byte[] text = nodes.destination.api().withHeader("accept", "text/plain").getOrThrow("/metrics");
     return new String(text, StandardCharsets.UTF_8)
@@ -347,6 +353,6 @@ final class RouteStatusTest {
         .filter(line -> line.startsWith(name + "{"))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .findFirst()
-        .orElseThrow();
+        .orElse(Double.NaN);
   }
 }
