@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.keys.BridgeKey;
@@ -131,6 +132,20 @@ final class ChainNetwork implements AutoCloseable {
     for (long id : chains.keySet()) {
       chains.get(id).rpc().order("evm_increaseTime", time.toSeconds());
       mine(id);
+    }
+  }
+
+  /**
+   * Advances all chains into a chain's next UTC day if its present one ends within ten minutes. A
+   * gas pool's daily caps renew at midnight, which must not fall into a test that uses them up.
+   */
+  void skipNearMidnight(long chain) throws IOException {
+    long day = Duration.ofDays(1).toSeconds();
+    try (ChainClient client = ChainClient.connect(chains.get(chain).url())) {
+      Duration left = Duration.ofSeconds(day - client.blocks().latest().timestampSeconds() % day);
+      if (left.toMinutes() < 10) {
+        advanceTime(left.plusSeconds(1));
+      }
     }
   }
 

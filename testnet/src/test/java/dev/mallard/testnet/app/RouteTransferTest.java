@@ -216,6 +216,7 @@ final class RouteTransferTest {
 
   @Test
   void gasAloneIsBoughtOnceForAKeyAndWithinTheDailyCap() throws IOException {
+    network.skipNearMidnight(B);
     List<Pool> pools = listed.pools(A, B);
     Pool payer = pools.getLast();
     payer.send(payer.wrapper().setCaps(payer.remote(), ETHER, ETHER));
