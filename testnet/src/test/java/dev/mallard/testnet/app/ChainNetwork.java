@@ -157,6 +157,27 @@ final class ChainNetwork implements AutoCloseable {
     }
   }
 
+  /**
+   * Deploys chains with one validator each, and connects the first chain with each of the others.
+   *
+   * @return the stopped nodes in the chains' order; the first serves the second chain, and the
+   *     others serve the first
+   */
+  List<Node> deployConnected(long first, long... others) throws IOException {
+    deploy(first);
+    deploy(others);
+    List<Node> joined = new ArrayList<>(List.of(join(first, others[0])));
+    for (long other : others) {
+      joined.add(join(other, first));
+      connect(first, other);
+    }
+    return joined;
+  }
+
+  void connect(long one, long other) {
+    asAdmin("connect", file(one), file(other));
+  }
+
   Path file(long chain) {
     return folder.resolve(chain + ".toml");
   }

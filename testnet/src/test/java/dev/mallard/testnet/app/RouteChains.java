@@ -43,7 +43,7 @@ final class RouteChains implements AutoCloseable {
     }
     for (int i = 0; i < ids.length; i++) {
       for (int j = i + 1; j < ids.length; j++) {
-        network.asAdmin("connect", network.file(ids[i]), network.file(ids[j]));
+        network.connect(ids[i], ids[j]);
       }
     }
   }

@@ -59,12 +59,10 @@ final class RouteClaimsTest {
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     network = new ChainNetwork(folder);
-    network.deploy(A, B);
-    node = network.join(A, B);
-    ChainNetwork.Node other = network.join(B, A);
-    network.asAdmin("connect", network.file(A), network.file(B));
+    List<ChainNetwork.Node> nodes = network.deployConnected(A, B);
+    node = nodes.getFirst();
     node.start();
-    other.start();
+    nodes.getLast().start();
   }
 
   @AfterAll

@@ -44,10 +44,7 @@ final class RouteContractTest {
   @BeforeAll
   static void connect(@TempDir Path folder) throws IOException {
     network = new ChainNetwork(folder);
-    network.deploy(A.value(), B.value());
-    network.join(A.value(), B.value());
-    network.join(B.value(), A.value());
-    network.asAdmin("connect", network.file(A.value()), network.file(B.value()));
+    network.deployConnected(A.value(), B.value());
   }
 
   @AfterAll

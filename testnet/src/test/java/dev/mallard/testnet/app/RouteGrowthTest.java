@@ -40,11 +40,9 @@ final class RouteGrowthTest {
   @Test
   void aLaterChainIsLinkedWithEachConnectedOne(@TempDir Path folder) throws IOException {
     try (ChainNetwork network = new ChainNetwork(folder)) {
-      network.deploy(A, B, C);
-      network.join(A, B);
-      network.join(B, A);
+      network.deployConnected(A, B);
+      network.deploy(C);
       network.join(C, A);
-      network.asAdmin("connect", network.file(A), network.file(B));
       String token = IssuerTokens.erc7802(network.file(A), 18).address().toHex();
       String first =
           "route deploy --dir " + folder + " --limit 500 --lock " + A + "=" + token + " --new " + B;
@@ -55,11 +53,11 @@ final class RouteGrowthTest {
           TestCli.runFailing(
               (third + " --yes --key " + folder.resolve("admin.json")).split(" ", -1)),
           "chain " + C + " is connected with none");
-      network.asAdmin("connect", network.file(A), network.file(C));
+      network.connect(A, C);
       assertContains(run(network, third), "chain " + B + " and chain " + C + " are not connected");
       assertEquals(List.of(2, 1, 1), linkCounts(folder));
 
-      network.asAdmin("connect", network.file(B), network.file(C));
+      network.connect(B, C);
       assertContains(
           TestCli.run("route", "status", "--dir", folder.toString()), "connected, but not linked");
       run(network, first + " --new " + C + "=6");
@@ -107,7 +105,8 @@ final class RouteGrowthTest {
               "First",
               "--publish",
               webRoot);
-      assertContains(published, "release 0.4.0");
+      // The warning names the last release without listings, which later releases do not change.
+      assertContains(published, "release 0.4.0 cannot read it");
       assertEquals(listed, ChainFile.read(webRoot.resolve(A + ".toml")).applications());
 
       String sources =
@@ -125,12 +124,7 @@ final class RouteGrowthTest {
   @Test
   void listedContractsOfAnotherRouteOrIssuerAreNotLinked(@TempDir Path folder) throws IOException {
     try (ChainNetwork network = new ChainNetwork(folder)) {
-      network.deploy(A, B, C);
-      network.join(A, B);
-      network.join(B, A);
-      network.join(C, A);
-      network.asAdmin("connect", network.file(A), network.file(B));
-      network.asAdmin("connect", network.file(A), network.file(C));
+      network.deployConnected(A, B, C);
       BridgeAddress token = IssuerTokens.erc7802(network.file(A), 18).address();
       try (TestRoute lock = TestRoute.deploy(network.file(A), RouteMode.LOCK, token, 18);
           TestRoute foreign = TestRoute.deploy(network.file(C), RouteMode.ERC7802, NATIVE, 18);

@@ -83,10 +83,9 @@ final class RouteNodes implements AutoCloseable {
     this.sourceId = sourceId;
     this.destinationId = destinationId;
     network = new ChainNetwork(folder);
-    network.deploy(sourceId, destinationId);
-    source = network.join(sourceId, destinationId);
-    destination = network.join(destinationId, sourceId);
-    network.asAdmin("connect", network.file(sourceId), network.file(destinationId));
+    List<ChainNetwork.Node> nodes = network.deployConnected(sourceId, destinationId);
+    source = nodes.getFirst();
+    destination = nodes.getLast();
     source.start();
     destination.start();
   }

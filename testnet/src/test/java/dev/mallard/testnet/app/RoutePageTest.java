@@ -22,9 +22,7 @@ final class RoutePageTest {
     BrowserTests tests = new BrowserTests(folder);
     try (ChainNetwork network = new ChainNetwork(folder);
         ListedContracts listed = new ListedContracts(network, A, B)) {
-      network.deploy(A, B);
-      List<ChainNetwork.Node> nodes = List.of(network.join(A, B), network.join(B, A));
-      network.asAdmin("connect", network.file(A), network.file(B));
+      List<ChainNetwork.Node> nodes = network.deployConnected(A, B);
       ListedContracts.link(
           listed.route(A, RouteMode.LOCK, BridgeAddress.ZERO, 0),
           listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));

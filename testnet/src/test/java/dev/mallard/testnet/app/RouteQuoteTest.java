@@ -64,12 +64,7 @@ final class RouteQuoteTest {
   @BeforeAll
   static void connect(@TempDir Path folder) throws IOException {
     network = new ChainNetwork(folder);
-    network.deploy(A, B, C);
-    network.join(A, B);
-    network.join(B, A);
-    network.join(C, B);
-    network.asAdmin("connect", network.file(A), network.file(B));
-    network.asAdmin("connect", network.file(B), network.file(C));
+    network.deployConnected(B, A, C);
   }
 
   @AfterEach

@@ -55,10 +55,8 @@ final class RouteTransferTest {
   @BeforeAll
   static void start(@TempDir Path home) throws Exception {
     network = new ChainNetwork(home);
-    network.deploy(A, B);
-    node = network.join(A, B);
-    ChainNetwork.Node other = network.join(B, A);
-    network.asAdmin("connect", network.file(A), network.file(B));
+    List<ChainNetwork.Node> nodes = network.deployConnected(A, B);
+    node = nodes.getFirst();
     try (ListedContracts contracts = new ListedContracts(network, A, B)) {
       served = contracts.route(A, RouteMode.LOCK, NATIVE, 0);
       link(served, contracts.route(B, RouteMode.ERC7802, NATIVE, 6));
@@ -72,7 +70,7 @@ final class RouteTransferTest {
               + "\"]");
     }
     node.start();
-    other.start();
+    nodes.getLast().start();
   }
 
   @AfterEach
