@@ -13,9 +13,11 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /** Reads a token route's contract on the chain of a {@link Deployment}. */
@@ -36,6 +38,15 @@ public interface RoutePort {
   List<RsmId> linkedChains() throws IOException;
 
   Optional<RouteLink> link(RsmId remote) throws IOException;
+
+  /** Reads all links, in the order of {@link #linkedChains}. */
+  default SequencedMap<RsmId, RouteLink> links() throws IOException {
+    SequencedMap<RsmId, RouteLink> links = new LinkedHashMap<>();
+    for (RsmId remote : linkedChains()) {
+      link(remote).ifPresent(link -> links.put(remote, link));
+    }
+    return links;
+  }
 
   /**
    * Returns the limit on the payouts and refunds that a linked chain causes. Returns empty for a

@@ -28,7 +28,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,10 +196,7 @@ final class RouteHistory {
   /** Reads the state at a pinned block, up to which the logs must have been scanned. */
   RouteAccounts accounts(PinnedChain pinned) throws IOException {
     RouteContract route = new RouteContract(pinned, address);
-    Map<RsmId, RouteLink> links = new LinkedHashMap<>();
-    for (RsmId chain : route.linkedChains()) {
-      route.link(chain).ifPresent(link -> links.put(chain, link));
-    }
+    Map<RsmId, RouteLink> links = route.links();
     List<Payment> payments = new ArrayList<>(records.paid());
     BigInteger waitingTotal = BigInteger.ZERO;
     RouteAccounts.Omitted omitted = records.omitted();

@@ -24,7 +24,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -46,17 +45,14 @@ public record RouteEnd(
     if (custody.isEmpty()) {
       return Optional.empty();
     }
-    SequencedMap<RsmId, RouteLink> links = new LinkedHashMap<>();
-    for (RsmId remote : contract.linkedChains()) {
-      contract.link(remote).ifPresent(link -> links.put(remote, link));
-    }
     // An issuer's faulty token must not prevent a pause.
     BridgeAddress held = custody.get().token();
     TokenMetadata token =
         held.equals(RouteContract.createdToken(address))
             ? Erc20Metadata.read(chain, held)
             : Erc20Metadata.readOrUnknown(chain, held);
-    return Optional.of(new RouteEnd(contract, custody.get(), token, contract.roles(), links));
+    return Optional.of(
+        new RouteEnd(contract, custody.get(), token, contract.roles(), contract.links()));
   }
 
   public DeployedChain chain() {

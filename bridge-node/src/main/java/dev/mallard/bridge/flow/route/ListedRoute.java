@@ -12,7 +12,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,12 +40,8 @@ public record ListedRoute(List<Contract> at) {
       if (custody.isEmpty()) {
         return Optional.empty();
       }
-      Map<RsmId, RouteLink> links = new LinkedHashMap<>();
-      for (RsmId remote : port.linkedChains()) {
-        port.link(remote).ifPresent(link -> links.put(remote, link));
-      }
       return Optional.of(
-          new Contract(chain, port, custody.get(), port.metadata(), port.roles(), links));
+          new Contract(chain, port, custody.get(), port.metadata(), port.roles(), port.links()));
     }
 
     private boolean names(Contract other) {
