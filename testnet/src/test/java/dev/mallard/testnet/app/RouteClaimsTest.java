@@ -19,12 +19,14 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -290,7 +292,7 @@ final class RouteClaimsTest {
   void aTokenBridgeTransferArrivesWithoutTheSourcesLogs(@TempDir Path folder) throws IOException {
     link(RouteMode.ERC7802, CAPACITY);
     String id = network.transfer(A, B, 1);
-    String hash = awaitStatus(id, "delivered").replaceAll("(?s).*?(0x\\p{XDigit}{64}).*", "$1");
+    String hash = sendingHash(awaitStatus(id, "delivered"));
     Path file = withoutLogs(A, source.chain().file().outbox().toHex(), folder);
     assertContains(
         TestCli.run(
@@ -374,15 +376,23 @@ final class RouteClaimsTest {
     String issuer = destination.chain().wallet().address();
     destination.send(ZERO, destination.wrapper().setRoles(issuer, issuer, issuer));
     String hash = sendingHash(awaitStatus(send(), "payout-delayed"));
+    String[] follow = ChainNetwork.words(withChains("transfer", "--follow", hash, "--wait"));
+    StringWriter out = new StringWriter();
     var waiting =
-        CompletableFuture.supplyAsync(
-            () -> read("transfer", "--follow", hash, "--wait"), Thread::startVirtualThread);
-    network.awaitBlocks(B, 4);
+        CompletableFuture.supplyAsync(() -> TestCli.run(out, follow), Thread::startVirtualThread);
+    awaitProgress(waiting, out, "verifier confirms it");
     byte[] cause = callView(destination.wrapper().causeOf(ONE));
     destination.send(ZERO, destination.wrapper().confirm(List.of(ONE), List.of(cause)));
+    awaitProgress(waiting, out, "confirmed; waiting until a node releases it");
     asHolder("release");
 
     assertContains(waiting.get(), "executed");
+  }
+
+  /** Waits until a command prints a text, and fails at once if the command ends without it. */
+  private static void awaitProgress(Future<?> command, StringWriter out, String text) {
+    node.await("the progress " + text, () -> command.isDone() || out.toString().contains(text));
+    assertContains(out.toString(), text);
   }
 
   /** Returns the first transaction in the output of {@code mallard message}. */

@@ -25,7 +25,11 @@ final class TestCli {
 
   /** Runs a command, asserts that it succeeds, and returns its output. */
   static String run(String... arguments) {
-    StringWriter out = new StringWriter();
+    return run(new StringWriter(), arguments);
+  }
+
+  /** Like {@link #run(String...)}, with output that another thread can read meanwhile. */
+  static String run(StringWriter out, String... arguments) {
     assertEquals(0, execute(out, arguments), () -> String.join(" ", arguments) + "\n" + out);
     return out.toString();
   }
