@@ -83,9 +83,6 @@ final class ContractCodeTest {
     FullDeployment deployment =
         new FullDeployment(
             chain, build, build.target().equals("prague") ? "SonicStake" : "QbftContractStake");
-    // Release 0.5.0 has only added contracts, so these have the sources of 0.4.0.
-    Compilation first =
-        build.release().equals("0.5.0") ? new Compilation("0.4.0", build.target()) : build;
     for (var exported : deployment.export(out).entrySet()) {
       Path folder = exported.getValue();
       String name = Files.readString(folder.resolve("contract-name.txt")).split(":", 2)[1];
@@ -95,10 +92,18 @@ final class ContractCodeTest {
               + Files.readString(folder.resolve("constructor-arguments.txt")),
           name);
       assertEquals(
-          new String(first.standardInput(), StandardCharsets.UTF_8),
+          new String(sourceOf(name, build).standardInput(), StandardCharsets.UTF_8),
           Files.readString(folder.resolve("standard-input.json")),
           name);
     }
+  }
+
+  /** Release 0.5.0 has only added contracts, so its others have the sources of 0.4.0. */
+  private static Compilation sourceOf(String contract, Compilation build) {
+    boolean isAdded = Set.of("TokenRoute", "RouteToken", "GasPool").contains(contract);
+    return build.release().equals("0.5.0") && !isAdded
+        ? new Compilation("0.4.0", build.target())
+        : build;
   }
 
   @Test

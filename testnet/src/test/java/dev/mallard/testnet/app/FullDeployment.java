@@ -2,14 +2,18 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.code.Compilation;
 import dev.mallard.bridge.evm.code.ContractBuild;
+import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.evm.validator.AuthorizedOperator;
 import dev.mallard.bridge.evm.validator.Registration;
+import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -26,8 +30,10 @@ import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.Type;
+import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.abi.datatypes.generated.Uint64;
+import org.web3j.abi.datatypes.generated.Uint8;
 import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.crypto.ContractUtils;
 import org.web3j.utils.Numeric;
@@ -85,6 +91,9 @@ final class FullDeployment {
     if (has("Gateway")) {
       addGateway(outbox);
       options.add("--contract=" + deploy("Migrator", bridge, OTHER).getValue());
+    }
+    if (has("TokenRoute")) {
+      addApplications(outbox);
     }
   }
 
@@ -152,6 +161,27 @@ final class FullDeployment {
             ContractUtils.generateCreate2ContractAddress(installer.getValue(), new byte[32], code));
     creations.put(gateway.toHex(), creation);
     Files.writeString(chain.path, chain.file().withGateway(gateway).toToml());
+  }
+
+  /** Deploys and lists a gas pool, and a route that creates its token. */
+  private void addApplications(Address outbox) throws IOException {
+    var custody =
+        new TokenRoute.Custody(
+            BigInteger.valueOf(RouteMode.ERC7802.code()),
+            BridgeAddress.ZERO.toHex(),
+            BigInteger.TEN,
+            "Routed",
+            "RT");
+    Address verifier = new Address(BigInteger.valueOf(0x63));
+    BridgeAddress route =
+        BridgeAddress.fromHex(
+            deploy("TokenRoute", outbox, OTHER, GUARDIAN, verifier, custody).getValue());
+    creations.put(
+        RouteContract.createdToken(route).toHex(),
+        creation("RouteToken", new Utf8String("Routed"), new Utf8String("RT"), new Uint8(10)));
+    BridgeAddress pool = BridgeAddress.fromHex(deploy("GasPool", outbox, OTHER).getValue());
+    ChainFile file = chain.file();
+    file.with(file.applications().withRoute(route).withGasPool(pool)).write(chain.path);
   }
 
   private boolean has(String name) throws IOException {

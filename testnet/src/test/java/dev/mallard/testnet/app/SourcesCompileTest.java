@@ -70,7 +70,9 @@ final class SourcesCompileTest {
             evm.at("/deployedBytecode/object").stringValue(),
             name[1]);
       }
-      assertAdaptersMatch(build, outputs.values().iterator().next());
+      for (JsonNode output : outputs.values()) {
+        assertAdaptersMatch(build, output);
+      }
     }
   }
 
