@@ -74,6 +74,20 @@ final class MallardTestnetTest {
     TestCli.assertContains(err.toString(), "write 1,1,1,1/25,25,25,25");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--forgery | give only one of --routes and --forgery",
+        "--chains=evm,evm | --routes requires --chains evm,evm,evm",
+        "--chains=evm,evm,bft | --routes requires --chains evm,evm,evm",
+        "--transfers=20 | omit --transfers with --routes"
+      })
+  void theRouteDemoRefusesOtherDemosOptions(String option, String error) {
+    assertEquals(2, run("demo", "--routes", option));
+    TestCli.assertContains(err.toString(), error);
+  }
+
   @Test
   void invalidArgumentsAreReportedBeforeAnythingStarts() {
     assertEquals(2, run("demo", "--stakes", "1,2"));
