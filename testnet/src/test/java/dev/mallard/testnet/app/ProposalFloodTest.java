@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.ChainNetwork.Node;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One validator's proposals keep neither nodes nor commands from the other validators' votes. */
 @Tag("system")
@@ -40,6 +44,9 @@ final class ProposalFloodTest {
   private static final long B = 7_132;
   private static final RsmId DESTINATION = new RsmId(B);
   private static final int FLOOD = 1_001;
+
+  /** The number of one validator's newest approvals that are read in a flood. */
+  private static final int VALIDATOR_SHARE = 32;
 
   @AutoClose private ChainNetwork network;
   private Council council;
@@ -64,8 +71,14 @@ final class ProposalFloodTest {
       var price = chain.outbox().priceTerms(DESTINATION).orElseThrow().price();
       byte[] data =
           chain.priceCouncil(DESTINATION, honest).orElseThrow().calls().propose(price).toArray();
+      String filler = council.propose(honest.toHex(), new byte[4]).encodeFunctionCall();
+      // Both validators approve two proposals, and the second loses its quorum again.
+      send(honest, filler, 2);
+      submit(flooder, council.approve(BigInteger.ONE, true).encodeFunctionCall(), 1);
+      submit(flooder, council.approve(BigInteger.TWO, true).encodeFunctionCall(), 1);
+      submit(flooder, council.approve(BigInteger.TWO, false).encodeFunctionCall(), 1);
       send(honest, Numeric.toHexString(data), 1);
-      send(flooder, council.propose(honest.toHex(), new byte[4]).encodeFunctionCall(), FLOOD);
+      send(flooder, filler, FLOOD);
 
       AtomicInteger calls = new AtomicInteger();
       rpc.setRules(
@@ -86,9 +99,29 @@ final class ProposalFloodTest {
       assertContains(shown, "Outbox.setPrice", "over 1000 unexpired proposals");
       assertTrue(shown.lines().count() < 200, shown);
 
+      assertTrue(showJson().required("isPartial").booleanValue());
+      assertEquals(List.of(1L, 2L, 3L), shownUpTo(3));
+      send(honest, filler, VALIDATOR_SHARE);
+      assertEquals(List.of(1L), shownUpTo(3), "beyond its backers' shares, only a quorum counts");
+
       network.advanceTime(Duration.ofDays(30));
       assertEquals(List.of(), backing(chain, flooder));
+      assertFalse(showJson().required("isPartial").booleanValue());
     }
+  }
+
+  private JsonNode showJson() {
+    return JsonMapper.shared()
+        .readTree(TestCli.run("council", "show", "--json", "--chain=" + network.file(A)));
+  }
+
+  /** Returns the numbers of the shown proposals up to a number, in ascending order. */
+  private List<Long> shownUpTo(long last) {
+    return showJson().findValues("number").stream()
+        .map(JsonNode::longValue)
+        .filter(number -> number <= last)
+        .sorted()
+        .toList();
   }
 
   private static List<Boolean> backing(Deployment chain, BridgeAddress key) throws IOException {
@@ -99,16 +132,21 @@ final class ProposalFloodTest {
 
   /** Repeats a proposal, and waits until the council has all of them. */
   private void send(BridgeAddress validator, String data, int times) throws Exception {
-    String from = validator.toHex();
     int count = council.count().send().intValueExact() + times;
-    network.rpc(A).order("anvil_setBalance", from, "0xffffffffffffffffff");
-    network.rpc(A).order("anvil_impersonateAccount", from);
-    var proposal =
-        Map.of("from", from, "to", council.getContractAddress(), "data", data, "gas", "0x80000");
-    for (int i = 0; i < times; i++) {
-      network.rpc(A).order("eth_sendTransaction", proposal);
-    }
+    submit(validator, data, times);
     Waiter.waitForProcess(
         "the proposals", Duration.ofMinutes(2), () -> council.count().send().intValue() == count);
+  }
+
+  /** Repeats a call of the council, without waiting for its inclusion. */
+  private void submit(BridgeAddress validator, String data, int times) throws IOException {
+    String from = validator.toHex();
+    network.rpc(A).order("anvil_setBalance", from, "0xffffffffffffffffff");
+    network.rpc(A).order("anvil_impersonateAccount", from);
+    var call =
+        Map.of("from", from, "to", council.getContractAddress(), "data", data, "gas", "0x80000");
+    for (int i = 0; i < times; i++) {
+      network.rpc(A).order("eth_sendTransaction", call);
+    }
   }
 }
