@@ -30,6 +30,7 @@ export const REJECTION_FEE = 40_000n;
 const [PAID, REJECTED] = [3, 4];
 const AGE_MILLIS = 10_000;
 const isSame = (one, other) => one?.toLowerCase() === other?.toLowerCase();
+const payoutAt = ({ chain, address: route }) => ({ chain, route, routePayout: '1', id: '0' });
 
 function listRoutes([north, south], tokens) {
   const end = (chain, other, number, token, decimals, mode) => ({
@@ -107,7 +108,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
           : { name: 'Error', text: 'it says: blocked' };
         const ending = own.isCancelled ? { status: 'cancelled' } : { status: 'failed', outcome: 'failed' };
         const waits =
-          own.claim === 'delayed' && !own.isCancelled ? { why: 'pause', id: '1', chain: here.chain, route: here.address } : undefined;
+          own.claim === 'delayed' && !own.isCancelled ? { why: 'pause', ...payoutAt(here) } : undefined;
         if (own.claim && !own.isCancelled) ending.status = waits ? 'refund-delayed' : 'refunded';
         const isFinal = message.isFinal && own.claim === 'refunded';
         return { ...message, ...ending, isFinal, error, transfer: { ...transfer, claim: own.claim, waits } };
@@ -117,7 +118,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
         whole === 2000n
           ? { why: 'verifier', isConfirmed: own.isConfirmed || undefined }
           : { why: 'limit', untilMillis: 1_000 };
-      const waits = { ...why, id: '1', chain: there.chain, route: there.address };
+      const waits = { ...why, ...payoutAt(there) };
       return {
         ...message,
         transfer: { ...transfer, waits },

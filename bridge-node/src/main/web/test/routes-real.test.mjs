@@ -134,7 +134,9 @@ test('the client releases a payout, and cancels and refunds one that is refused'
   const mallard = await client.connect(url, { wallet: holder });
   holder.beforeSending = () => asIssuer(mint, 'setPaused', true);
   const delayed = await mallard.transfer(over(lock, parseEther('1')));
-  await follow(delayed, ({ status }) => status === 'payout-delayed');
+  const { transfer } = await follow(delayed, ({ status }) => status === 'payout-delayed');
+  // Release 0.4.0 passes `id` to the TokenBridge, whose payouts count from 1.
+  assert.deepEqual([transfer.waits.id, transfer.waits.routePayout], ['0', '1']);
   await assert.rejects(mallard.release(delayed), { contractError: 'IsPaused' });
   await asIssuer(mint, 'setPaused', false);
   await mallard.release(delayed);

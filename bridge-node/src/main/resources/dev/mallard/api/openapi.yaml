@@ -1206,9 +1206,10 @@ components:
               type: string
               pattern: "^0x[0-9a-fA-F]{40}$"
               description: The token route on `chain` that holds the tokens. Absent for the TokenBridge.
+            routePayout: { type: string, description: The decimal number to pass to `release` of `route`. Absent for the TokenBridge. }
             until: { type: string, description: "ISO 8601 UTC, by the chain's clock. Absent if no time is set." }
             untilMillis: { type: integer }
-            id: { type: string, description: "The decimal number to pass to `release` of `route`, or else of an EVM TokenBridge." }
+            id: { type: string, description: "The decimal number to pass to an EVM TokenBridge's `release`. With `route` it is 0, which names no payout." }
             payout: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: "On Algorand, the name to pass to `release`." }
             isUnpayable:
               type: boolean

@@ -337,7 +337,8 @@ final class RouteStatusTest {
     assertEquals(why, waits.path("why").asString(), message::toString);
     assertEquals(address(holder), waits.path("route").asString());
     assertEquals(holder.chain().number().longValue(), waits.path("chain").asLong());
-    assertEquals(Integer.toString(number), waits.path("id").asString());
+    assertEquals(Integer.toString(number), waits.path("routePayout").asString());
+    assertEquals("0", waits.path("id").asString(), "released clients pass it to the TokenBridge");
     assertEquals(why.equals("limit"), waits.has("until"));
   }
 

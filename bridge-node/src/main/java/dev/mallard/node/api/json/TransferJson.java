@@ -31,6 +31,12 @@ public record TransferJson(
     Optional<String> claim,
     Optional<BridgeAddress> ticket,
     Optional<Display> display) {
+  /**
+   * The {@code id} of a route's payout. Released clients require an id and pass it to the
+   * TokenBridge, whose payouts count from 1.
+   */
+  private static final String NO_BRIDGE_PAYOUT = "0";
+
   record Token(long homeChain, BridgeAddress homeToken, Optional<String> asset) {}
 
   record Delay(
@@ -40,6 +46,7 @@ public record TransferJson(
       String why,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isConfirmed,
       Optional<BridgeAddress> route,
+      Optional<String> routePayout,
       String id,
       Optional<BridgeAddress> payout,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isUnpayable) {}
@@ -128,14 +135,17 @@ public record TransferJson(
     boolean isVerifier = delay.awaitsVerifier() || delay.isConfirmed();
     Optional<Long> until = Json.unlessZero(delay.untilMillis()).filter(_ -> !isVerifier);
     boolean isRefund = chain.equals(message.stream().source());
+    Optional<BridgeAddress> holder = message.routeOn(chain);
+    String number = Long.toString(TransferDelay.numberOf(delay.id()));
     return new Delay(
         chain,
         until.map(Json::timeOfMillis),
         until,
         isVerifier ? "verifier" : Json.word(delay.state()),
         delay.isConfirmed(),
-        message.routeOn(chain),
-        Long.toString(TransferDelay.numberOf(delay.id())),
+        holder,
+        holder.map(_ -> number),
+        holder.isPresent() ? NO_BRIDGE_PAYOUT : number,
         isRefund
             ? ticket
             : family(traits).payoutName(new MessageId(message.stream(), message.index())),
