@@ -1,8 +1,17 @@
 // Token routes and gas pools on real chains and nodes, which RoutePageTest starts. The node at MALLARD_NODE lists a route
-// that locks its chain's native token and mints a token with six decimals, and funded gas pools.
+// that locks its chain's native token and mints a token with six decimals, one that locks its issuer's USDC, and funded gas pools.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { createWalletClient, erc20Abi, http, numberToHex, parseEther, publicActions } from 'viem';
+import {
+  createWalletClient,
+  decodeFunctionData,
+  erc20Abi,
+  getAddress,
+  http,
+  numberToHex,
+  parseEther,
+  publicActions,
+} from 'viem';
 import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
 import { closePage, fill, press } from './algorand-wallets.mjs';
 import { importClient, openPage, startBrowser } from './browser.mjs';
@@ -18,18 +27,20 @@ let browser, client, deployment, lock, mint;
 before(async () => {
   client = await importClient();
   ({ deployment } = await client.connect(url));
-  [lock, mint] = deployment.routes[0].at;
+  [lock, mint] = findEnds(false);
   browser = await startBrowser();
 });
 
 after(() => browser?.close());
 
+const findEnds = (isApproved) => deployment.routes.find(({ at }) => at[0].needsApproval === isApproved).at;
 const rpcOf = (end) => deployment.chains.find(({ id }) => id === end.chain).rpc;
 const chainOf = (end) =>
   createWalletClient({ account: end.issuer, transport: http(rpcOf(end)), pollingInterval: 200 }).extend(publicActions);
 const weiOf = (end, address) => chainOf(end).getBalance({ address });
-const tokensOf = (owner) =>
-  chainOf(mint).readContract({ address: mint.token, abi: erc20Abi, functionName: 'balanceOf', args: [owner] });
+const readToken = (end, functionName, ...args) =>
+  chainOf(end).readContract({ address: end.token, abi: erc20Abi, functionName, args });
+const tokensOf = (owner, end = mint) => readToken(end, 'balanceOf', owner);
 const over = (end, amount) => ({
   from: end.chain,
   to: end.destinations[0],
@@ -59,10 +70,12 @@ async function newHolder() {
   const signer = client.fromKey(key)(deployment.chains);
   const holder = {
     address: privateKeyToAddress(key),
+    sent: [],
     async request(request) {
       if (request.method === 'eth_sendTransaction') {
         await holder.beforeSending?.();
         holder.beforeSending = undefined;
+        holder.sent.push(request.params[0]);
       }
       return signer.request(request);
     },
@@ -71,12 +84,12 @@ async function newHolder() {
   return holder;
 }
 
-async function openForm(holder, amount) {
+async function openForm(holder, amount, end = lock) {
   const page = await openPage(browser, url, holder);
   page.setDefaultTimeout(90_000);
   await connectWallet(page);
-  await fill(page, { from: lock.chain, route: lock.address, amount });
-  await page.getByRole('region', { name: 'Whom you trust' }).getByText(lock.issuer).first().waitFor();
+  await fill(page, { from: end.chain, route: end.address, amount });
+  await page.getByRole('region', { name: 'Whom you trust' }).getByText(end.issuer).first().waitFor();
   return page;
 }
 
@@ -125,6 +138,29 @@ test('a newcomer arrives with enough gas to send the tokens back', async () => {
   await press(page, 'Send 1.5 RT');
   await awaitState(page, 'Arrived');
   assert.equal(await tokensOf(holder.address), 0n);
+  await closePage(page);
+});
+
+test('the page approves a locking route for exactly the amount of an ERC-20 token', async () => {
+  const [source, destination] = findEnds(true);
+  const holder = await newHolder();
+  const gift = { address: source.token, abi: erc20Abi, functionName: 'transfer', args: [holder.address, 5_000_000n] };
+  const hash = await chainOf(source).writeContract({ ...gift, chain: null });
+  await chainOf(source).waitForTransactionReceipt({ hash });
+  const page = await openForm(holder, '2', source);
+  await press(page, /^Send 2 /);
+  await awaitState(page, 'Arrived');
+  assert.deepEqual(
+    holder.sent.map(({ to }) => getAddress(to)),
+    [getAddress(source.token), getAddress(source.address)],
+  );
+  assert.deepEqual(decodeFunctionData({ abi: erc20Abi, data: holder.sent[0].data }), {
+    functionName: 'approve',
+    args: [getAddress(source.address), 2_000_000n],
+  });
+  assert.equal(await readToken(source, 'allowance', holder.address, source.address), 0n);
+  assert.equal(await tokensOf(source.address, source), 2_000_000n);
+  assert.equal(await tokensOf(holder.address, destination), 2_000_000n);
   await closePage(page);
 });
 

@@ -2,8 +2,10 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,12 @@ final class RoutePageTest {
       ListedContracts.link(
           listed.route(A, RouteMode.LOCK, BridgeAddress.ZERO, 0),
           listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));
+      IssuerTokens.Token usdc = IssuerTokens.fiatToken(network.file(A));
+      usdc.mint(
+          BridgeAddress.fromHex(Wallet.testCredentials(0).getAddress()), BigInteger.TEN.pow(7));
+      ListedContracts.link(
+          listed.route(A, RouteMode.LOCK, usdc.address(), 0),
+          listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));
       listed.pools(A, B);
       for (ChainNetwork.Node node : nodes) {
         node.edit(
@@ -34,7 +42,7 @@ final class RoutePageTest {
         node.start();
       }
       ChainNetwork.Node first = nodes.getFirst();
-      first.await("the route", () -> first.get("/v1/deployment").at("/routes/0/at").size() == 2);
+      first.await("the routes", () -> first.get("/v1/deployment").at("/routes/1/at").size() == 2);
 
       String output =
           tests.run(
@@ -43,7 +51,7 @@ final class RoutePageTest {
               "--test",
               "--test-reporter=tap",
               "test/routes-real.test.mjs");
-      assertTrue(output.contains("# pass 4\n"), output);
+      assertTrue(output.contains("# pass 5\n"), output);
     }
   }
 }
