@@ -123,24 +123,18 @@ export class SentMessage {
   /**
    * Waits until the source has recorded the refund of a route's transfer, which `Mallard.requestRefund` causes. Its
    * `transfer.claim` is then `refunded`, or `delayed` until a release. Returns at once if the recipient was paid.
+   * Throws `status-unknown` like `stages`, and also if the node knows the status but cannot see a refund.
    */
-  async awaitRefund({ signal, onAway }: FollowOptions = {}): Promise<Message> {
-    for (let pause = PAUSE_MILLIS_MIN; !signal?.aborted; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      const message = await this.now(signal).catch((error: MallardError) => {
-        if (signal?.aborted) return;
-        if (!isPassing(error)) throw error;
-        if (isLasting(error.unknown)) throw unknownStatus(this.id, error.unknown as Unknown);
-        if (error.kind === 'node-away') onAway?.(error);
-      });
-      if (message) onAway?.(undefined);
-      if (message && this.#isUnrecognized(message)) {
-        if (isStuck(message)) throw unknownStatus(this.id, message.unknown as Unknown);
-      } else if (message && (!message.transfer?.route || message.transfer.claim || message.status === 'delivered')) {
-        return message;
-      }
-      await sleep(pause, signal);
+  async awaitRefund(options: FollowOptions = {}): Promise<Message> {
+    let last: Message | undefined;
+    for await (const message of this.stages(options)) {
+      const { transfer, status } = message;
+      const isKnown = status !== 'unknown' && !this.#isUnrecognized(message);
+      if (isKnown && (!transfer?.route || transfer.claim || status === 'delivered')) return message;
+      last = message;
     }
-    return this.#last ?? this.now();
+    if (last?.unknown && !options.signal?.aborted) throw unknownStatus(this.id, last.unknown);
+    return last ?? this.now();
   }
 
   /** Whether the number still belongs to this message, and not to a stranger's. */

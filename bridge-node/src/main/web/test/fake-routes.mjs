@@ -132,7 +132,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
       sender: here.address,
       recipient: there.address,
       payloadBytes: 100,
-      amend: settings.ignoresRoutes ? asPlain : amend,
+      amend: settings.ignoresRoutes ? asPlain : (message) => ({ ...amend(message), ...own.report }),
     };
     own.message = post(chain, fields, hash, ageMillis);
     const types = ['uint64', 'uint64', 'uint64', 'uint256', 'address', 'address'];

@@ -163,6 +163,24 @@ test('a failed transfer is refunded by one rejection, which is never batched', a
   assert.equal(mallard.sent.length, 1);
 });
 
+test('the wait for a refund ends if no node can report it, but not while one is still reading', async () => {
+  const mallard = await connect();
+  const gap = (status, reason) => ({ report: { status, isFinal: false, unknown: { reason, detail: 'a gap' } } });
+  const options = () => ({ signal: AbortSignal.timeout(15_000) });
+  const ends = [gap('unknown', 'remote'), gap('unknown', 'pruned'), gap('cancelled', 'remote')].map((state) => {
+    const { id, change } = node.routes.sendEarlier(13, ME);
+    change(state);
+    const expected = { kind: 'status-unknown', unknown: state.report.unknown };
+    return assert.rejects(mallard.message(id).awaitRefund(options()), expected);
+  });
+  const { id, change } = node.routes.sendEarlier(13, ME);
+  change(gap('unknown', 'not-read'));
+  const waiting = mallard.message(id).awaitRefund(options());
+  await Promise.all(ends);
+  change({ report: undefined, claim: 'refunded' });
+  assert.equal((await waiting).transfer.claim, 'refunded');
+});
+
 test('a smart account is told that only an EOA can request a refund or cancel', async () => {
   const onlyOn = (id) => async (_, signer) =>
     (await signer.request({ method: 'eth_chainId' })) === numberToHex(id) ? '0x60' : '0x';
