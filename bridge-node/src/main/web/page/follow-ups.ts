@@ -1,5 +1,4 @@
 // Remembers the gas purchases and refund requests that this browser has sent for a transfer. No chain links them to it.
-import { useMemo } from 'preact/hooks';
 import { type Hex, isHash, isHex } from 'viem';
 import type { Message, SentMessage } from '../client/index.js';
 import { Cell, useCell } from './cell.js';
@@ -23,11 +22,15 @@ export interface FollowUp {
   message: Message | undefined;
   /** Whether it has been sent, and is not known to have failed. */
   isAlive: boolean;
-  /** The wallet's ID for a transaction that was sent, and is not known to be in a block. */
+  /** The wallet's ID for a transaction that is not known to be in a block, or `0x` until the wallet has given one. */
   unconfirmed: Hex | undefined;
 }
 
 const entries = new Cell(readEntries());
+let isStored = true;
+
+// A tab in the back/forward cache misses the other tabs' storage events.
+for (const event of ['storage', 'pageshow']) addEventListener(event, () => (entries.value = currentEntries()));
 
 function readEntries(): Entry[] {
   try {
@@ -40,28 +43,39 @@ function readEntries(): Entry[] {
   }
 }
 
-function keyOf(kind: Kind, { id, sourceTransaction }: TransferName): string {
-  return `${kind} ${id} ${sourceTransaction}`;
+/** Returns the newest entries of all tabs. This tab's own take precedence only if it could not store them. */
+function currentEntries(): Entry[] {
+  if (isStored) return readEntries();
+  const all = [...readEntries(), ...entries.value];
+  return [...new Map(all.map((entry) => [entry.join(), entry])).values()];
 }
 
+function save(all: Entry[]): void {
+  entries.value = all.slice(-ENTRIES_MAX);
+  isStored = store(STORAGE_KEY, JSON.stringify(entries.value));
+}
+
+/** A destination node learns a transfer's transaction late, so an unknown one matches any. */
+function isOf([key]: Entry, kind: Kind, { id, sourceTransaction }: TransferName): boolean {
+  const [storedKind, storedId, storedTransaction] = key.split(' ');
+  const isSameTransaction = !storedTransaction || !sourceTransaction || storedTransaction === sourceTransaction;
+  return storedKind === kind && storedId === id && isSameTransaction;
+}
+
+/** Keeps an earlier message until the new one has an ID, because the wallet may send nothing. */
 export function noteFollowUp(kind: Kind, transfer: TransferName, { id, transaction }: Pick<SentMessage, 'id' | 'transaction'>): void {
-  // Another tab may have stored entries since, and storage may be blocked.
-  const all: Entry[] = [...readEntries(), ...entries.value, [keyOf(kind, transfer), id, transaction as Hex]];
-  entries.value = [...new Map(all.map((entry) => [entry[0], entry])).values()].slice(-ENTRIES_MAX);
-  store(STORAGE_KEY, JSON.stringify(entries.value));
+  const kept = currentEntries().filter((entry) => !isOf(entry, kind, transfer) || (id === '' && entry[1] !== ''));
+  save([...kept, [`${kind} ${transfer.id} ${transfer.sourceTransaction ?? ''}`, id, transaction as Hex]]);
 }
 
 /** Forgets a transaction that will not send a message. */
 export function forgetUnconfirmed(kind: Kind, transfer: TransferName): void {
-  const isOther = ([key, id]: Entry) => id !== '' || key !== keyOf(kind, transfer);
-  entries.value = entries.value.filter(isOther);
-  store(STORAGE_KEY, JSON.stringify(readEntries().filter(isOther)));
+  save(currentEntries().filter((entry) => entry[1] !== '' || !isOf(entry, kind, transfer)));
 }
 
 /** Follows a transfer's newest purchase or rejection. */
 export function useFollowUp(kind: Kind, transfer: TransferName): FollowUp {
-  const [all, key] = [useCell(entries), keyOf(kind, transfer)];
-  const [, storedId, transaction] = useMemo(() => all.find(([one]) => one === key), [all, key]) ?? [];
+  const [, storedId, transaction] = useCell(entries).findLast((entry) => isOf(entry, kind, transfer)) ?? [];
   const id = storedId || undefined;
   const { message, error } = useMessage(id, transaction);
   const hasFailed = !!error || (!!message && (outcomeOf(message) ?? 'executed') !== 'executed');

@@ -1,6 +1,6 @@
 // Warns of a recipient without gas, and offers a gas pool's purchase: in the transfer form, and on the transfer's page.
 import type { JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { type Address, type Hex, isHash } from 'viem';
 import type { GasOffer, MallardError, Message, PurchaseRequest, Quote, SendStep } from '../client/index.js';
 import { isSame, nativeTokenOf } from '../client/index.js';
@@ -34,19 +34,23 @@ export async function buyGasFor(transfer: TransferName, request: PurchaseRequest
   const report = (state: 'confirm' | 'sent' | MallardError) => {
     attempt.value = { transferId: transfer.id, recipient: request.recipient, state };
   };
+  let isSent = false;
   const onStep = (next: SendStep) => {
-    // After a reload, the page must not offer a purchase that is still pending.
+    isSent ||= next.step === 'sent';
     if (next.step === 'sent') noteFollowUp('purchase', transfer, { id: '', transaction: next.transaction });
     report(next.step === 'sent' ? 'sent' : 'confirm');
   };
   report('confirm');
+  // Neither another tab nor a reload may offer a purchase while the wallet can still send this one.
+  noteFollowUp('purchase', transfer, { id: '', transaction: '0x' });
   try {
     const mallard = bridge.value.withWallet(connected.value?.wallet.provider);
     noteFollowUp('purchase', transfer, await mallard.buyGas(request, { onStep }));
     if (attempt.value?.transferId === transfer.id) attempt.value = undefined;
   } catch (thrown) {
     const error = toError(thrown);
-    if (['refused', 'balance'].includes(error.kind)) forgetUnconfirmed('purchase', transfer);
+    const hasFailed = isSent ? ['refused', 'balance'].includes(error.kind) : error.kind !== 'unknown';
+    if (hasFailed) forgetUnconfirmed('purchase', transfer);
     report(error);
   }
 }
@@ -119,6 +123,7 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   const account = useCell(connected)?.account;
   const latest = useCell(attempt);
   const purchase = useFollowUp('purchase', message);
+  const lastId = useRef(purchase.id);
   const own = latest?.transferId === message.id ? latest : undefined;
   const [from, to] = endsOf(message);
   const mustAct = needsRejection(message)
@@ -149,6 +154,11 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   );
   const lacksGas = request && quote && (!!amount || quote.warnings.some(({ code }) => code === NO_GAS));
   useEffect(onFunded, [account, purchase.message?.status === 'delivered']);
+  useEffect(() => {
+    // A purchase in another tab supersedes this tab's failed attempt.
+    if (purchase.id && purchase.id !== lastId.current && own && !isAttempting) attempt.value = undefined;
+    lastId.current = purchase.id ?? lastId.current;
+  }, [purchase.id]);
   const whose = isSame(recipient ?? '', account ?? '') ? 'Your account' : 'The recipient';
   return (
     <div class="gas">
@@ -172,7 +182,7 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   );
 }
 
-/** Looks for the message of a purchase that this tab no longer follows through the wallet. */
+/** Looks for the message of a purchase that this tab does not follow through the wallet. */
 function Unconfirmed({ transfer, transaction }: { transfer: Message; transaction: Hex }): JSX.Element {
   const mallard = useCell(bridge);
   const search = async (signal: AbortSignal) => {

@@ -8,12 +8,13 @@ export function readStored(key: string): string | undefined {
   }
 }
 
-/** Stores a value, or removes it. */
-export function store(key: string, value: string | undefined): void {
+/** Stores a value, or removes it. Returns whether that has succeeded. */
+export function store(key: string, value: string | undefined): boolean {
   try {
     if (value === undefined) localStorage.removeItem(key);
     else localStorage.setItem(key, value);
+    return true;
   } catch {
-    // The value then lasts until the next reload.
+    return false; // The value then lasts until the next reload.
   }
 }

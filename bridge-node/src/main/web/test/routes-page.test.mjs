@@ -35,6 +35,14 @@ const called = () => node.routes.calls.map(({ functionName }) => functionName);
 const buttons = () => page.locator('.help button, .gas button').allTextContents();
 const tokenField = () => page.getByLabel('Token', { exact: true });
 
+/** Opens the same URL in another tab of the browser. */
+async function openTab() {
+  const tab = await page.context().newPage();
+  tab.on('pageerror', (error) => page.mistakes.push(String(error)));
+  await tab.goto(page.url());
+  return tab;
+}
+
 async function show(whole, options) {
   const sent = node.routes.sendEarlier(whole, ME, options);
   await page.goto(`${node.url}/#/message/${sent.id}`);
@@ -175,13 +183,56 @@ test('a purchase that is pending during a reload is not offered again, unless it
   assert.deepEqual(await buttons(), ['Request a refund', 'It was dropped or cancelled']);
   await press(page, 'It was dropped or cancelled');
   responses = { eth_getTransactionReceipt: () => Promise.reject({ code: -32603 }) };
-  await page.route('**/v1/messages?*', (route) => route.fulfill({ json: { messages: [] } }));
+  let isIndexed = false;
+  await page.route('**/v1/messages?*', (route) =>
+    isIndexed ? route.continue() : route.fulfill({ json: { messages: [] } }),
+  );
   await press(page, 'Buy gas');
   await page.getByText('The gas purchase is waiting for confirmation.').waitFor();
   await page.reload();
-  await page.unroute('**/v1/messages?*');
+  isIndexed = true;
   await page.getByText('Gas purchase: Arrived').waitFor();
   assert.deepEqual(called(), ['buy']);
+});
+
+test('a second tab offers no gas while the first is buying it, or once it has', async () => {
+  node.settings.lacksGas = true;
+  await show(13);
+  const tab = await openTab();
+  const offer = tab.getByRole('button', { name: 'Buy gas' });
+  responses.eth_sendTransaction = () => Promise.reject({ code: 4001 });
+  await offer.click();
+  await tab.getByText('No gas was bought.').waitFor();
+  let approve;
+  const prompt = new Promise((resolve) => (approve = resolve));
+  responses.eth_sendTransaction = () => prompt;
+  await press(page, 'Buy gas');
+  await tab.getByText('A gas purchase may still be pending.').waitFor();
+  assert.equal(await offer.count(), 0);
+  approve();
+  await tab.getByText(/^Gas purchase: /).waitFor();
+  assert.equal(await offer.count(), 0);
+  await tab.getByText('Gas purchase: Arrived').waitFor();
+  await press(page, 'Request a refund');
+  await tab.getByText(/^Refund request: /).waitFor();
+  assert.deepEqual(called(), ['buy', 'reject']);
+});
+
+test('a purchase stays linked when the node learns the transfer’s transaction, and after a declined second one', async () => {
+  Object.assign(node.settings, { lacksGas: true, isPoolEmpty: true });
+  const { id, change } = node.routes.sendEarlier(13, ME);
+  change({ report: { sourceTransaction: undefined } });
+  await page.goto(`${node.url}/#/message/${id}`);
+  await press(page, 'Buy gas');
+  await page.getByText(/^Gas purchase: /).waitFor();
+  change({ report: undefined });
+  const tab = await openTab();
+  await tab.getByText('Gas purchase: Refunded').waitFor();
+  responses.eth_sendTransaction = () => Promise.reject({ code: 4001 });
+  await press(tab, 'Buy gas');
+  await tab.getByText('No gas was bought.').waitFor();
+  await tab.reload();
+  await tab.getByText('Gas purchase: Refunded').waitFor();
 });
 
 test('a holder without gas buys some, requests the refund, and releases it', async () => {
