@@ -30,9 +30,20 @@ export function useHeld({ id, transfer }: Message): Shown['held'] {
   const mallard = useCell(bridge);
   const isHeld = !!transfer?.route && (!!transfer.waits || transfer.claim === 'delayed');
   const holder = isHeld && (transfer.waits?.chain ?? 'source');
-  const ask = async (signal: AbortSignal) => (isHeld ? ((await mallard.details(id, signal)).held ?? 'ended') : undefined);
-  const { value } = useAnswer<Shown['held']>(ask, [id, holder], HELD_MILLIS);
-  return isHeld ? value : undefined;
+  const [lateHolder, setLateHolder] = useState<typeof holder>();
+  useEffect(() => {
+    const timer = setTimeout(() => setLateHolder(holder), HELD_MILLIS);
+    return () => clearTimeout(timer);
+  }, [holder]);
+  const ask = async (signal: AbortSignal): Promise<Shown['held']> => {
+    if (!isHeld) return undefined;
+    const { held, hasHoldEnded } = await mallard.details(id, signal);
+    return held ?? (hasHoldEnded ? 'ended' : 'unread');
+  };
+  const { value, error } = useAnswer(ask, [id, holder], HELD_MILLIS);
+  if (!isHeld) return undefined;
+  // After an error the last response may be outdated, and must not hide a release.
+  return error || (!value && lateHolder === holder) ? 'unread' : value;
 }
 
 /** Asks again when the message has new transactions, until the chains have shown them all and no gateway stores it. */

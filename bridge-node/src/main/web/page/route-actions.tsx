@@ -14,8 +14,12 @@ import type { Shown } from './words.js';
 /** How long after a request has ended the node may still need to report its refund. */
 const REFUND_MILLIS_MAX = 15_000;
 
-/** Whether a route holds a transfer's tokens, and its own state allows their release. */
-export function isReleasable({ held }: Shown, now: number): boolean {
+/**
+ * Whether a route holds a transfer's tokens, and may allow their release. Without the route's own state, only a time in
+ * the status rules that out: the status misses a change of the verifier, and the simulation explains any refusal.
+ */
+export function isReleasable({ held, transfer }: Shown, now: number): boolean {
+  if (held === 'unread') return (transfer?.waits?.untilMillis ?? 0) <= now;
   return typeof held === 'object' && !held.isPaused && !held.awaitsVerifier && (held.untilMillis ?? 0) <= now;
 }
 
@@ -48,6 +52,12 @@ function Release({ message, isFunded, onShortfall }: Props): JSX.Element {
   const [isRefused, setRefused] = useState(false);
   return (
     <>
+      {message.held === 'unread' && (
+        <p class="soft help">
+          This node cannot tell whether the route allows a release now. That is checked before your wallet asks you to
+          confirm.
+        </p>
+      )}
       <Ask
         label={message.transfer?.claim ? 'Release refund' : 'Release tokens'}
         done="Released"

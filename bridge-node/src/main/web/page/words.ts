@@ -12,8 +12,8 @@ export type Shown = Message & {
   gateway?: 'stored' | 'unknown';
   /** Whether this browser has sent a rejection of the route's transfer that has not failed. */
   isRefundRequested?: boolean;
-  /** The route's own state of a waiting payout or refund, once it has been read. */
-  held?: MessageDetails['held'] | 'ended' | undefined;
+  /** The route's own state of a waiting payout or refund: `unread` if the node cannot supply it, and undefined at first. */
+  held?: MessageDetails['held'] | 'ended' | 'unread' | undefined;
 };
 
 /** A message for people: where it is, and what that means. */
@@ -232,9 +232,10 @@ function tellRejection({ status }: Message, destination: string): Omit<Story, 's
 }
 
 /** Describes tokens that a route holds. Only its own state shows that they can be released. */
-function tellHeld({ transfer, held }: Shown, chain: string, refusal: string): Omit<Story, 'steps'> {
+function tellHeld({ transfer, held: state }: Shown, chain: string, refusal: string): Omit<Story, 'steps'> {
   const mood = 'waits';
   const waits = transfer?.waits;
+  const held = state === 'unread' ? undefined : state;
   if (held === 'ended') {
     const text = `${refusal} The route on ${chain} no longer holds the tokens. This page updates once the node has seen their release or cancellation.`;
     return { mood: 'busy', headline: refusal ? 'Confirming refund' : 'Confirming payout', text };

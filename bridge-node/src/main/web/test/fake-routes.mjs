@@ -140,7 +140,10 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     transfers.push(own);
     detailed.set(own.message.id, {
       get held() {
-        return own.payout ? { isPaused: !!own.isPaused, awaitsVerifier: !own.isConfirmed } : undefined;
+        return own.payout && !own.read ? { isPaused: !!own.isPaused, awaitsVerifier: !own.isConfirmed } : undefined;
+      },
+      get hasHoldEnded() {
+        return own.read === 'ended' || undefined;
       },
     });
     return own;
@@ -206,7 +209,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     const isCancelled = selected.whole === 3000n;
     Object.assign(selected, {
       payout: 0n,
-      isCancelled,
+      isCancelled: isCancelled || selected.isCancelled,
       state: isCancelled ? 0 : PAID,
       claim: selected.claim && 'refunded',
     });
@@ -269,7 +272,10 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     amendQuote,
     quotePurchase: (query) => ({ gas: { ...OFFER, amount: query.get('amount') }, warnings: [] }),
     amendDeployment: (deployment) => ({ ...deployment, routes, gasPools, abi: { ...deployment.abi, ...abi } }),
-    /** Adds a transfer of an account to itself that has its outcome already. */
+    /**
+     * Adds a transfer of an account to itself that has its outcome already. In a `change`, `report` overrides fields of
+     * the message, and `read` is what the node reads from the route in place of its payout: `nothing` or `ended`.
+     */
     sendEarlier(whole, account, { route = 0, from = 0 } = {}) {
       const { address: contract, decimals } = routes[route].at[from];
       const terms = { amount: BigInt(whole) * 10n ** BigInt(decimals), recipient: account, refundTo: account };

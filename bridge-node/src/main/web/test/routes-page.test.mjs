@@ -310,6 +310,52 @@ test('a paused route’s payout is offered neither a release nor gas', async () 
   assert.deepEqual(await buttons(), ['Release tokens', 'Buy gas']);
 });
 
+test('without details, the status suffices to release a payout or a refund', async () => {
+  const paused = await show(1000);
+  paused.change({ isPaused: true });
+  await awaitState(page, 'Route paused');
+  node.settings.hasDetails = false;
+  paused.change({ isPaused: false });
+  await press(page, 'Release tokens');
+  await awaitState(page, 'Arrived');
+  const { confirm } = await show(2000);
+  await press(page, 'Release tokens');
+  await page.getByText('The route’s verifier has not confirmed this yet.').waitFor();
+  await checkLayout(page, 'route-unread');
+  confirm();
+  await press(page, 'Release tokens');
+  await awaitState(page, 'Arrived');
+  (await show(1000)).change({ isCancelled: true, claim: 'delayed' });
+  await press(page, 'Release refund');
+  await awaitState(page, 'Refunded');
+  assert.deepEqual(
+    node.routes.calls.map(({ to }) => to),
+    [mint.address, mint.address, lock.address],
+  );
+});
+
+test('details that never arrive hide no release, and an unlisted route gets none', async () => {
+  await page.route('**/details', () => undefined);
+  await show(1000);
+  await page.getByRole('button', { name: 'Release tokens' }).waitFor();
+  const { id, transfer } = node.routes.sendEarlier(1000, ME);
+  transfer.route = OTHER;
+  await page.goto(`${node.url}/#/message/${id}`);
+  await page.getByText('This node does not list the transfer’s route.').waitFor();
+  assert.deepEqual(await buttons(), []);
+});
+
+test('a route is said to no longer hold the tokens only if its record shows that', async () => {
+  const { id, change } = node.routes.sendEarlier(1000, ME);
+  change({ read: 'nothing' });
+  await page.goto(`${node.url}/#/message/${id}`);
+  await page.getByRole('button', { name: 'Release tokens' }).waitFor();
+  assert.doesNotMatch(await page.locator('.state').textContent(), /no longer holds/);
+  change({ read: 'ended' });
+  await page.getByText('no longer holds the tokens').waitFor();
+  assert.deepEqual(await buttons(), []);
+});
+
 test('the form claims no verifier from the destination’s role alone', async () => {
   delete lock.verifier;
   await page.reload();

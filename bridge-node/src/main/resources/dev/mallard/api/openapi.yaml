@@ -1135,6 +1135,11 @@ components:
             isPaused: { type: boolean, description: Whether the route's link with the other chain is paused. }
             awaitsVerifier: { type: boolean }
             untilMillis: { type: integer, description: When the rate limit's delay ends. It may have passed. }
+        hasHoldEnded:
+          type: boolean
+          description: |
+            Present if the Message still reports a route's waiting payout or refund, but the route has recorded the transfer as paid, refunded
+            or rejected. Without this field and `held`, the route's state is unknown, as when the node does not list that contract or its RPC lags.
         gatewayFailure:
           title: GatewayFailure
           type: object

@@ -18,8 +18,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.flow.guide.ChainGuide;
+import dev.mallard.chain.MessageId;
+import dev.mallard.node.api.json.DetailsJson;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.ChainNetwork.Node;
 import dev.mallard.testnet.app.RouteNodes.Route;
@@ -30,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -201,7 +207,10 @@ final class RouteStatusTest {
     }
 
     route.mint().send(ZERO, route.mint().wrapper().cancel(ONE));
+    assertFalse(hasHoldEnded(route, route.mint(), id), "a lagging RPC shows the same record");
     route.reject(id);
+    assertTrue(hasHoldEnded(route, route.mint(), id));
+    assertFalse(hasHoldEnded(route, lock, id));
     assertFalse(awaitClaim(id, "cancelled", "delayed").path("isFinal").asBoolean());
     for (Node node : nodes.both()) {
       assertEquals(List.of(false, true), holdOf(node, id));
@@ -212,6 +221,27 @@ final class RouteStatusTest {
       JsonNode last = await(node, id, "final", seen -> seen.path("isFinal").asBoolean());
       assertEquals("refunded", last.at("/transfer/claim").asString(""));
       assertFalse(node.get("/v1/messages/" + id + "/details").has("held"));
+    }
+    assertTrue(hasHoldEnded(route, lock, id));
+  }
+
+  /** Returns the field that a node's details would have if its index still showed the delay. */
+  private static boolean hasHoldEnded(Route route, TestRoute holder, String id) throws IOException {
+    MessageId message = MessageId.parse(id).orElseThrow();
+    BridgeAddress sender = BridgeAddress.fromHex(route.lock().chain().wallet().address());
+    Hash32 sentIn =
+        Hash32.fromHex(nodes.source.get("/v1/messages/" + id).path("sourceTransaction").asString());
+    List<ChainFile> files =
+        List.of(
+            ChainFile.read(nodes.network.file(nodes.sourceId)),
+            ChainFile.read(nodes.network.file(nodes.destinationId)));
+    try (ChainGuide guide = ChainGuide.open(files)) {
+      RouteTransfer transfer = new RouteTransfer(message, SENT, sender, BOB);
+      return DetailsJson.of(
+              guide.details(message, sentIn, Optional.empty()).orElseThrow(),
+              guide.hold(holder.chain().id(), holder.contract().address(), transfer),
+              guide)
+          .hasHoldEnded();
     }
   }
 

@@ -140,9 +140,13 @@ public final class ChainGuide implements BridgeGuide {
     RsmId remote = chain.equals(stream.source()) ? stream.destination() : stream.source();
     for (RoutePort port : chain(chain).routes()) {
       if (port.address().equals(route) && port.custody().isPresent()) {
+        RouteTransfer.Progress progress = port.progress(transfer);
+        if (progress.hasEnded()) {
+          return Optional.of(new RouteHold.Ended());
+        }
         boolean isPaused = port.link(remote).filter(RouteLink::isPaused).isPresent();
-        return port.held(remote, port.progress(transfer).payout())
-            .map(payout -> new RouteHold(isPaused, payout.readyAt()));
+        return port.held(remote, progress.payout())
+            .map(payout -> new RouteHold.Waiting(isPaused, payout.readyAt()));
       }
     }
     return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.mallard.node.api.json;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
 import dev.mallard.bridge.family.model.route.RouteHold;
@@ -26,6 +27,7 @@ public record DetailsJson(
     Optional<Retry> retry,
     Optional<GatewayFailure> gatewayFailure,
     Optional<Held> held,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasHoldEnded,
     Optional<Display> display) {
   /** The address of the sending account, of which the entry holds only a hash. */
   record Display(String sender) {}
@@ -58,7 +60,11 @@ public record DetailsJson(
         details.result(),
         details.keptUntilSeconds().stream().mapToObj(DetailsJson::retryUntil).findAny(),
         details.gatewayFailure().map(failure -> failure(failure, guide.explain(failure.reason()))),
-        hold.map(DetailsJson::held),
+        hold.flatMap(state ->
+            state instanceof RouteHold.Waiting waiting
+                ? Optional.of(held(waiting))
+                : Optional.empty()),
+        hold.filter(state -> state instanceof RouteHold.Ended).isPresent(),
         details.senderAccount().map(Display::new));
   }
 
@@ -70,7 +76,7 @@ public record DetailsJson(
         cost.weiPerGas().map(gas::multiply).map(cost.dataFeeWei()::add));
   }
 
-  private static Held held(RouteHold hold) {
+  private static Held held(RouteHold.Waiting hold) {
     return new Held(
         hold.isPaused(),
         hold.readyAt().isEmpty(),

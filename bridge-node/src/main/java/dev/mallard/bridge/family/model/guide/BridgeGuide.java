@@ -64,8 +64,8 @@ public interface BridgeGuide extends AutoCloseable {
       throws IOException;
 
   /**
-   * Returns the conditions under which a listed route releases a transfer's payout or refund, or
-   * empty if it holds neither.
+   * Returns a route's state of a transfer's payout or refund. It is empty if the route is unlisted,
+   * or has recorded neither a waiting payout nor an outcome, which a lagging RPC also causes.
    *
    * @param chain the transfer's source or destination, which must be among {@link #chains}
    * @throws IOException if that chain is unreachable

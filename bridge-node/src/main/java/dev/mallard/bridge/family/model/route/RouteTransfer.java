@@ -26,7 +26,12 @@ public record RouteTransfer(
    *
    * @param payout the number of its waiting payout or refund; 0 if none waits
    */
-  public record Progress(State state, long payout) {}
+  public record Progress(State state, long payout) {
+    /** Returns whether this chain has paid, refunded or rejected the transfer. */
+    public boolean hasEnded() {
+      return state == State.PAID || state == State.REFUNDED || state == State.REJECTED;
+    }
+  }
 
   /** Returns the transfer in a route's message, whose payload has the TokenBridge's format. */
   public static RouteTransfer of(MessageId id, TokenTransfer payload) {
