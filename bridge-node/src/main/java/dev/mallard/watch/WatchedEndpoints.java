@@ -19,6 +19,7 @@ import dev.mallard.watch.route.WatchedRoute;
 import dev.mallard.watch.view.ChainView;
 import dev.mallard.watch.view.RpcView;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -96,6 +97,9 @@ public record WatchedEndpoints(
       Shared shared,
       Path records,
       WatchContext context) {
+    if (Files.isDirectory(records)) {
+      shared.key().ifPresent(ChainKey::onEarlierRoutePause);
+    }
     Chains chains = shared.chains();
     Duration margin = context.settings().clockMargin();
     return new WatchedRoute(

@@ -12,6 +12,7 @@ import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.flow.send.Invocation;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
+import dev.mallard.bridge.flow.send.UrgentQueue;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.RekeyedAccount;
 import dev.mallard.keys.RemoteKey;
@@ -46,6 +47,10 @@ public final class ChainKey {
   /** How long a pause that is still pending keeps its nonce for the next attempt. */
   private static final Duration PAUSE_RETRY_TIME = Duration.ofMinutes(1);
 
+  /** Bounds the immediate repeats of a pause that other pauses keep displacing. */
+  private static final int PAUSE_RUNS_MAX = 8;
+
+  private final UrgentQueue pauses = new UrgentQueue(InstantSource.system());
   private final AccountKey key;
   private final List<ChainDescriptor> endpoints;
   private final Path confirmations;
@@ -57,8 +62,8 @@ public final class ChainKey {
   private int pausesInFlight;
   private Instant reservedUntil = Instant.EPOCH;
 
-  /** Whether a pool may hold a confirmation, which can also be an earlier process's. */
-  private boolean mayBeConfirming;
+  /** Whether a pool may hold a confirmation, or an earlier process's pause of a route. */
+  private boolean mayHaveRouteTransaction;
 
   /**
    * Creates the key without a request.
@@ -70,7 +75,7 @@ public final class ChainKey {
     this.key = key;
     this.endpoints = List.copyOf(endpoints);
     this.confirmations = confirmations;
-    this.mayBeConfirming = Files.isDirectory(confirmations);
+    this.mayHaveRouteTransaction = Files.isDirectory(confirmations);
   }
 
   private static final class Unattended implements Invocation.User {
@@ -99,57 +104,90 @@ public final class ChainKey {
     }
   }
 
-  /** Sends a pause as {@code mallard pause} does, ahead of any confirmation. */
+  /** Notes that an earlier process may have left a route's pause in a pool. */
+  public synchronized void onEarlierRoutePause() {
+    mayHaveRouteTransaction = true;
+  }
+
+  /** Sends a pause of the TokenBridge or the Inbox, ahead of all transactions for routes. */
   void pause(String request, Path records, int endpoint, IoFunction<Planner, Plan> planning)
       throws IOException {
-    Runner runner = runner(records.resolve("rpc-" + (endpoint + 1)), request, /* isUrgent= */ true);
-    try (Chains chains = new Chains(Access.COMMAND)) {
-      runner.run(() -> {
-        // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
-        Plan plan = planning.apply(chains.open(endpoints.get(endpoint)).as(key));
-        boolean replaces = beginPause(/* takesNonce= */ !plan.steps().isEmpty());
-        if (replaces) {
-          Runner.urgentNonces().orElseThrow().skipGrace();
-        }
-        try {
-          return execute(runner, plan);
-        } catch (IOException failure) {
-          if (plan.blocksPayer(failure)) {
-            onPausePending();
-          } else if (replaces) {
-            onNotReplaced();
-          }
+    pause(request, records, endpoint, planning, /* hasPriority= */ true);
+  }
+
+  /** Sends a route's pause, behind the other pauses and ahead of any confirmation. */
+  void pauseRoute(String request, Path records, int endpoint, IoFunction<Planner, Plan> planning)
+      throws IOException {
+    pause(request, records, endpoint, planning, /* hasPriority= */ false);
+  }
+
+  private void pause(
+      String request,
+      Path records,
+      int endpoint,
+      IoFunction<Planner, Plan> planning,
+      boolean hasPriority)
+      throws IOException {
+    for (int run = 1; ; run++) {
+      Runner runner =
+          runner(records.resolve("rpc-" + (endpoint + 1)), request, /* isUrgent= */ true);
+      UrgentQueue.Ticket ticket = pauses.join(request, endpoint, hasPriority);
+      boolean hasSucceeded = false;
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        runner.run(() -> {
+          Runner.urgentNonces().orElseThrow().share(ticket);
+          // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
+          return sendPause(runner, planning.apply(chains.open(endpoints.get(endpoint)).as(key)));
+        });
+        hasSucceeded = true;
+        return;
+      } catch (IOException failure) {
+        if (!ticket.wasDisplaced() || run == PAUSE_RUNS_MAX) {
           throw failure;
-        } finally {
-          endPause();
         }
-      });
+      } finally {
+        ticket.leave(hasSucceeded);
+      }
     }
   }
 
-  /** Only the first pause may replace at once, or it would be replaced by the second. */
+  /** Sends a pause as {@code mallard pause} does. */
+  private int sendPause(Runner runner, Plan plan) throws IOException {
+    boolean takesNonce = !plan.steps().isEmpty();
+    if (beginPause(takesNonce)) {
+      Runner.urgentNonces().orElseThrow().skipGrace();
+    }
+    boolean isMined = false;
+    try {
+      int code = execute(runner, plan);
+      isMined = takesNonce;
+      return code;
+    } catch (IOException failure) {
+      if (plan.blocksPayer(failure)) {
+        onPausePending();
+      }
+      throw failure;
+    } finally {
+      endPause(isMined);
+    }
+  }
+
+  /** Returns whether the pause must replace a transaction that is no other pause at once. */
   private synchronized boolean beginPause(boolean takesNonce) {
     pausesInFlight++;
-    if (!takesNonce) {
-      return false;
+    if (takesNonce) {
+      confirming.ifPresent(Runner::interrupt);
     }
-    confirming.ifPresent(Runner::interrupt);
-    boolean replaces = mayBeConfirming;
-    mayBeConfirming = false;
-    return replaces;
+    return takesNonce && mayHaveRouteTransaction;
   }
 
   private synchronized void onPausePending() {
     reservedUntil = InstantSource.system().instant().plus(PAUSE_RETRY_TIME);
   }
 
-  /** The confirmation may still be pending, so the next attempt must replace it at once too. */
-  private synchronized void onNotReplaced() {
-    mayBeConfirming = true;
-  }
-
-  private synchronized void endPause() {
+  private synchronized void endPause(boolean isMined) {
     pausesInFlight--;
+    mayHaveRouteTransaction &= !isMined;
   }
 
   /** Sends a confirmation, and returns false if it had to give way to a pause. */
@@ -179,14 +217,14 @@ public final class ChainKey {
     boolean isFree = pausesInFlight == 0 && InstantSource.system().instant().isAfter(reservedUntil);
     if (isFree) {
       confirming = Optional.of(runner);
-      mayBeConfirming = true;
+      mayHaveRouteTransaction = true;
     }
     return isFree;
   }
 
   private synchronized void endConfirmation(boolean isMined) {
     confirming = Optional.empty();
-    mayBeConfirming &= !isMined;
+    mayHaveRouteTransaction &= !isMined;
   }
 
   private static Runner runner(Path records, String request, boolean isUrgent) {

@@ -28,6 +28,12 @@ public record RouteKey(
   /** The gas that a guardian's confirmations leave unspent, for several pauses. */
   private static final long PAUSE_RESERVE_GAS = 1_000_000;
 
+  /**
+   * The gas that a route's pauses leave for the TokenBridge's. An issuer that keeps resuming could
+   * otherwise empty the account.
+   */
+  private static final long TOKEN_BRIDGE_RESERVE_GAS = 250_000;
+
   /** About the gas of a full batch of confirmations. */
   private static final long READY_GAS = 1_000_000;
 
@@ -43,11 +49,17 @@ public record RouteKey(
 
   @Override
   public void pause(Part part, int endpoint) throws IOException {
-    key.pause(
+    key.pauseRoute(
         "mallard watch " + source + " " + route.toHex(),
         records,
         endpoint,
-        planner -> planner.pauseRoute(route, source));
+        planner -> {
+          Plan plan = planner.pauseRoute(route, source);
+          if (!plan.steps().isEmpty() && roles.guardsTokenBridge(key)) {
+            ChainKey.requireFunds(plan, TOKEN_BRIDGE_RESERVE_GAS);
+          }
+          return plan;
+        });
   }
 
   @Override

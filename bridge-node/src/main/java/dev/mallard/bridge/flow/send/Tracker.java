@@ -16,9 +16,14 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
   /** A few rounds, in which a group that only another node holds reaches a block. */
   private static final Duration RELAY_TIME = Duration.ofSeconds(15);
 
+  private static final String DISPLACED = "another urgent transaction has taken its nonce";
+
   /** Sends a transaction, and returns the id that a block includes. */
   String broadcast(TransactionPort<?> port, Place place) throws IOException {
     try {
+      if (!maySend(journal.get(place))) {
+        throw new TransactionPort.Dropped(new IOException(DISPLACED));
+      }
       TransactionRecord included = port.send(journal.get(place), next -> replace(place, next));
       journal.settle(place, included);
       return included.id();
@@ -28,8 +33,15 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
     }
   }
 
+  private static boolean maySend(TransactionRecord transaction) {
+    return Runner.urgentNonces().map(nonces -> nonces.maySend(transaction)).orElse(true);
+  }
+
   private boolean replace(Place place, SignedTransaction next) throws IOException {
     TransactionRecord replaced = journal.get(place).with(next);
+    if (!maySend(replaced)) {
+      throw new IOException(DISPLACED);
+    }
     boolean isOwn = journal.claim(journal.get(place.key()), replaced);
     if (isOwn) {
       journal.put(place, replaced);

@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Chooses the nonces of an urgent command. Each of its transactions takes the account's lowest
- * unmined nonce, so that no pending transaction can delay it, whichever program has sent that.
+ * unmined nonce, so that no pending transaction can delay it, whichever program has sent that. Only
+ * the runs of one {@link UrgentQueue} follow one another.
  */
 public final class UrgentNonces {
   /** The time that pending transactions get to be mined: about two of Ethereum's blocks. */
@@ -28,6 +30,7 @@ public final class UrgentNonces {
   private final Map<Sender, Long> overdue = new HashMap<>();
 
   private boolean skipsGrace;
+  private UrgentQueue.Ticket ticket;
 
   /** A nonce, and whether a pending transaction is known to have it. */
   public record Choice(long nonce, boolean isReplacement) {}
@@ -36,6 +39,12 @@ public final class UrgentNonces {
     this.tracker = tracker;
     this.blockers = blockers;
     this.currentStep = currentStep;
+    this.ticket = new UrgentQueue(tracker.clock()).join("", 0, /* hasPriority= */ true);
+  }
+
+  /** Shares the account's nonces with other runs of this process. It must precede all sending. */
+  public void share(UrgentQueue.Ticket shared) {
+    ticket = shared;
   }
 
   /** Makes the next transaction replace a pending one at once, because that can be sent again. */
@@ -46,30 +55,44 @@ public final class UrgentNonces {
   /** Waits briefly for transactions that are merely in flight, and returns the nonce to use. */
   public Choice choose(TransactionPort<?> port) throws IOException {
     Sender sender = port.sender();
+    long replaceable =
+        skipsGrace || blockers.supersededSlot(sender).isPresent()
+            ? Long.MAX_VALUE
+            : overdue.getOrDefault(sender, 0L);
+    skipsGrace = false;
     Backlog backlog = Backlog.read(port);
-    if (!backlog.isEmpty()
-        && backlog.first() >= overdue.getOrDefault(sender, 0L)
-        && blockers.supersededSlot(sender).isEmpty()
-        && !skipsGrace) {
-      String status = backlog + "; waiting up to " + GRACE.toSeconds() + " s for a block";
-      tracker.user().tell("  " + status);
+    OptionalLong nonce = ticket.choose(backlog, replaceable, /* mustChoose= */ false);
+    if (nonce.isEmpty()) {
+      String status =
+          (backlog.isEmpty() ? "another urgent transaction is being sent" : backlog)
+              + ("; waiting up to " + GRACE.toSeconds() + " s for a block");
+      if (!backlog.isEmpty()) {
+        tracker.user().tell("  " + status);
+      }
       TimedWait wait = new TimedWait(GRACE, _ -> {}, tracker.clock());
-      while (!backlog.isEmpty() && wait.pause(status)) {
-        backlog = Backlog.read(port);
+      while (nonce.isEmpty()) {
+        boolean mustChoose = !wait.pause(status);
+        backlog = mustChoose ? backlog : Backlog.read(port);
+        nonce = ticket.choose(backlog, replaceable, mustChoose);
       }
       overdue.put(sender, backlog.end());
     }
-    skipsGrace = false;
-    if (!backlog.isEmpty()) {
+    Choice choice = new Choice(nonce.getAsLong(), nonce.getAsLong() < backlog.end());
+    if (choice.isReplacement()) {
       tracker
           .user()
           .warn(
               backlog
                   + ": this command takes nonce "
-                  + backlog.first()
+                  + choice.nonce()
                   + " if it can, which cancels the transaction that has it");
     }
-    return new Choice(backlog.first(), !backlog.isEmpty());
+    return choice;
+  }
+
+  /** Returns false if another run of this process has a better claim to a transaction's nonce. */
+  boolean maySend(TransactionRecord transaction) {
+    return !transaction.sender().hasNonces() || ticket.maySend(transaction.signed().slot());
   }
 
   /**
