@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.stream.BundleEnd;
 import dev.mallard.bridge.flow.audit.Audit;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The data that audits have read through one endpoint. One audit uses it at a time. */
 final class AuditedEndpoint {
@@ -25,12 +27,19 @@ final class AuditedEndpoint {
 
   private final WatchContext context;
   private final Chains chains;
-  private final ChainDescriptor file;
+
+  /** Gives the endpoint's file with the routes that are listed now. */
+  private final Supplier<ChainDescriptor> file;
+
   private final String name;
   private final BooleanSupplier isChainAdvancing;
   private Saved saved;
   private Optional<SnapshotSeries> series = Optional.empty();
   private Instant scannedAt = Instant.EPOCH;
+
+  /** The listings of both chains when the series began. */
+  private List<ListedApplications> scannedLists = List.of();
+
   private boolean hadMismatch;
 
   /**
@@ -42,7 +51,7 @@ final class AuditedEndpoint {
   AuditedEndpoint(
       WatchContext context,
       Chains chains,
-      ChainDescriptor file,
+      Supplier<ChainDescriptor> file,
       String name,
       BooleanSupplier isChainAdvancing)
       throws IOException {
@@ -82,7 +91,7 @@ final class AuditedEndpoint {
             context
                 .settings()
                 .acknowledged()
-                .getOrDefault(Set.of(file.id(), other.file.id()), List.of()));
+                .getOrDefault(Set.of(file.get().id(), other.file.get().id()), List.of()));
     requireRecent(report.chains().getFirst(), start);
     other.requireRecent(report.chains().getLast(), start);
     return report;
@@ -105,8 +114,13 @@ final class AuditedEndpoint {
   }
 
   private SnapshotSeries series(AuditedEndpoint other) throws IOException {
-    if (series.isEmpty() || context.hasPassed(RESCAN_INTERVAL, scannedAt)) {
-      series = Optional.of(new SnapshotSeries(chains.open(file), other.file.id()));
+    List<ChainDescriptor> files = List.of(file.get(), other.file.get());
+    List<ListedApplications> listed = files.stream().map(ChainDescriptor::applications).toList();
+    if (series.isEmpty()
+        || context.hasPassed(RESCAN_INTERVAL, scannedAt)
+        || !listed.equals(scannedLists)) {
+      series = Optional.of(new SnapshotSeries(chains.open(files.getFirst()), files.getLast().id()));
+      scannedLists = listed;
       scannedAt = context.now();
     }
     return series.orElseThrow();
@@ -115,8 +129,8 @@ final class AuditedEndpoint {
   private void onReport(AuditReport report, AuditedEndpoint source) throws IOException {
     hadMismatch = !report.mismatches().isEmpty();
     if (report.streams().stream()
-        .anyMatch(one -> one.destination().equals(file.id()) && one.isGenuine())) {
-      checkBundle(chains.open(source.file), chains.open(file));
+        .anyMatch(one -> one.destination().equals(file.get().id()) && one.isGenuine())) {
+      checkBundle(chains.open(source.file.get()), chains.open(file.get()));
     }
     context.store().write(name, saved);
   }

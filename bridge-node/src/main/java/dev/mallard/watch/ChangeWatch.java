@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** Reports the changes of roles and rate limits between audits, also across a restart. */
 final class ChangeWatch {
   /** How long a change stays an alert, so that every monitoring system sees it. */
-  private static final Duration ALERT_TIME = Duration.ofHours(1);
+  static final Duration ALERT_TIME = Duration.ofHours(1);
 
   private static final String FILE = "settings";
 

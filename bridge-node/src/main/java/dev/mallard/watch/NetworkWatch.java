@@ -2,10 +2,12 @@ package dev.mallard.watch;
 
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.evidence.Connections;
 import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.KeyRoles;
+import dev.mallard.watch.route.RouteListing;
 import dev.mallard.watch.view.Link;
 import dev.mallard.watch.view.Link.Fact;
 import java.io.IOException;
@@ -15,7 +17,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the connections between the watcher's chains, runs their audits, and names the connected
- * chains that it does not watch. A connection stays watched once it was found, whatever the RPCs
- * show later. One thread polls it.
+ * Finds the connections between the watcher's chains, runs their audits, follows their files'
+ * routes, and names the connected chains that it does not watch. A connection stays watched once it
+ * was found, whatever the RPCs show later. One thread polls it.
  */
 final class NetworkWatch {
   private static final Logger LOG = LoggerFactory.getLogger(NetworkWatch.class);
@@ -35,6 +39,9 @@ final class NetworkWatch {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
   private static final String OWNER = "connections";
   private static final String FAILURES_OWNER = "connection-failures";
+
+  private static final String LISTING_OWNER = "listing";
+  private static final String UNLISTED_OWNER = "unlisted";
 
   private final WatchContext context;
   private final Chains chains;
@@ -58,6 +65,11 @@ final class NetworkWatch {
   private final class Member {
     final WatchedEndpoints chain;
     final Optional<ChainKey> key;
+    final RouteListing listing;
+
+    /** When each route was dropped, while that is still an alert. */
+    final Map<BridgeAddress, Instant> dropped = new LinkedHashMap<>();
+
     final Poller<ChainDescriptor, List<Link>> poller;
 
     /** The facts on which a quorum of endpoints agrees; empty while too few respond. */
@@ -65,11 +77,13 @@ final class NetworkWatch {
 
     boolean wasRead;
     Instant lastRead = context.now();
+    Instant lastListing = context.now();
 
     Member(WatchedEndpoints chain) {
       this.chain = chain;
       Path records = context.store().folder().resolve("confirmations-" + chain.id());
       this.key = chain.guardian().map(account -> new ChainKey(account, chain.files(), records));
+      this.listing = new RouteListing(chain.files().getFirst(), chain.path());
       this.poller = new Poller<>(context, chain.files(), TIMEOUT);
     }
 
@@ -99,7 +113,8 @@ final class NetworkWatch {
           chains,
           key,
           roles,
-          members.stream().map(one -> one.chain.id()).collect(Collectors.toSet()));
+          members.stream().map(one -> one.chain.id()).collect(Collectors.toSet()),
+          listing);
     }
 
     BigInteger number() {
@@ -135,8 +150,8 @@ final class NetworkWatch {
   private void resolveAlertsOfRemovedChains() {
     for (Alert alert : context.alerts().active()) {
       if (members.stream().noneMatch(one -> one.number().toString().equals(alert.chain()))) {
-        context.report(OWNER + "-" + alert.chain(), List.of());
-        context.report(FAILURES_OWNER + "-" + alert.chain(), List.of());
+        Stream.of(OWNER, FAILURES_OWNER, LISTING_OWNER, UNLISTED_OWNER)
+            .forEach(owner -> context.report(owner + "-" + alert.chain(), List.of()));
       }
     }
   }
@@ -153,6 +168,7 @@ final class NetworkWatch {
    */
   List<StreamWatch> poll() throws IOException {
     int known = streams.size();
+    members.forEach(this::followListing);
     members.forEach(Member::poll);
     for (Member first : members) {
       for (Member second : first.unpaired().toList()) {
@@ -173,6 +189,64 @@ final class NetworkWatch {
             : Optional.empty();
     state = new State(List.copyOf(streams), knowsAllConnections(), auditedAt);
     return state.streams().subList(known, streams.size());
+  }
+
+  /** Returns the number of listed routes' contracts, on all chains. */
+  int routeCount() {
+    return members.stream().mapToInt(one -> one.listing.routes().size()).sum();
+  }
+
+  private void followListing(Member member) {
+    String owner = LISTING_OWNER + "-" + member.chain.id();
+    List<BridgeAddress> before = member.listing.routes();
+    try {
+      member.listing.poll(context.now());
+      member.lastListing = context.now();
+      context.report(owner, List.of());
+    } catch (IOException unusable) {
+      if (context.hasPassed(RouteListing.SETTLE_TIME, member.lastListing)) {
+        context.report(
+            owner,
+            List.of(
+                alert(
+                    AlertKind.UNWATCHED,
+                    member,
+                    LISTING_OWNER,
+                    ("the file of "
+                            + member.chain.label()
+                            + " cannot be used, so only the routes that it listed before are watched: ")
+                        + unusable.getMessage(),
+                    "repair the file. If it is right, restart the watcher")));
+      }
+    }
+    reportListing(member, before);
+  }
+
+  /** A dropped route loses its protection and its alerts, so a line in the log is not enough. */
+  private void reportListing(Member member, List<BridgeAddress> before) {
+    List<BridgeAddress> listed = member.listing.routes();
+    String label = member.chain.label();
+    listed.stream()
+        .filter(route -> !before.contains(route))
+        .forEach(route -> LOG.info("Now watching route {} on {}", route.toHex(), label));
+    before.forEach(route -> member.dropped.put(route, context.now()));
+    listed.forEach(member.dropped::remove);
+    member.dropped.values().removeIf(time -> context.hasPassed(ChangeWatch.ALERT_TIME, time));
+    context.report(
+        UNLISTED_OWNER + "-" + member.chain.id(),
+        member.dropped.keySet().stream()
+            .map(route ->
+                alert(
+                    AlertKind.CHANGE,
+                    member,
+                    UNLISTED_OWNER + "-" + RouteWatch.subjectOf(route),
+                    "route "
+                        + route.toHex()
+                        + " on "
+                        + label
+                        + " is no longer watched, because that chain's file no longer lists it",
+                    "if you did not mean to unlist it, run `mallard route list`"))
+            .toList());
   }
 
   private Optional<Alert> keyAlert() {
@@ -225,8 +299,8 @@ final class NetworkWatch {
         new AuditWatch(
             own,
             new AuditPairs(
-                first.audited(own, chains, toFirst::isDestinationAdvancing),
-                second.audited(own, chains, toSecond::isDestinationAdvancing))));
+                first.audited(own, chains, one.listing, toFirst::isDestinationAdvancing),
+                second.audited(own, chains, other.listing, toSecond::isDestinationAdvancing))));
     if (!connections.contains(inboxes(one, other))) {
       connections = connections.with(inboxes(one, other));
       context.store().write(Connections.FILE, connections);

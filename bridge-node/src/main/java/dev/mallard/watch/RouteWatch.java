@@ -20,7 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -83,7 +85,7 @@ final class RouteWatch {
     this.context = context;
     this.stream = stream;
     this.route = route;
-    this.subject = subjectOf(route);
+    this.subject = subjectOf(route.address());
     this.states = new Poller<>(context, route.destination(), TIMEOUT);
     this.backlog = new PayoutBacklog(context.settings().auditInterval());
     this.recent = new RouteLane(context, route, backlog);
@@ -95,19 +97,41 @@ final class RouteWatch {
     route.key().ifPresent(key -> key.onRole(RouteRole.UNREAD));
   }
 
-  /** Starts to watch a stream's routes, and ends the alerts of those that are no longer listed. */
-  static List<RouteWatch> of(WatchContext context, WatchedStream stream) {
-    List<String> listed = stream.routes().stream().map(RouteWatch::subjectOf).toList();
+  /**
+   * Returns a watch for each route that is listed now, and ends the alerts of all other routes.
+   *
+   * @param running the present watches, which keep their state
+   */
+  static List<RouteWatch> of(WatchContext context, WatchedStream stream, List<RouteWatch> running) {
+    List<BridgeAddress> addresses = stream.routes().addresses();
+    Map<BridgeAddress, RouteWatch> dropped = new HashMap<>();
+    running.forEach(watch -> dropped.put(watch.address(), watch));
+    List<RouteWatch> watches = new ArrayList<>();
+    for (BridgeAddress address : addresses) {
+      RouteWatch kept = dropped.remove(address);
+      watches.add(
+          kept != null
+              ? kept
+              : new RouteWatch(context, stream.id(), stream.routes().open(address)));
+    }
+    dropped
+        .values()
+        .forEach(watch -> watch.route.key().ifPresent(key -> key.onRole(RouteRole.NONE)));
+    List<String> listed = addresses.stream().map(RouteWatch::subjectOf).toList();
     Stream.of(AlertKind.values())
         .flatMap(kind -> context.findAlerts(kind, SUBJECT_PREFIX).stream())
         .map(Alert::subject)
         .filter(subject -> !listed.contains(subject))
         .forEach(subject -> context.report(subject + "-" + stream.id(), List.of()));
-    return stream.routes().stream().map(one -> new RouteWatch(context, stream.id(), one)).toList();
+    return List.copyOf(watches);
   }
 
-  private static String subjectOf(WatchedRoute route) {
-    return SUBJECT_PREFIX + route.address().toHex();
+  static String subjectOf(BridgeAddress route) {
+    return SUBJECT_PREFIX + route.toHex();
+  }
+
+  BridgeAddress address() {
+    return route.address();
   }
 
   /** Returns empty until a quorum has shown the link. Thread-safe. */
@@ -387,7 +411,7 @@ final class RouteWatch {
             alert(
                 AlertKind.VERIFIER,
                 "the watcher cannot confirm payouts of " + name() + ": " + problem,
-                "correct that. The payouts wait meanwhile"))
+                "correct that; `mallard route deploy --fund` tops up the key on all chains. The payouts wait meanwhile"))
         .ifPresent(alerts::add);
     return alerts;
   }

@@ -43,7 +43,7 @@ final class StreamWatch {
   private final StandingProofs proofs;
   private final StreamMemory memory;
   private final DeadlineWatch deadlines;
-  private final List<RouteWatch> routes;
+  private volatile List<RouteWatch> routes;
   private Optional<Alert> unchecked;
 
   /** The end of a pause that must not run out, as a quorum last showed it. */
@@ -121,7 +121,7 @@ final class StreamWatch {
     this.proofs = new StandingProofs(context, stream, saved.proof());
     this.memory = new StreamMemory(context, stream);
     this.deadlines = new DeadlineWatch(context, stream, texts);
-    this.routes = RouteWatch.of(context, stream);
+    this.routes = RouteWatch.of(context, stream, List.of());
   }
 
   /** Returns empty until a quorum has responded. Thread-safe. */
@@ -166,6 +166,9 @@ final class StreamWatch {
                   inbox.isPaused(),
                   stream.isGuarded(),
                   context.now()));
+    }
+    if (!routes.stream().map(RouteWatch::address).toList().equals(stream.routes().addresses())) {
+      routes = RouteWatch.of(context, stream, routes);
     }
     routes.forEach(this::poll);
     proofs.save();

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,11 @@ public final class WatchService implements AutoCloseable {
   /** Twice what the loops and pollers of one connection need with eight endpoints on each chain. */
   private static final int CONNECTION_THREADS_MAX = 512;
 
-  private final ExecutorService threads;
+  /** Covers the pollers of one route's link, so that slow routes leave threads for the pauses. */
+  private static final int LINK_THREADS_MAX = 64;
+
+  private final ThreadPoolExecutor threads;
+  private final int chainCount;
 
   private final Chains chains = new Chains(Access.COMMAND);
   private final HttpListener listener = new HttpListener();
@@ -40,15 +43,28 @@ public final class WatchService implements AutoCloseable {
 
   private WatchService(WatchStore store, int chainCount) {
     this.store = store;
-    long pairs = chainCount * (chainCount - 1L) / 2;
+    this.chainCount = chainCount;
     this.threads =
         new ThreadPoolExecutor(
             0,
-            Math.clamp(pairs * CONNECTION_THREADS_MAX, 1, Integer.MAX_VALUE),
+            threadsMax(chainCount, 0),
             1,
             TimeUnit.MINUTES,
             new SynchronousQueue<>(),
             Thread.ofPlatform().name("watch-", 1).daemon().factory());
+  }
+
+  private static int threadsMax(int chainCount, int routeCount) {
+    long remotes = chainCount - 1L;
+    long needed =
+        chainCount * remotes / 2 * CONNECTION_THREADS_MAX + routeCount * remotes * LINK_THREADS_MAX;
+    return Math.clamp(needed, 1, Integer.MAX_VALUE);
+  }
+
+  /** The bound never falls, because a dropped route's tasks may still run. */
+  private void allowThreadsFor(int routeCount) {
+    threads.setMaximumPoolSize(
+        Math.max(threads.getMaximumPoolSize(), threadsMax(chainCount, routeCount)));
   }
 
   /** Where a watcher keeps its state and reports. */
@@ -80,6 +96,7 @@ public final class WatchService implements AutoCloseable {
     Alerts alerts = new Alerts(store, clock, outputs.webhook().map(Receiver::format));
     WatchContext context = new WatchContext(settings, clock, threads, store, alerts);
     NetworkWatch network = new NetworkWatch(context, chains, watched);
+    allowThreadsFor(network.routeCount());
     listen(outputs.api(), new WatchRoutes(network::state, alerts));
 
     Consumer<StreamWatch> start = stream -> repeat(settings.poll(), stream::poll);
@@ -92,6 +109,7 @@ public final class WatchService implements AutoCloseable {
           } catch (IOException damaged) {
             throw new UncheckedIOException(damaged);
           }
+          allowThreadsFor(network.routeCount());
           alerts.update("store", store.alert().stream().toList());
         });
     if (outputs.webhook().isPresent()) {

@@ -13,6 +13,8 @@ import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.KeyGuardian;
 import dev.mallard.watch.key.KeyRoles;
 import dev.mallard.watch.key.RouteKey;
+import dev.mallard.watch.route.ListedRoutes;
+import dev.mallard.watch.route.RouteListing;
 import dev.mallard.watch.route.RouteView;
 import dev.mallard.watch.route.RpcRouteView;
 import dev.mallard.watch.route.WatchedRoute;
@@ -36,16 +38,20 @@ import java.util.stream.Stream;
  * @param files the chain's file, once for each RPC endpoint
  * @param guardian the key with which to pause this chain, and to confirm its routes' payouts
  * @param hasPausePolicy whether the operator has given a guardian's options with that key
+ * @param path the chain's file, whose later listings of routes the watcher follows
  */
 public record WatchedEndpoints(
-    List<ChainDescriptor> files, Optional<AccountKey> guardian, boolean hasPausePolicy) {
+    List<ChainDescriptor> files,
+    Optional<AccountKey> guardian,
+    boolean hasPausePolicy,
+    Optional<Path> path) {
   public WatchedEndpoints {
     files = List.copyOf(files);
   }
 
   /** Describes a chain whose key, if it has one, is expected to pause. */
   public WatchedEndpoints(List<ChainDescriptor> files, Optional<AccountKey> guardian) {
-    this(files, guardian, /* hasPausePolicy= */ true);
+    this(files, guardian, /* hasPausePolicy= */ true, Optional.empty());
   }
 
   RsmId id() {
@@ -66,8 +72,14 @@ public record WatchedEndpoints(
    *
    * @param key the key on that chain
    * @param watched all of the watcher's chains
+   * @param listing that chain's routes
    */
-  record Shared(Chains chains, Optional<ChainKey> key, KeyRoles roles, Set<RsmId> watched) {}
+  record Shared(
+      Chains chains,
+      Optional<ChainKey> key,
+      KeyRoles roles,
+      Set<RsmId> watched,
+      RouteListing listing) {}
 
   /** Returns the stream from this chain to another. */
   WatchedStream streamTo(WatchedEndpoints destination, Shared shared, WatchContext context) {
@@ -85,10 +97,17 @@ public record WatchedEndpoints(
         destination.views(shared.chains(), id()),
         shared.key().map(key -> new KeyGuardian(key, id(), records, nonceCheck(), shared.roles())),
         isEvm,
-        destination.files.getFirst().applications().routes().stream()
-            .map(route ->
-                routeTo(destination, route, shared, records.resolve(route.toHex()), context))
-            .toList());
+        new ListedRoutes() {
+          @Override
+          public List<BridgeAddress> addresses() {
+            return shared.listing().routes();
+          }
+
+          @Override
+          public WatchedRoute open(BridgeAddress route) {
+            return routeTo(destination, route, shared, records.resolve(route.toHex()), context);
+          }
+        });
   }
 
   private WatchedRoute routeTo(
@@ -105,6 +124,9 @@ public record WatchedEndpoints(
     return new WatchedRoute(
         route,
         destination.files.stream()
+            .map(shared.listing()::applyTo)
+            // Another thread may have dropped the route meanwhile, and may list it again.
+            .map(file -> file.with(file.applications().withRoute(route)))
             .<RouteView>map(file -> new RpcRouteView(chains, file, route, files.getFirst()))
             .toList(),
         files.stream()
@@ -123,13 +145,18 @@ public record WatchedEndpoints(
     return new StuckNonceCheck(InstantSource.system());
   }
 
-  List<AuditedEndpoint> audited(WatchContext context, Chains chains, BooleanSupplier isAdvancing)
+  List<AuditedEndpoint> audited(
+      WatchContext context, Chains chains, RouteListing listing, BooleanSupplier isAdvancing)
       throws IOException {
     List<AuditedEndpoint> endpoints = new ArrayList<>();
     for (ChainDescriptor file : files) {
       endpoints.add(
           new AuditedEndpoint(
-              context, chains, file, "audit-" + id() + "-" + (endpoints.size() + 1), isAdvancing));
+              context,
+              chains,
+              () -> listing.applyTo(file),
+              "audit-" + id() + "-" + (endpoints.size() + 1),
+              isAdvancing));
     }
     return endpoints;
   }

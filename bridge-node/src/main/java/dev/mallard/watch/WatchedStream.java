@@ -2,7 +2,7 @@ package dev.mallard.watch;
 
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.key.Guardian;
-import dev.mallard.watch.route.WatchedRoute;
+import dev.mallard.watch.route.ListedRoutes;
 import dev.mallard.watch.view.ChainView;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ record WatchedStream(
     List<ChainView> destination,
     Optional<Guardian> guardian,
     boolean hasRecovery,
-    List<WatchedRoute> routes) {
+    ListedRoutes routes) {
   /** Returns whether the watcher's key is expected to pause the destination's TokenBridge. */
   boolean isGuarded() {
     return guardian.filter(Guardian::isExpectedToPause).isPresent();
@@ -27,15 +27,5 @@ record WatchedStream(
 
   boolean hasInboxSwitch() {
     return destination.getFirst().hasInboxSwitch();
-  }
-
-  /** Creates a stream whose destination lists no token route. */
-  WatchedStream(
-      StreamId id,
-      List<ChainView> source,
-      List<ChainView> destination,
-      Optional<Guardian> guardian,
-      boolean hasRecovery) {
-    this(id, source, destination, guardian, hasRecovery, List.of());
   }
 }

@@ -416,7 +416,8 @@ final class StreamWatchTest extends StreamWatchTestBase {
                 List.of(source),
                 List.of(inbox, inbox),
                 Optional.of(new FakeGuardian()),
-                true));
+                true,
+                routes));
     for (int poll = 0; poll < 5; poll++) {
       now = now.plusSeconds(10);
       attempts.pause(List.of(0, 1), /* fallsBackToInbox= */ false);

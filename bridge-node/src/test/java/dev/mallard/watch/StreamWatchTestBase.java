@@ -7,9 +7,11 @@ import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.pause.CooldownException;
 import dev.mallard.bridge.family.model.pause.NotGuardianException;
 import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.key.Guardian;
+import dev.mallard.watch.route.ListedRoutes;
 import dev.mallard.watch.route.WatchedRoute;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,6 +31,18 @@ abstract class StreamWatchTestBase extends WatchTestBase {
   final List<Integer> pauses = new ArrayList<>();
   final Set<Part> coolingDown = EnumSet.noneOf(Part.class);
   final List<WatchedRoute> listed = new ArrayList<>();
+  final ListedRoutes routes =
+      new ListedRoutes() {
+        @Override
+        public List<BridgeAddress> addresses() {
+          return listed.stream().map(WatchedRoute::address).toList();
+        }
+
+        @Override
+        public WatchedRoute open(BridgeAddress address) {
+          return listed.get(addresses().indexOf(address));
+        }
+      };
   boolean refuses;
   boolean servesOnlyRoutes;
   StreamWatch watch;
@@ -75,7 +89,7 @@ abstract class StreamWatchTestBase extends WatchTestBase {
                 List.copyOf(inboxes),
                 Optional.of(new FakeGuardian()),
                 true,
-                List.copyOf(listed)));
+                routes));
   }
 
   void useThreeEndpoints(int needed) throws IOException {

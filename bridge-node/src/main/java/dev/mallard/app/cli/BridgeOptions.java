@@ -178,7 +178,7 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
   @Override
   public List<ChainDescriptor> findDescriptors() throws IOException {
     List<ChainDescriptor> chains = new ArrayList<>();
-    for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
+    for (Path file : paths()) {
       ChainDescriptor chain = Families.read(file);
       Optional<ChainDescriptor> earlier = ChainDescriptor.find(chains, chain.id());
       if (earlier.isEmpty()) {
@@ -192,10 +192,15 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
     return chains;
   }
 
+  /** Returns the files given with {@code --chain}, or else the chain files in the folder. */
+  public List<Path> paths() throws IOException {
+    return files.isEmpty() ? filesIn(folder()) : files;
+  }
+
   /** Returns the paths of all files that describe a chain, for a command that rewrites them. */
   public List<Path> pathsOf(RsmId chain) throws IOException {
     List<Path> paths = new ArrayList<>();
-    for (Path file : files.isEmpty() ? filesIn(folder()) : files) {
+    for (Path file : paths()) {
       if (!Files.isRegularFile(file)) {
         throw new IOException(
             "this command rewrites chain files, and " + file + " is not a regular file");

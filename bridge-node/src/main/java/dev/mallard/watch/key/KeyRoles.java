@@ -10,6 +10,7 @@ public final class KeyRoles {
   /** Whether the key guards each chain's TokenBridge, or has done so since the start. */
   private final Map<ChainKey, Boolean> tokenBridges = new ConcurrentHashMap<>();
 
+  /** The listed routes in which the key has a role, or may have one. */
   private final Map<RouteKey, RouteRole> routes = new ConcurrentHashMap<>();
 
   /** The key's most important role in a route's contract. */
@@ -31,7 +32,11 @@ public final class KeyRoles {
   }
 
   void onRoute(RouteKey route, RouteRole role) {
-    routes.put(route, role);
+    if (role == RouteRole.NONE) {
+      routes.remove(route);
+    } else {
+      routes.put(route, role);
+    }
   }
 
   void onGuardian(ChainKey chain) {
@@ -55,7 +60,7 @@ public final class KeyRoles {
   }
 
   boolean mayServeOnlyRoutes() {
-    return !hasPausePolicy || routes.values().stream().anyMatch(role -> role != RouteRole.NONE);
+    return !hasPausePolicy || !routes.isEmpty();
   }
 
   /** Returns whether the key is a guardian, although the operator has made no guardian's choice. */
@@ -69,6 +74,6 @@ public final class KeyRoles {
     return !hasPausePolicy
         && !tokenBridges.isEmpty()
         && !tokenBridges.containsValue(true)
-        && routes.values().stream().allMatch(role -> role == RouteRole.NONE);
+        && routes.isEmpty();
   }
 }

@@ -22,6 +22,8 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
@@ -43,6 +45,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +55,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -89,6 +93,7 @@ final class RouteWatchTest {
   private Instant now;
   private TestRoute lock;
   private TestRoute mint;
+  private List<TestRoute> listed;
 
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
@@ -111,6 +116,7 @@ final class RouteWatchTest {
     net.deliver(B, A);
     lock = net.deploy(A, RouteMode.LOCK, 18);
     mint = net.deploy(B, RouteMode.ERC7802, 18);
+    listed = List.of(lock, mint);
     now = time();
   }
 
@@ -145,7 +151,8 @@ final class RouteWatchTest {
     }
     List<WatchedEndpoints> sides = new ArrayList<>();
     for (long chain : List.of(A, B)) {
-      ChainFile file = net.file(chain, lock, mint);
+      ChainFile file = net.file(chain, listed.toArray(TestRoute[]::new));
+      file.write(pathOf(chain));
       List<URI> rpcs = chain == A ? ofA : ofB;
       sides.add(
           new WatchedEndpoints(
@@ -153,9 +160,14 @@ final class RouteWatchTest {
                   ? List.of(file)
                   : rpcs.stream().<ChainDescriptor>map(file::withRpc).toList(),
               Optional.of(KEY),
-              hasPausePolicy));
+              hasPausePolicy,
+              Optional.of(pathOf(chain))));
     }
     watcher = new SteppedWatcher(folder, chains, sides, quorum, Duration.ZERO, now);
+  }
+
+  private Path pathOf(long chain) {
+    return folder.resolve(chain + ".toml");
   }
 
   private void startVerifier() throws IOException {
@@ -310,12 +322,12 @@ final class RouteWatchTest {
   }
 
   @Test
-  void theCommandVerifiesWithoutTheGuardiansOptions() throws Exception {
+  void theCommandVerifiesALaterListedRouteWithoutTheGuardiansOptions() throws Exception {
     useVerifier();
     List<String> arguments = new ArrayList<>();
     for (long chain : List.of(A, B)) {
-      net.file(chain, lock, mint).write(folder.resolve(chain + ".toml"));
-      arguments.add(folder.resolve(chain + ".toml").toString());
+      net.file(chain, lock).write(pathOf(chain));
+      arguments.add(pathOf(chain).toString());
     }
     arguments.addAll(List.of("--key", TestCli.account(folder, "verifier", 5), "--head-age-max=0"));
     try (WatcherProcess process =
@@ -323,11 +335,17 @@ final class RouteWatchTest {
             folder,
             arguments,
             command -> ChildProcess.start("watch", command, folder, folder.resolve("watch.log")))) {
+      waitForProcess(
+          process.process()::logTail,
+          Duration.ofMinutes(3),
+          Duration.ofMillis(300),
+          process::isUpToDate);
+      net.file(B, mint).write(pathOf(B));
       send(lock, mint, RECIPIENT, COIN);
       net.deliver(A, B);
       waitForProcess(
           process.process()::logTail,
-          Duration.ofMinutes(3),
+          Duration.ofMinutes(1),
           Duration.ofMillis(300),
           () -> isConfirmed(mint, 1) && process.isUpToDate());
 
@@ -336,6 +354,78 @@ final class RouteWatchTest {
       assertTrue(routes.valueStream().allMatch(route -> route.path("verifier").asBoolean()));
       assertTrue(process.lacksAlert("guardian") && process.lacksAlert("verifier"));
     }
+  }
+
+  @Test
+  void aRouteIsVerifiedGuardedAndAuditedWhileItIsListed() throws Exception {
+    useVerifier();
+    setRoles(mint, KEY.address(), KEY.address());
+    listed = List.of();
+    start(1, List.of(), List.of(), /* hasPausePolicy= */ true);
+    send(lock, mint, RECIPIENT, COIN);
+    net.deliver(A, B);
+    pollAfter(Duration.ofSeconds(1));
+
+    new ListingFile(pathOf(A)).write(ListedApplications.NONE.withRoute(address(lock)));
+    new ListingFile(pathOf(B)).write(ListedApplications.NONE.withRoute(address(mint)));
+    pollAfter(Duration.ofSeconds(1));
+    assertFalse(isConfirmed(mint, 1), "the file has not settled");
+    pollAfter(Duration.ofSeconds(10));
+    Map<String, String> alerts = pollAfter(Duration.ofHours(2));
+    assertTrue(isConfirmed(mint, 1));
+    TestCli.assertContains(alerts.get("change"), "the verifier of route " + address(mint).toHex());
+    assertEquals(Set.of("change"), alerts.keySet(), alerts::toString);
+
+    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+    pollAfter(Duration.ofSeconds(1));
+    alerts = pollAfter(Duration.ofMinutes(2));
+    assertTrue(isPaused());
+    TestCli.assertContains(alerts.get("forged_payouts"), address(mint).toHex());
+
+    new ListingFile(pathOf(B)).write(ListedApplications.NONE);
+    pollAfter(Duration.ofSeconds(1));
+    alerts = pollAfter(Duration.ofSeconds(10));
+    TestCli.assertContains(
+        alerts.get("change"), address(mint).toHex() + " on chain " + B + " is no longer watched");
+    assertFalse(alerts.containsKey("forged_payouts"), alerts::toString);
+    assertFalse(
+        watcher.metrics().contains("{route=\"" + address(mint).toHex() + "\",stream=\"" + A));
+  }
+
+  @Test
+  void anUnusableFileRaisesAnAlertAndDropsNoRoute() throws Exception {
+    useVerifier();
+    startVerifier();
+    pollAfter(Duration.ofSeconds(1));
+    String whole = Files.readString(pathOf(B));
+    int list = whole.indexOf("\nroutes = ");
+    Map<String, String> errors =
+        Map.of(
+            "",
+            pathOf(B).toString(),
+            whole.substring(0, list + 30),
+            pathOf(B).toString(),
+            whole.substring(0, list + 1),
+            "cut off",
+            whole.substring(0, list - 10),
+            "cut off",
+            Files.readString(pathOf(A)),
+            "another chain");
+    long payout = 0;
+    for (Map.Entry<String, String> damaged : errors.entrySet()) {
+      Files.writeString(pathOf(B), damaged.getKey());
+      pollAfter(Duration.ofSeconds(1));
+      TestCli.assertContains(
+          pollAfter(Duration.ofSeconds(10)).get("unwatched"), damaged.getValue());
+      send(lock, mint, RECIPIENT, COIN);
+      net.deliver(A, B);
+      pollAfter(Duration.ofSeconds(1));
+      assertTrue(isConfirmed(mint, ++payout), damaged.getKey());
+    }
+    Files.delete(pathOf(B));
+    TestCli.assertContains(pollAfter(Duration.ofSeconds(1)).get("unwatched"), "is missing");
+    Files.writeString(pathOf(B), whole);
+    assertEquals(Map.of(), pollAfter(Duration.ofSeconds(1)));
   }
 
   @Test

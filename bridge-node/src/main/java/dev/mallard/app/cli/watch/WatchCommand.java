@@ -20,6 +20,7 @@ import dev.mallard.watch.WatchSettings;
 import dev.mallard.watch.WatchedEndpoints;
 import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Needs no stake and no bridge node. Without the guardian's key it only alerts.",
       "With the key of a listed token route's verifier, it confirms that route's genuine payouts.",
+      "It follows changes to the routes that the chain files list.",
       "It never resumes and never slashes. docs/operate/WATCHER.md lists the alerts.",
       "Put options with secrets into a file, and give it as @FILE."
     })
@@ -147,8 +149,10 @@ public final class WatchCommand extends BaseCommand {
     }
     WatchSettings settings = timing.expecting(shortfalls.byConnection(chains), ignored(chains));
     Optional<AccountKey> key = openGuardian();
-    List<WatchedEndpoints> watched =
-        chains.stream().map(chain -> endpoints(chain, chains, key)).toList();
+    List<WatchedEndpoints> watched = new ArrayList<>();
+    for (ChainDescriptor chain : chains) {
+      watched.add(endpoints(chain, chains, key));
+    }
     List<String> names = watched.stream().map(WatchCommand::describe).toList();
     var outputs = new WatchService.Outputs(folder, api, receiver);
     return ChainNames.shareWithProcess(() -> {
@@ -242,7 +246,8 @@ public final class WatchCommand extends BaseCommand {
   }
 
   private WatchedEndpoints endpoints(
-      ChainDescriptor chain, List<ChainDescriptor> all, Optional<AccountKey> key) {
+      ChainDescriptor chain, List<ChainDescriptor> all, Optional<AccountKey> key)
+      throws IOException {
     Optional<AccountKey> own = key.filter(_ -> isGuarded(chain));
     require(
         own.stream().allMatch(one -> Families.of(chain).accountOf(one).isPresent()),
@@ -250,7 +255,20 @@ public final class WatchCommand extends BaseCommand {
             + chain.label()
             + ": name the chains that it guards with --at");
     return new WatchedEndpoints(
-        rpcs.endpoints(chain, all), own, own.isEmpty() || times.hasPausePolicy());
+        rpcs.endpoints(chain, all), own, own.isEmpty() || times.hasPausePolicy(), pathOf(chain));
+  }
+
+  /** Returns the file from which a chain was read, unless it can be read only once, as a pipe. */
+  private Optional<Path> pathOf(ChainDescriptor chain) throws IOException {
+    for (Path file : files.isEmpty() ? bridge.paths() : files) {
+      if (Files.isRegularFile(file) && Families.read(file).id().equals(chain.id())) {
+        return Optional.of(file);
+      }
+    }
+    LOG.warn(
+        "The file of {} is not a regular file, so a route that it lists later needs a restart",
+        chain.label());
+    return Optional.empty();
   }
 
   private static boolean listsRoutes(ChainDescriptor chain) {

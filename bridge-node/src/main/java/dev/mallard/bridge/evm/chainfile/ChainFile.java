@@ -140,6 +140,7 @@ public record ChainFile(
   }
 
   /** Returns a copy that lists other token routes and gas pools. */
+  @Override
   public ChainFile with(ListedApplications listed) {
     return new ChainFile(
         id,

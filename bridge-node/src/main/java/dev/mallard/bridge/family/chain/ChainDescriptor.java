@@ -65,6 +65,11 @@ public interface ChainDescriptor {
     return ListedApplications.NONE;
   }
 
+  /** Returns a copy with other lists, if the family has token routes and gas pools. */
+  default ChainDescriptor with(ListedApplications listed) {
+    return this;
+  }
+
   /** Returns a copy with another RPC URL. */
   ChainDescriptor withRpc(URI otherRpc);
 

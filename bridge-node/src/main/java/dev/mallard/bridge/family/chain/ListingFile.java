@@ -30,7 +30,12 @@ public record ListingFile(Path path) {
 
   /** Returns the file's text without the lists. It ends with a line break. */
   public String otherText() throws IOException {
-    String text = LISTS.matcher(TextFile.read(path)).replaceAll("");
+    return otherText(TextFile.read(path));
+  }
+
+  /** Returns a chain file's text without the lists. It ends with a line break. */
+  public static String otherText(String whole) {
+    String text = LISTS.matcher(whole).replaceAll("");
     return text.endsWith("\n") ? text : text + "\n";
   }
 
