@@ -280,7 +280,7 @@ export async function startFakeNode({ port = 0, history, hasRoutes = false } = {
         return json(routes?.amendQuote(query, quote) ?? quote);
       }
       case '/v1/gas':
-        return json(routes.quotePurchase(query));
+        return routes ? json(routes.quotePurchase(query)) : fail(response, 404, 'There is nothing here.');
       case '/v1/status':
         return json(statusOf(chains, settings.isHalfAway, began));
       case '/v1/peers':

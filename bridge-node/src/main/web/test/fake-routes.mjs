@@ -72,6 +72,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
   const transfers = [];
   /** The calls that routes and pools have executed. */
   const calls = [];
+  const heldRejections = [];
   const otherThan = (chain) => chains.find((one) => one !== chain);
   const endsAt = (chain, contract) => {
     const at = routes.find((route) =>
@@ -201,7 +202,9 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     const message = post(chain, { sender, recipient, payloadBytes: 80 }, hash);
     own.state = REJECTED;
     const refund = own.whole === 14n ? { claim: 'delayed', payout: 1n } : { claim: 'refunded' };
-    setTimeout(() => tell(Object.assign(own, refund).message), 3_100).unref();
+    const deliver = () => tell(Object.assign(own, refund).message);
+    if (settings.holdsRejections) heldRejections.push(deliver);
+    else setTimeout(deliver, 3_100).unref();
     return ['TransferRejected', { source, index, transfer: own.key, message: BigInt(message.index) }];
   }
 
@@ -251,7 +254,9 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     if (!here) return quote;
     const asked = BigInt(query.get('amount'));
     const amount = asked - (asked % 10n ** BigInt(Math.max(0, here.decimals - there.decimals)));
-    const trust = 'Holders trust the issuer and its verifier.';
+    const trust =
+      `Holders trust the route's issuer (${here.issuer}). Every chain of the route has a verifier. Unless a verifier ` +
+      'colludes with them, validators and administrators can take no more than the rate limits allow.';
     const refund = `A transfer that fails is refunded only after a transaction on chain ${there.chain}.`;
     return {
       ...quote,
@@ -270,6 +275,8 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     call,
     execute,
     amendQuote,
+    /** Lets the rejections reach their source, which wait while `settings.holdsRejections` is set. */
+    deliverRejections: () => heldRejections.splice(0).forEach((deliver) => deliver()),
     quotePurchase: (query) => ({ gas: { ...OFFER, amount: query.get('amount') }, warnings: [] }),
     amendDeployment: (deployment) => ({ ...deployment, routes, gasPools, abi: { ...deployment.abi, ...abi } }),
     /**

@@ -144,6 +144,7 @@ test('a node that reports a route’s transfer as a plain message is not trusted
 
 test('a failed transfer is refunded by one rejection, which is never batched', async () => {
   const mallard = await connect({ wallet_getCapabilities: ATOMIC, wallet_sendCalls: refuseSending });
+  node.settings.holdsRejections = true;
   const message = earlier(mallard, 13);
   const failed = await message.outcome();
   assert.deepEqual([failed.status, client.needsRejection(failed)], ['failed', true]);
@@ -156,6 +157,8 @@ test('a failed transfer is refunded by one rejection, which is never batched', a
   assert.ok(value >= REJECTION_FEE);
   await assert.rejects(mallard.requestRefund(failed), { contractError: 'AlreadyRejected' });
   assert.equal((await rejection.outcome()).status, 'delivered');
+  node.settings.holdsRejections = false;
+  node.routes.deliverRejections();
   const refunded = await message.awaitRefund();
   assert.deepEqual([refunded.transfer.claim, client.needsRejection(refunded)], ['refunded', false]);
   await assert.rejects(mallard.requestRefund(message, { again: true }), { message: /has reached its source/ });

@@ -58,7 +58,7 @@ test('a route’s token stands apart from the TokenBridge’s, and names whom ho
   assert.ok(options[0].includes('T31337'));
   assert.deepEqual(options[1], ['T31337 (route)', 'ETH (route)', '<img src=x>?WWWW… (route)']);
   await tokenField().selectOption({ label: 'T31337 (route)' });
-  await page.getByRole('region', { name: 'Whom you trust' }).getByText('Holders trust the issuer').waitFor();
+  await page.getByRole('region', { name: 'Whom you trust' }).getByText("Holders trust the route's issuer").waitFor();
   assert.match(await fact(page, 'Receive (est.)'), /^2\.000001 T31337 on Southchain/);
   await page.getByText('Contracts and roles').click();
   await checkLayout(page, 'route-form');
@@ -132,6 +132,7 @@ test('gas is bought only after a choice, which lapses with another recipient', a
   await page.getByRole('checkbox', { checked: false }).check();
   await page.getByLabel('Amount').fill('6');
   await page.getByText(/^Balance:/).waitFor();
+  await page.getByRole('button', { name: 'Send 6 T31337 and buy gas', disabled: false }).waitFor();
   await checkLayout(page, 'gas-form');
   await press(page, 'Send 6 T31337 and buy gas');
   await page.getByText('Gas purchase: Arrived').waitFor();
@@ -196,7 +197,7 @@ test('a purchase that is pending during a reload is not offered again, unless it
 });
 
 test('a second tab offers no gas while the first is buying it, or once it has', async () => {
-  node.settings.lacksGas = true;
+  Object.assign(node.settings, { lacksGas: true, holdsRejections: true });
   await show(13);
   const tab = await openTab();
   const offer = tab.getByRole('button', { name: 'Buy gas' });
@@ -236,7 +237,7 @@ test('a purchase stays linked when the node learns the transfer’s transaction,
 });
 
 test('a holder without gas buys some, requests the refund, and releases it', async () => {
-  node.settings.lacksGas = true;
+  Object.assign(node.settings, { lacksGas: true, holdsRejections: true });
   await show(14);
   await awaitState(page, 'Refund needs a request');
   await page.getByText('Your account has too little gas on Southchain.').waitFor();
@@ -247,6 +248,7 @@ test('a holder without gas buys some, requests the refund, and releases it', asy
   await awaitState(page, 'Refund requested');
   assert.deepEqual(await buttons(), []);
   await checkLayout(page, 'route-requested');
+  node.routes.deliverRejections();
   await press(page, 'Release refund');
   await awaitState(page, 'Refunded');
   assert.deepEqual(node.routes.calls.map(({ functionName, to }) => [functionName, to]).slice(1), [
