@@ -48,8 +48,22 @@ import picocli.CommandLine.Parameters;
     subcommands = {PoolDeployCommand.class, PoolStatusCommand.class, PoolPauseCommand.class},
     footer = {"", "Start with `mallard gas-pool deploy`; docs/integrate/GAS.md has the guide."})
 public final class GasPoolCommand extends CommandGroup {
-  private static final String AT_HELP = "The name or ID of the pool's chain.";
   private static final String WITHDRAWAL = "withdraw";
+
+  /** The option that names the chain of the one pool on which a command acts. */
+  static final class PoolChain {
+    @Option(
+        names = "--at",
+        paramLabel = "CHAIN",
+        required = true,
+        converter = ChainName.class,
+        description = "The name or ID of the pool's chain.")
+    private Long id = 0L;
+
+    RsmId known(PoolOptions pools) throws IOException {
+      return pools.files().known(id);
+    }
+  }
 
   @Command(
       name = "rate",
@@ -96,13 +110,7 @@ public final class GasPoolCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int caps(
-      @Option(
-              names = "--at",
-              paramLabel = "CHAIN",
-              required = true,
-              converter = ChainName.class,
-              description = AT_HELP)
-          Long at,
+      @Mixin PoolChain at,
       @Option(
               names = "--with",
               paramLabel = "CHAIN",
@@ -113,10 +121,10 @@ public final class GasPoolCommand extends CommandGroup {
       @Mixin PoolTerms.Caps caps,
       @Mixin PoolOptions pools)
       throws IOException {
-    require(!at.equals(with), "--at and --with name the same chain");
+    require(!at.id.equals(with), "--at and --with name the same chain");
     PoolEnd.Caps wanted = caps.parse();
     RsmId remote = pools.files().known(with);
-    PoolEnd pool = pools.own(pools.files().known(at));
+    PoolEnd pool = pools.own(at.known(pools));
     requireLink(pool, remote);
     return pools.apply(pool, pool.setCaps(pools.wallet(pool.id()), remote, wanted));
   }
@@ -140,13 +148,7 @@ public final class GasPoolCommand extends CommandGroup {
       },
       mixinStandardHelpOptions = true)
   int fund(
-      @Option(
-              names = "--at",
-              paramLabel = "CHAIN",
-              required = true,
-              converter = ChainName.class,
-              description = AT_HELP)
-          Long at,
+      @Mixin PoolChain at,
       @Option(
               names = "--amount",
               paramLabel = "AMOUNT",
@@ -157,7 +159,7 @@ public final class GasPoolCommand extends CommandGroup {
       @Mixin TransactionOptions.Payment payment)
       throws IOException {
     BigInteger wei = units(amount, Amounts.NATIVE_DECIMALS);
-    PoolEnd pool = pools.selectProven(pools.files().known(at));
+    PoolEnd pool = pools.selectProven(at.known(pools));
     return pay(
         pools, pool, Runner.once(pool.planFunding(pools.wallet(pool.id()), wei), List.of("fund")));
   }
@@ -168,13 +170,7 @@ public final class GasPoolCommand extends CommandGroup {
           "Withdraw a pool's funds and earnings. The prices of purchases in flight stay for their refunds.",
       mixinStandardHelpOptions = true)
   int withdraw(
-      @Option(
-              names = "--at",
-              paramLabel = "CHAIN",
-              required = true,
-              converter = ChainName.class,
-              description = AT_HELP)
-          Long at,
+      @Mixin PoolChain at,
       @Option(
               names = "--amount",
               paramLabel = "AMOUNT",
@@ -194,7 +190,7 @@ public final class GasPoolCommand extends CommandGroup {
         PastedText.trim(amount).equalsIgnoreCase("all")
             ? Optional.empty()
             : Optional.of(units(amount, Amounts.NATIVE_DECIMALS));
-    PoolEnd pool = pools.own(pools.files().known(at));
+    PoolEnd pool = pools.own(at.known(pools));
     Wallet wallet = pools.wallet(pool.id());
     BigInteger available = pool.available();
     BigInteger wei = asked.orElse(available);
@@ -245,18 +241,12 @@ public final class GasPoolCommand extends CommandGroup {
       mixinStandardHelpOptions = true)
   int sponsor(
       @Parameters(paramLabel = "ADDRESS", description = "The new sponsor.") String typed,
-      @Option(
-              names = "--at",
-              paramLabel = "CHAIN",
-              required = true,
-              converter = ChainName.class,
-              description = AT_HELP)
-          Long at,
+      @Mixin PoolChain at,
       @Mixin NomineeCheck nominees,
       @Mixin PoolOptions pools)
       throws IOException {
     BridgeAddress successor = address("ADDRESS", typed);
-    RsmId chain = pools.files().known(at);
+    RsmId chain = at.known(pools);
     List<PoolEnd> own = pools.find(chain, List.of(pools.key().evmAddress()));
     // After the hand-over, a repeat finds the pool by its new sponsor.
     PoolEnd pool = pools.only(chain, own.isEmpty() ? pools.find(chain, List.of(successor)) : own);
