@@ -20,11 +20,17 @@ import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.HolderChains.Result;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,14 +98,25 @@ final class RouteCreationTest {
     list(bridge.b.file(), ListedApplications.NONE.withRoute(forged));
     String deploy = "route deploy --lock 71=native --limit 1 --mint 72=" + token.toHex();
     List<BigInteger> nonces = nonces();
-    asAdmin(deploy).expect(1, UNPROVEN, "route unlist " + forged.toHex(), "keeps all blocks");
+    asAdmin(deploy).expect(1, UNPROVEN, "route unlist " + forged.toHex());
     asAdmin(deploy + " --route " + forged.toHex()).expect(1, UNPROVEN);
     assertEquals(nonces, nonces());
 
     String status = failing("route status");
-    assertContains(status, UNPROVEN);
+    // A missing log and a call to a factory look the same as an RPC without history.
+    String[] reason =
+        switch (forgery) {
+          case WITHOUT_LOG ->
+              new String[] {"could not be verified", "has no log", "keeps all blocks"};
+          case WITH_LOG -> new String[] {UNPROVEN, "from other code"};
+          case BY_FACTORY ->
+              new String[] {"could not be verified", "a factory", "keeps all blocks"};
+        };
+    assertContains(status, reason);
+    assertContains(
+        status, (forgery == Forgery.WITH_LOG ? "Problem" : "Unverified") + ": the creation of");
     assertFalse(status.contains("setLimits"), status);
-    assertContains(failing("route list " + forged.toHex() + " --at 72"), UNPROVEN);
+    assertContains(failing("route list " + forged.toHex() + " --at 72"), reason);
   }
 
   @Test
@@ -114,6 +131,90 @@ final class RouteCreationTest {
     assertEquals(nonces, nonces());
     assertContains(failing("gas-pool status"), UNPROVEN);
     assertContains(failing("gas-pool list " + forged.toHex() + " --at 72"), UNPROVEN);
+  }
+
+  @Test
+  void anRpcWithoutHistoryLeavesGenuineContractsUnverified(@TempDir Path folder) throws Exception {
+    asAdmin("route deploy --lock 71=native --limit 1 --new 72 --name Coin --symbol CN").expect(0);
+    asAdmin(SALE).expect(0);
+    Map<String, DialectProxy.Rule> prunings =
+        Map.of(
+            "has no log",
+            call -> isCreationSearch(call) ? JsonObject.of("result", JsonArray.of()) : null,
+            "does not return the transaction",
+            call -> call.is("eth_getTransactionBy") ? new JsonObject().putNull("result") : null,
+            "history is pruned",
+            call -> isCreationSearch(call) ? DialectProxy.error(4444, "history is pruned") : null);
+    ChainFile file = ChainFile.read(bridge.b.file());
+    try (DialectProxy rpc = new DialectProxy(file.rpc())) {
+      Path pruned = folder.resolve("pruned.toml");
+      file.withRpc(URI.create(rpc.url())).write(pruned);
+      for (Map.Entry<String, DialectProxy.Rule> pruning : prunings.entrySet()) {
+        rpc.setRules(List.of(pruning.getValue()));
+        for (String command : List.of("route", "gas-pool")) {
+          List<String> words =
+              new ArrayList<>(
+                  List.of(command, "status", "--chain=" + bridge.a.file(), "--chain=" + pruned));
+          String text = TestCli.runFailing(words.toArray(String[]::new));
+          assertContains(
+              text,
+              ": unverified",
+              "Unverified: the creation of",
+              "could not be verified",
+              pruning.getKey());
+          assertFalse(text.contains("broken") || text.contains("Problem"), text);
+          words.add("--json");
+          JsonObject json = new JsonObject(TestCli.runFailing(words.toArray(String[]::new)));
+          assertFalse(json.getBoolean("ok"));
+          JsonArray all = json.getJsonArray(command.equals("route") ? "routes" : "pools");
+          assertEquals(1, all.getJsonObject(all.size() - 1).getJsonArray("unverified").size());
+        }
+      }
+      rpc.setRules(List.of(_ -> DialectProxy.error(-32_000, "offline")));
+      for (String command : List.of("route", "gas-pool")) {
+        String text =
+            TestCli.runFailing(
+                command, "status", "--chain=" + bridge.a.file(), "--chain=" + pruned);
+        assertContains(text, ": unverified", "Unverified: chain 72 could not be read");
+        assertFalse(text.contains("broken"), text);
+      }
+    }
+  }
+
+  private static boolean isCreationSearch(DialectProxy.Call call) {
+    return call.is("eth_getLogs")
+        && Stream.of(TokenRoute.ROLESSET_EVENT, GasPool.SPONSORSET_EVENT)
+            .anyMatch(event -> call.params().encode().contains(EventEncoder.encode(event)));
+  }
+
+  @Test
+  void theStatusBlamesThePoolThatLacksFundsOrACap() throws Exception {
+    asAdmin(SALE).expect(0);
+    String payer = ChainFile.read(bridge.b.file()).applications().gasPools().getFirst().toHex();
+    asAdmin("gas-pool withdraw --at 72 --amount all").expect(0);
+    assertContains(
+        failing("gas-pool status"),
+        "on chain 71: ok",
+        "on chain 72: broken",
+        "is empty",
+        "`mallard gas-pool fund --at 72 --pool " + payer + " --amount N`");
+    asAdmin(SALE).expect(0, "is empty");
+
+    asAdmin("gas-pool fund --at 72 --amount 1").expect(0);
+    asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0 --daily-max 0").expect(0);
+    assertContains(
+        failing("gas-pool status"),
+        "on chain 71: ok",
+        "on chain 72: broken",
+        "caps --at 72 --with 71");
+
+    asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0.1 --daily-max 1").expect(0);
+    asAdmin("gas-pool caps --at 71 --with 72 --purchase-max 0 --daily-max 0").expect(0);
+    assertContains(
+        failing("gas-pool status"),
+        "on chain 71: broken",
+        "on chain 72: ok",
+        "caps --at 71 --with 72");
   }
 
   @Test

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
     name = "status",
     description = {
       "Verify the listed gas pools, and show their funds, caps and rates. Needs no key.",
-      "Exits with 1 if a pool is broken or empty, a rate has expired, or a chain cannot be read. A pause is only a warning."
+      "Exits with 1 if a pool is broken, empty or unverified, as when a chain or its creation cannot be read, or if a rate has expired. A pause is only a warning."
     })
 final class PoolStatusCommand extends BaseCommand {
   @Mixin private ChainOptions files = new ChainOptions();
@@ -69,7 +69,9 @@ final class PoolStatusCommand extends BaseCommand {
           "The chain files list no gas pool; see `mallard gas-pool deploy` and `mallard gas-pool list`.");
     }
     boolean isOk =
-        problems.isEmpty() && reports.stream().allMatch(report -> report.problems().isEmpty());
+        problems.isEmpty()
+            && reports.stream()
+                .allMatch(report -> report.problems().isEmpty() && report.unverified().isEmpty());
     json.print(new Report(isOk, reports, distinct));
     return isOk ? ExitCode.OK : ExitCode.FAILED;
   }
@@ -93,7 +95,10 @@ final class PoolStatusCommand extends BaseCommand {
   private void print(PoolEnd pool, PoolReport report) {
     Currency currency = pool.chain().currency();
     json.printText(
-        "Gas pool " + pool.label() + ": " + (report.problems().isEmpty() ? "ok" : "broken"));
+        "Gas pool "
+            + pool.label()
+            + ": "
+            + StatusText.verdict(report.problems(), report.unverified()));
     json.printText(
         ("  sponsor "
                 + Eip55.checksummed(pool.sponsor())
@@ -118,7 +123,7 @@ final class PoolStatusCommand extends BaseCommand {
       link.offer()
           .ifPresent(offer -> json.printText("    sells " + pool.describe(link.chain(), offer)));
     }
-    report.warnings().forEach(warning -> json.printText("  Warning: " + warning + "."));
-    report.problems().forEach(problem -> json.printText("  Problem: " + problem + "."));
+    StatusText.lines(report.problems(), report.unverified(), report.warnings())
+        .forEach(json::printText);
   }
 }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Verify the listed routes, and show their roles, links, limits and waiting payouts. Needs no key.",
-      "Exits with 1 if a route is broken or unfinished, or a chain cannot be read. A pause is only a warning."
+      "Exits with 1 if a route is broken, unfinished or unverified, as when a chain or a contract's creation cannot be read. A pause is only a warning."
     })
 final class RouteStatusCommand extends BaseCommand {
   @Option(
@@ -59,8 +59,10 @@ final class RouteStatusCommand extends BaseCommand {
     }
     List<String> problems = name == null ? listed.errors() : List.of();
     problems.stream()
-        .filter(
-            problem -> reports.stream().noneMatch(report -> report.problems().contains(problem)))
+        .filter(problem ->
+            reports.stream()
+                .noneMatch(report ->
+                    report.problems().contains(problem) || report.unverified().contains(problem)))
         .forEach(problem -> json.printText("Problem: " + problem + "."));
     if (reports.isEmpty() && problems.isEmpty()) {
       json.printText(
@@ -76,15 +78,15 @@ final class RouteStatusCommand extends BaseCommand {
         "Route"
             + (report.symbol().isEmpty() ? "" : " " + report.symbol())
             + ": "
-            + (report.ok() ? "ok" : "broken"));
+            + StatusText.verdict(report.problems(), report.unverified()));
     for (RouteReport.End state : report.at()) {
       RouteEnd end = Objects.requireNonNull(route.byChain().get(state.chain()));
       json.printText("  " + chainTitle(end.id()) + ": " + Eip55.checksummed(end.address()));
       describe(end, state).forEach(line -> json.printText("    " + line));
     }
     json.printText("  " + report.trust());
-    report.warnings().forEach(warning -> json.printText("  Warning: " + warning + "."));
-    report.problems().forEach(problem -> json.printText("  Problem: " + problem + "."));
+    StatusText.lines(report.problems(), report.unverified(), report.warnings())
+        .forEach(json::printText);
   }
 
   private static List<String> describe(RouteEnd end, RouteReport.End state) {

@@ -33,8 +33,21 @@ import org.web3j.protocol.core.methods.response.Log;
 public final class ConstructorArguments {
   private ConstructorArguments() {}
 
+  /** The result of a search for the transaction that created a contract. */
+  public sealed interface Search {}
+
   /** The sender of a creation transaction, and its arguments in hex without a prefix. */
-  public record Sent(BridgeAddress creator, String arguments) {}
+  public record Sent(BridgeAddress creator, String arguments) implements Search {}
+
+  /** The reasons for which a search finds no creation from the release's code. */
+  public enum Gap implements Search {
+    NO_LOG,
+    NO_TRANSACTION,
+    /** The oldest log is from a call: to a factory, or a later one if older logs are pruned. */
+    NO_CREATION,
+    /** A transaction has created the contract from other code. No other RPC can change that. */
+    OTHER_CODE
+  }
 
   /**
    * Returns the ABI-encoded arguments, in hex without a prefix.
@@ -96,19 +109,19 @@ public final class ConstructorArguments {
   private static String fromTransaction(
       DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
       throws IOException {
-    return findTransaction(chain, address, code, event)
-        .map(Sent::arguments)
-        .orElseThrow(() ->
-            new IOException(
-                chain.rpcLabel()
-                    + " has no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block"));
+    if (findTransaction(chain, address, code, event) instanceof Sent sent) {
+      return sent.arguments();
+    }
+    throw new IOException(
+        chain.rpcLabel()
+            + " has no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block");
   }
 
   /**
    * Finds the transaction that created a contract directly from the release's creation code,
-   * through an event that the constructor emits. Returns empty if the RPC has none.
+   * through an event that the constructor emits.
    */
-  public static Optional<Sent> findTransaction(
+  public static Search findTransaction(
       DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
       throws IOException {
     Optional<Log> first =
@@ -118,19 +131,28 @@ public final class ConstructorArguments {
             .since(chain.file().deploymentBlock())
             .oldest();
     if (first.isEmpty()) {
-      return Optional.empty();
+      return Gap.NO_LOG;
     }
     Log log = first.get();
     String creation = "0x" + code.contract().creation();
-    return chain
-        .chain()
-        .blocks()
-        .transaction(
-            Hash32.fromHex(log.getTransactionHash()),
-            Hash32.fromHex(log.getBlockHash()),
-            log.getTransactionIndex().longValueExact())
-        .filter(sent -> creates(sent, address) && sent.call().data().startsWith(creation))
-        .map(sent -> new Sent(sent.from(), sent.call().data().substring(creation.length())));
+    Optional<EvmTransaction> found =
+        chain
+            .chain()
+            .blocks()
+            .transaction(
+                Hash32.fromHex(log.getTransactionHash()),
+                Hash32.fromHex(log.getBlockHash()),
+                log.getTransactionIndex().longValueExact());
+    if (found.isEmpty()) {
+      return Gap.NO_TRANSACTION;
+    }
+    EvmTransaction sent = found.get();
+    if (!creates(sent, address)) {
+      return Gap.NO_CREATION;
+    }
+    return sent.call().data().startsWith(creation)
+        ? new Sent(sent.from(), sent.call().data().substring(creation.length()))
+        : Gap.OTHER_CODE;
   }
 
   /** A call to a factory can carry the release's creation code as data, and create other code. */

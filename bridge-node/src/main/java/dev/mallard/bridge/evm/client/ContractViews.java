@@ -56,11 +56,16 @@ public final class ContractViews {
     } catch (RefusedException reverted) {
       return Optional.empty();
     } catch (IOException failed) {
-      if (failed.getCause() instanceof RuntimeException) { // web3j could not decode the result.
+      if (isUndecodable(failed)) {
         return Optional.empty();
       }
       throw failed;
     }
+  }
+
+  /** Returns whether a view call has failed because web3j could not decode its result. */
+  static boolean isUndecodable(IOException failure) {
+    return failure.getCause() instanceof RuntimeException;
   }
 
   /**

@@ -8,10 +8,12 @@ import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.Printable;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
@@ -44,6 +46,9 @@ import org.web3j.tx.Contract;
  * reads their views and logs and encodes calls. Closing it closes the client.
  */
 public sealed class DeployedChain implements AutoCloseable permits WritableChain, PinnedChain {
+  /** Bounds a revert reason, which a token chooses. */
+  private static final int REASON_CHARS_MAX = 200;
+
   private final ChainFile file;
   private final ChainClient chain;
   private final DefaultBlockParameter viewBlock;
@@ -172,6 +177,27 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return token.equals(BridgeAddress.ZERO)
         ? chain.balance(account.toHex(), viewBlock)
         : callView(token(token).balanceOf(account.toHex()));
+  }
+
+  /**
+   * Like {@link #balance}, but says why a token that reverts or returns no number has none.
+   *
+   * @throws IOException if the RPC request fails
+   */
+  public Lookup<BigInteger> reportedBalance(BridgeAddress token, BridgeAddress account)
+      throws IOException {
+    try {
+      return new Lookup.Found<>(balance(token, account));
+    } catch (RefusedException reverted) {
+      String reason =
+          Printable.cut(Printable.of(String.valueOf(reverted.getMessage())), REASON_CHARS_MAX);
+      return new Lookup.Unavailable<>("the token's balanceOf reverts (" + reason + ")");
+    } catch (IOException failure) {
+      if (token.equals(BridgeAddress.ZERO) || !ContractViews.isUndecodable(failure)) {
+        throw failure;
+      }
+      return new Lookup.Unavailable<>("the token's balanceOf returns no number");
+    }
   }
 
   /**

@@ -3,6 +3,9 @@ package dev.mallard.bridge.evm.issuer;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.audit.ConstructorArguments;
+import dev.mallard.bridge.evm.audit.ConstructorArguments.Gap;
+import dev.mallard.bridge.evm.audit.ConstructorArguments.Search;
+import dev.mallard.bridge.evm.audit.ConstructorArguments.Sent;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.code.DeployedCode;
@@ -24,40 +27,113 @@ import org.web3j.abi.datatypes.Event;
  */
 public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
   private static final int WORD_DIGITS = 64;
+  private static final String USE_ARCHIVE =
+      "use an RPC that keeps all blocks and logs, and check deployment-block";
 
   /** Proves a route contract's creation, or throws a {@link Refusal}. */
   public static Creation of(RouteEnd end) throws IOException {
-    return prove(end.chain(), end.address(), "TokenRoute", TokenRoute.ROLESSET_EVENT, "route");
+    return Subject.of(end).prove();
   }
 
   /** Proves a pool's creation, or throws a {@link Refusal}. */
   public static Creation of(PoolEnd pool) throws IOException {
-    return prove(pool.chain(), pool.address(), "GasPool", GasPool.SPONSORSET_EVENT, "gas-pool");
+    return Subject.of(pool).prove();
   }
 
-  private static Creation prove(
-      DeployedChain chain, BridgeAddress address, String name, Event event, String command)
-      throws IOException {
-    for (DeployedCode code : ContractBuild.identify(chain.chain().code(address.toHex()), name)) {
-      Optional<ConstructorArguments.Sent> sent =
-          ConstructorArguments.findTransaction(chain, address, code, event);
-      if (sent.isPresent()) {
-        // Both constructors take the owner as their second argument.
-        int end = 2 * WORD_DIGITS;
-        String owner = sent.get().arguments().substring(end - 2 * BridgeAddress.ADDRESS_BYTES, end);
-        return new Creation(sent.get().creator(), BridgeAddress.fromHex("0x" + owner));
-      }
+  /** Returns a route contract's creation, or adds the reason why it is not proven. */
+  static Optional<Creation> check(RouteEnd end, StatusFindings findings) {
+    return Subject.of(end).check(findings);
+  }
+
+  /** Returns a pool's creation, or adds the reason why it is not proven. */
+  static Optional<Creation> check(PoolEnd pool, StatusFindings findings) {
+    return Subject.of(pool).check(findings);
+  }
+
+  private static Creation from(Sent sent) {
+    // Both constructors take the owner as their second argument.
+    int end = 2 * WORD_DIGITS;
+    String owner = sent.arguments().substring(end - 2 * BridgeAddress.ADDRESS_BYTES, end);
+    return new Creation(sent.creator(), BridgeAddress.fromHex("0x" + owner));
+  }
+
+  /** A contract, with the event that its constructor emits and the command that deploys it. */
+  private record Subject(
+      DeployedChain chain, BridgeAddress address, String name, Event event, String command) {
+    static Subject of(RouteEnd end) {
+      return new Subject(
+          end.chain(), end.address(), "TokenRoute", TokenRoute.ROLESSET_EVENT, "route");
     }
-    // A modified constructor can omit the log, so an RPC without history looks the same.
-    throw new Refusal(
-        ("the creation of " + Eip55.checksummed(address) + " on " + chainLabel(chain.id()))
-            + (" is not proven: " + chain.rpcLabel())
-            + " has no transaction that created it directly from a release's code, so its storage may hide a payout or a link."
-            + " If you know that `mallard "
-            + command
-            + " deploy` created it, use an RPC that keeps all blocks and logs, and check deployment-block."
-            + " Otherwise give it no rights or funds, and remove any listing with `mallard "
-            + (command + " unlist " + address.toHex() + " --at " + chain.id() + "`"));
+
+    static Subject of(PoolEnd pool) {
+      return new Subject(
+          pool.chain(), pool.address(), "GasPool", GasPool.SPONSORSET_EVENT, "gas-pool");
+    }
+
+    Creation prove() throws IOException {
+      return switch (search()) {
+        case Sent sent -> from(sent);
+        case Gap gap -> throw new Refusal(describeUnproven(gap));
+      };
+    }
+
+    Optional<Creation> check(StatusFindings findings) {
+      String unverified = label() + " could not be verified: ";
+      try {
+        switch (search()) {
+          case Sent sent -> {
+            return Optional.of(from(sent));
+          }
+          case Gap gap when gap == Gap.OTHER_CODE -> findings.problems().add(describeUnproven(gap));
+          case Gap gap -> findings.unverified().add(unverified + explain(gap));
+        }
+      } catch (IOException failure) {
+        findings.unverified().add(unverified + failure.getMessage() + "; " + USE_ARCHIVE);
+      }
+      return Optional.empty();
+    }
+
+    private Search search() throws IOException {
+      Search search = Gap.NO_LOG;
+      for (DeployedCode code : ContractBuild.identify(chain.chain().code(address.toHex()), name)) {
+        search = ConstructorArguments.findTransaction(chain, address, code, event);
+        if (search instanceof Sent) {
+          break;
+        }
+      }
+      return search;
+    }
+
+    private String label() {
+      return "the creation of " + Eip55.checksummed(address) + " on " + chainLabel(chain.id());
+    }
+
+    private String describeUnproven(Gap gap) {
+      return label() + " is not proven: " + explain(gap);
+    }
+
+    /** A modified constructor can omit the log, so an RPC without history looks the same. */
+    private String explain(Gap gap) {
+      String reason =
+          switch (gap) {
+            case NO_LOG -> chain.rpcLabel() + " has no log of it";
+            case NO_TRANSACTION ->
+                chain.rpcLabel() + " does not return the transaction of its oldest log";
+            case NO_CREATION ->
+                "its oldest log in " + chain.rpcLabel() + " is from a later call or from a factory";
+            case OTHER_CODE -> "its transaction created it from other code than a release's";
+          };
+      return (reason + ". Its storage may hide a payout or a link. ")
+          + (gap == Gap.OTHER_CODE
+              ? "Give"
+              : "If you know that `mallard "
+                  + command
+                  + " deploy` created it, "
+                  + USE_ARCHIVE
+                  + ". Otherwise give")
+          + " it no rights or funds, and remove any listing with `mallard "
+          + (command + " unlist " + address.toHex() + " --at " + chain.id() + "`");
+    }
   }
 
   /** Says who created the contract, and who first had the role. */

@@ -8,7 +8,6 @@ import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ListedApplications;
-import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
@@ -40,8 +39,10 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
    * A linked contract that could not be verified.
    *
    * @param lacksFile whether the only reason is that the command has no file of its chain
+   * @param isForeign whether it was read, and has other code
    */
-  public record Unread(BridgeAddress address, boolean lacksFile, String reason) {}
+  public record Unread(
+      BridgeAddress address, boolean lacksFile, boolean isForeign, String reason) {}
 
   public List<RouteEnd> ends() {
     return List.copyOf(byChain.values());
@@ -153,20 +154,28 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
    * @param warnings gets a sentence for each contract whose issuer has changed
    */
   public List<String> unproven(Consumer<String> warnings) {
-    List<String> unproven = new ArrayList<>();
+    StatusFindings findings = checkCreations();
+    findings.warnings().forEach(warnings);
+    return Stream.concat(findings.problems().stream(), findings.unverified().stream()).toList();
+  }
+
+  StatusFindings checkCreations() {
+    StatusFindings findings = new StatusFindings();
     for (RouteEnd end : ends()) {
-      try {
-        Creation creation = Creation.of(end);
-        if (!creation.firstOwner().equals(end.roles().issuer())) {
-          warnings.accept(creation.describeHandOver(end.label(), "issuer"));
-        }
-      } catch (Refusal refusal) {
-        unproven.add(String.valueOf(refusal.getMessage()));
-      } catch (IOException failure) {
-        unproven.add(RouteSearch.describeFailure(end.id(), failure));
-      }
+      Creation.check(end, findings)
+          .filter(creation -> !creation.firstOwner().equals(end.roles().issuer()))
+          .ifPresent(creation ->
+              findings.warnings().add(creation.describeHandOver(end.label(), "issuer")));
     }
-    return unproven;
+    return findings;
+  }
+
+  /** Returns those of the {@link #errors} that only say that a linked chain could not be read. */
+  List<String> readFailures() {
+    return unread.values().stream()
+        .filter(one -> !one.lacksFile() && !one.isForeign())
+        .map(Unread::reason)
+        .toList();
   }
 
   /** Returns a sentence for each link that is not returned, and each contract without a link. */

@@ -19,7 +19,8 @@ import java.util.Optional;
  *
  * @param available the funds that purchases can take and the sponsor can withdraw
  * @param held the prices of purchases whose outcome is unknown
- * @param problems the reasons for which purchases here are refused or fail
+ * @param problems the reasons for which this pool refuses purchases, or cannot pay those of a peer
+ * @param unverified the checks that could not be decided, with their reasons
  */
 public record PoolReport(
     RsmId chain,
@@ -30,8 +31,8 @@ public record PoolReport(
     BigInteger held,
     List<Link> links,
     List<String> problems,
+    List<String> unverified,
     List<String> warnings) {
-
   /**
    * A link with another chain's pool.
    *
@@ -50,16 +51,13 @@ public record PoolReport(
 
   /** Reads a pool, and checks it against its peers. */
   public static PoolReport read(KnownChains chains, PoolEnd pool) throws IOException {
-    List<String> problems = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
-    try {
-      Creation creation = Creation.of(pool);
-      if (!creation.firstOwner().equals(pool.sponsor())) {
-        warnings.add(creation.describeHandOver("the pool " + pool.label(), "sponsor"));
-      }
-    } catch (Refusal unproven) {
-      problems.add(String.valueOf(unproven.getMessage()));
-    }
+    StatusFindings findings = new StatusFindings();
+    List<String> problems = findings.problems();
+    List<String> warnings = findings.warnings();
+    Creation.check(pool, findings)
+        .filter(creation -> !creation.firstOwner().equals(pool.sponsor()))
+        .ifPresent(creation ->
+            warnings.add(creation.describeHandOver("the pool " + pool.label(), "sponsor")));
     List<Link> links = new ArrayList<>();
     for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
       RsmId remote = peer.getKey();
@@ -79,12 +77,13 @@ public record PoolReport(
         continue;
       }
       try {
-        checkSale(
-            chains, pool, verifiedPeer(chains, pool, remote, peer.getValue()), problems, warnings);
+        PoolEnd other = verifiedPeer(chains, pool, remote, peer.getValue());
+        checkSale(chains, pool, other, problems, warnings);
+        checkPayouts(pool, other, findings);
       } catch (Refusal wrong) {
         problems.add(String.valueOf(wrong.getMessage()));
       } catch (IOException failure) {
-        problems.add(RouteSearch.describeFailure(remote, failure));
+        findings.unverified().add(RouteSearch.describeFailure(remote, failure));
       }
     }
     if (links.isEmpty()) {
@@ -106,6 +105,7 @@ public record PoolReport(
         callView(pool.wrapper().held()),
         links,
         problems,
+        findings.unverified(),
         warnings);
   }
 
@@ -137,7 +137,7 @@ public record PoolReport(
     if (offer.isEmpty()) {
       return;
     }
-    String sale = "the sale from " + chainLabel(pool.id()) + " to " + chainLabel(peer.id());
+    String sale = describeSale(pool, peer);
     chains.expiredSet(peer.id(), pool.id()).ifPresent(problems::add);
     if (offer.get().expiresAt().isBefore(pool.now())) {
       problems.add(
@@ -149,8 +149,8 @@ public record PoolReport(
     }
     PoolEnd.Caps payouts = peer.caps(pool.id());
     PoolEnd.Caps prices = pool.caps(peer.id());
-    if (payouts.isZero() || prices.isZero()) {
-      problems.add(sale + " has a cap of zero: see `mallard gas-pool caps`");
+    if (prices.isZero()) {
+      problems.add(describeZeroCap(pool, peer, sale));
     } else if (PoolSetup.price(payouts.purchaseMax(), offer.get().rate())
             .compareTo(prices.purchaseMax())
         > 0) {
@@ -161,16 +161,42 @@ public record PoolReport(
                   + chainLabel(pool.id())
                   + ": see `mallard gas-pool caps`"));
     }
-    BigInteger funds = peer.available();
-    if (funds.compareTo(payouts.purchaseMax()) < 0) {
-      (funds.signum() == 0 ? problems : warnings)
-          .add(
-              "the pool "
-                  + peer.label()
-                  + " cannot pay the largest purchase: see `mallard gas-pool fund`");
-    }
     if (!peer.sponsor().equals(pool.sponsor())) {
       warnings.add("the two pools of " + sale + " have different sponsors");
     }
+  }
+
+  /** Checks that a pool can pay the purchases that its peer sells. */
+  private static void checkPayouts(PoolEnd pool, PoolEnd seller, StatusFindings findings)
+      throws IOException {
+    if (seller.offer(pool.id()).isEmpty()) {
+      return;
+    }
+    String sale = describeSale(seller, pool);
+    PoolEnd.Caps payouts = pool.caps(seller.id());
+    if (payouts.isZero()) {
+      findings.problems().add(describeZeroCap(pool, seller, sale));
+    }
+    BigInteger funds = pool.available();
+    if (funds.compareTo(payouts.purchaseMax()) < 0) {
+      boolean isEmpty = funds.signum() == 0;
+      (isEmpty ? findings.problems() : findings.warnings())
+          .add(
+              ("the pool " + pool.label() + (isEmpty ? " is empty, and" : ""))
+                  + (" cannot pay the largest purchase of "
+                      + sale
+                      + ": run `mallard gas-pool fund --at ")
+                  + (pool.id() + " --pool " + pool.address().toHex() + " --amount N`"));
+    }
+  }
+
+  private static String describeSale(PoolEnd seller, PoolEnd payer) {
+    return "the sale from " + chainLabel(seller.id()) + " to " + chainLabel(payer.id());
+  }
+
+  private static String describeZeroCap(PoolEnd pool, PoolEnd peer, String sale) {
+    return ("the pool " + pool.label() + " has a cap of zero for " + sale)
+        + (": its sponsor runs `mallard gas-pool caps --at " + pool.id() + " --with " + peer.id())
+        + " --purchase-max N --daily-max N`";
   }
 }

@@ -53,7 +53,8 @@ public final class PoolSetup {
    * @param caps in the destination's wei
    * @param funds the balance to which the destination's pool is topped up
    * @param sponsors without a value, the acting account
-   * @param named the existing pools that the user accepts, whoever their first sponsor was
+   * @param named the existing pools that the user accepts, even if another account was their first
+   *     sponsor
    */
   public record Request(
       RsmId source,
@@ -310,8 +311,12 @@ public final class PoolSetup {
 
   /** Returns what keeps purchases from working. */
   public List<String> problems() throws IOException {
-    PoolReport report = PoolReport.read(chains, read(request.source()));
-    return Stream.concat(report.problems().stream(), report.warnings().stream()).toList();
+    Set<String> found = new LinkedHashSet<>();
+    for (RsmId chain : poolChains()) {
+      PoolReport report = PoolReport.read(chains, read(chain));
+      Stream.of(report.problems(), report.unverified(), report.warnings()).forEach(found::addAll);
+    }
+    return List.copyOf(found);
   }
 
   private PoolEnd.Caps priceCaps() {

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -24,6 +25,7 @@ import java.util.Optional;
  * The state of one route, in the form of {@code mallard route status --json}.
  *
  * @param problems the reasons for which transfers fail or pay wrong amounts
+ * @param unverified the checks that could not be decided, with their reasons; {@code ok} needs none
  */
 public record RouteReport(
     String symbol,
@@ -32,6 +34,7 @@ public record RouteReport(
     String trust,
     List<End> at,
     List<String> problems,
+    List<String> unverified,
     List<String> warnings) {
   /** The most waiting payouts that a report lists for one contract. */
   public static final int PAYOUTS_MAX = 50;
@@ -88,39 +91,45 @@ public record RouteReport(
       boolean awaitsVerifier,
       Optional<Instant> readyAt) {}
 
-  /** Reads and checks a route. A chain that fails becomes a problem. */
+  /** Reads and checks a route. A chain that fails leaves it unverified. */
   public static RouteReport read(KnownChains chains, LinkedRoute route) throws IOException {
-    List<String> warnings = new ArrayList<>(route.unverified());
-    List<String> problems = new ArrayList<>(route.unproven(warnings::add));
-    boolean isProven = problems.isEmpty();
-    problems.addAll(route.errors());
+    StatusFindings findings = route.checkCreations();
+    List<String> problems = findings.problems();
+    List<String> unverified = findings.unverified();
+    List<String> warnings = findings.warnings();
+    boolean isProven = problems.isEmpty() && unverified.isEmpty();
+    warnings.addAll(route.unverified());
+    unverified.addAll(route.readFailures());
+    route.errors().stream().filter(error -> !unverified.contains(error)).forEach(problems::add);
     problems.addAll(route.missingLinks());
     LinkedRoute.partialVerification(route.roles()).ifPresent(warnings::add);
     List<End> ends = new ArrayList<>();
     for (RouteEnd end : route.ends()) {
       try {
-        ends.add(read(end, isProven));
+        ends.add(read(end, isProven, unverified));
         check(end, ends.getLast(), problems, warnings);
         checkPeers(chains, route, end, problems, warnings);
       } catch (Refusal wrongConnection) {
         problems.add(String.valueOf(wrongConnection.getMessage()));
       } catch (IOException failure) {
-        problems.add(RouteSearch.describeFailure(end.id(), failure));
+        unverified.add(RouteSearch.describeFailure(end.id(), failure));
       }
     }
     TokenMetadata token = route.token();
     return new RouteReport(
         token.symbol(),
         token.name(),
-        problems.isEmpty(),
+        problems.isEmpty() && unverified.isEmpty(),
         route.describeTrust(),
         ends,
         problems.stream().distinct().toList(),
+        unverified.stream().distinct().toList(),
         warnings);
   }
 
   /** An unproven route gets no advice on how to grant it minting rights. */
-  private static End read(RouteEnd end, boolean isProven) throws IOException {
+  private static End read(RouteEnd end, boolean isProven, List<String> unverified)
+      throws IOException {
     RouteCustody custody = end.custody();
     List<Link> links = new ArrayList<>();
     for (Map.Entry<RsmId, RouteLink> one : end.links().entrySet()) {
@@ -151,9 +160,7 @@ public record RouteReport(
         end.roles().issuer(),
         end.roles().guardian(),
         end.roles().verifier(),
-        isReserve || custody.mode() == RouteMode.LOCK
-            ? Optional.of(end.chain().balance(custody.token(), end.address()))
-            : Optional.empty(),
+        isReserve || custody.mode() == RouteMode.LOCK ? held(end, unverified) : Optional.empty(),
         isReserve
             ? Optional.of(callView(end.contract().wrapper().circulating()))
             : Optional.empty(),
@@ -161,6 +168,16 @@ public record RouteReport(
         links,
         payouts.size(),
         payouts.stream().limit(PAYOUTS_MAX).map(RouteReport::waiting).toList());
+  }
+
+  private static Optional<BigInteger> held(RouteEnd end, List<String> unverified)
+      throws IOException {
+    Lookup<BigInteger> balance = end.chain().reportedBalance(end.custody().token(), end.address());
+    balance
+        .obstacle()
+        .ifPresent(
+            why -> unverified.add("the balance of " + end.label() + " is unknown, because " + why));
+    return balance.found();
   }
 
   private static Waiting waiting(Payout payout) {

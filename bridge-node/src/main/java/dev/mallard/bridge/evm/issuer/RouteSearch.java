@@ -121,11 +121,13 @@ public final class RouteSearch {
   private Optional<RouteEnd> follow(
       RsmId chain, BridgeAddress peer, Map<RsmId, LinkedRoute.Unread> unread) {
     String reason;
+    boolean isForeign = false;
     try {
       Optional<RouteEnd> end = read(chain, peer);
       if (end.isPresent()) {
         return end;
       }
+      isForeign = true;
       reason = "the linked " + describeForeign(chain, peer);
     } catch (IOException failure) {
       reason =
@@ -137,7 +139,7 @@ public final class RouteSearch {
                   + chain
                   + ", which was not verified: give that chain's file";
     }
-    unread.put(chain, new LinkedRoute.Unread(peer, !chains.has(chain), reason));
+    unread.put(chain, new LinkedRoute.Unread(peer, !chains.has(chain), isForeign, reason));
     return Optional.empty();
   }
 
