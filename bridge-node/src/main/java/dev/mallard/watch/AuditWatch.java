@@ -1,8 +1,13 @@
 package dev.mallard.watch;
 
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteAccounts;
+import dev.mallard.bridge.family.model.audit.RouteReport;
 import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.chain.Printable;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +26,9 @@ final class AuditWatch {
 
   /** Bounds the alerts of one chain, whose council may have many proposals. */
   private static final int NOTICES_MAX = 32;
+
+  /** Bounds the alerts about the TokenBridge's tokens that report no balance. */
+  private static final int UNKNOWN_BALANCES_MAX = 32;
 
   /** After this many audit intervals without a finished audit, failures become critical. */
   private static final int FAILED_INTERVALS_MAX = 5;
@@ -157,7 +165,44 @@ final class AuditWatch {
           .limit(NOTICES_MAX)
           .forEach(notice -> alerts.add(alert(chain, notice)));
     }
+    // Any account can register a token, but only the chain files list routes.
+    report.tokens().stream()
+        .map(AuditReport.Token::origin)
+        .filter(AuditReport.Origin::hasUnverifiedBalance)
+        .limit(UNKNOWN_BALANCES_MAX)
+        .forEach(origin ->
+            alerts.add(
+                unknownBalance(
+                    origin.chain(),
+                    "token-" + origin.address().toHex(),
+                    "the TokenBridge's balance of " + origin.address().toHex(),
+                    origin.balanceFailure().orElseThrow())));
+    for (RouteReport route : report.routes()) {
+      route
+          .holding()
+          .filter(RouteAccounts.Holding::hasUnverifiedBalance)
+          .ifPresent(holding ->
+              alerts.add(
+                  unknownBalance(
+                      route.chain(),
+                      RouteWatch.subjectOf(route.address()),
+                      "the balance of route " + route.address().toHex(),
+                      holding.balanceFailure().orElseThrow())));
+    }
     return alerts;
+  }
+
+  /**
+   * An unknown balance can hide a theft. Each has its own critical alert, so that neither a lasting
+   * mismatch nor another unverified check hides it.
+   */
+  private static Alert unknownBalance(RsmId chain, String subject, String balance, String reason) {
+    return new Alert(
+        AlertKind.UNAUDITED,
+        chain.toString(),
+        subject,
+        chainLabel(chain) + ": " + balance + " is unknown, because " + reason,
+        "run `mallard audit`, and ask the token's issuer, because this can hide a theft");
   }
 
   /** A notice whose text changes, as when a proposal is approved, is announced again. */

@@ -119,7 +119,12 @@ final class AuditedEndpoint {
     if (series.isEmpty()
         || context.hasPassed(RESCAN_INTERVAL, scannedAt)
         || !listed.equals(scannedLists)) {
-      series = Optional.of(new SnapshotSeries(chains.open(files.getFirst()), files.getLast().id()));
+      series =
+          Optional.of(
+              new SnapshotSeries(
+                  chains.open(files.getFirst()),
+                  files.getLast().id(),
+                  context.settings().routeBounds()));
       scannedLists = listed;
       scannedAt = context.now();
     }

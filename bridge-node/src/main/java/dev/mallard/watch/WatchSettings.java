@@ -1,6 +1,7 @@
 package dev.mallard.watch;
 
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.stake.RsmId;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,8 @@ public record WatchSettings(
     Optional<Duration> pauseUnchecked,
     Duration headAgeMax,
     Map<Set<RsmId>, List<Acknowledgement>> acknowledged,
-    Set<RsmId> ignored) {
+    Set<RsmId> ignored,
+    RouteBounds routeBounds) {
   public WatchSettings {
     acknowledged = Map.copyOf(acknowledged);
     ignored = Set.copyOf(ignored);
@@ -53,12 +55,13 @@ public record WatchSettings(
         pauseUnchecked,
         headAgeMax,
         Map.of(),
-        Set.of());
+        Set.of(),
+        RouteBounds.DEFAULT);
   }
 
-  /** Returns these settings with other acknowledged shortfalls and ignored chains. */
+  /** Returns these settings with other acknowledged shortfalls, ignored chains and route bounds. */
   public WatchSettings expecting(
-      Map<Set<RsmId>, List<Acknowledgement>> shortfalls, Set<RsmId> unwatched) {
+      Map<Set<RsmId>, List<Acknowledgement>> shortfalls, Set<RsmId> unwatched, RouteBounds bounds) {
     return new WatchSettings(
         quorum,
         poll,
@@ -68,7 +71,8 @@ public record WatchSettings(
         pauseUnchecked,
         headAgeMax,
         shortfalls,
-        unwatched);
+        unwatched,
+        bounds);
   }
 
   /** Returns whether an endpoint whose newest block has this time counts as stalled. */

@@ -2,6 +2,7 @@ package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.RouteAccounts;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
 import dev.mallard.bridge.family.model.audit.TokenAccounts.Escrow;
@@ -106,10 +107,16 @@ public interface Snapshot {
    * Scans a route's logs up to this block. That may take longer than a node keeps a block's state:
    * {@link #advance} before reading the route.
    */
-  default void scanRoute(BridgeAddress address) throws IOException {}
+  default void scanRoute(BridgeAddress address, RouteBounds bounds) throws IOException {}
 
-  /** Reads a route. Returns empty unless it has a release's code. */
-  default Optional<RouteAccounts> route(BridgeAddress address) throws IOException {
+  /** Adds a route's waiting payouts, whose number any sender can raise, to its accounts. */
+  default RouteAccounts withWaitingPayouts(RouteAccounts route) throws IOException {
+    return route;
+  }
+
+  /** Reads a route without its waiting payouts. Returns empty unless it has a release's code. */
+  default Optional<RouteAccounts> route(BridgeAddress address, RouteBounds bounds)
+      throws IOException {
     return Optional.empty();
   }
 }

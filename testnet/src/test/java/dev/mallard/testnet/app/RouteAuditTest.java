@@ -17,24 +17,33 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.RouteAccounts;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
+import dev.mallard.bridge.family.model.audit.RouteReport;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.bridge.flow.audit.SnapshotSeries;
+import dev.mallard.contracts.TestToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watch.WatchedEndpoints;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,6 +51,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.abi.datatypes.Utf8String;
+import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * Audits a route over three chains: a lock of the native token, and tokens of 6 and 18 decimals.
@@ -118,13 +129,51 @@ final class RouteAuditTest {
 
   /** Runs a command with the files of the first two chains. */
   private String command(String name, String... options) throws IOException {
+    return TestCli.output(words(name, options));
+  }
+
+  /** Runs the audit, checks its exit code and its JSON verdict, and returns its text. */
+  private String auditExiting(int code, String... options) throws IOException {
+    assertEquals(code, TestCli.execute(words("audit", options)));
+    JsonObject json = new JsonObject(command("audit --json", options));
+    assertEquals(code == 0, json.getBoolean("ok"));
+    String text = command("audit", options);
+    json.getJsonArray("unverified").forEach(one -> assertContains(text, "UNVERIFIED: " + one));
+    return text;
+  }
+
+  private void setBalance(TestRoute route, BigInteger wei) throws IOException {
+    long chain = RouteChains.id(route);
+    net.network
+        .rpc(chain)
+        .order("anvil_setBalance", address(route).toHex(), "0x" + wei.toString(16));
+    net.chain(chain).advanceTime(Duration.ofSeconds(1));
+  }
+
+  /** Audits through an RPC of the second chain that fails the calls which contain some text. */
+  private AuditReport auditFailingOn(String text, Acknowledgement... acknowledged)
+      throws IOException {
+    DialectProxy rpc = net.network.newRpc(B);
+    rpc.setRules(
+        List.of(call ->
+            call.is("eth_call") && call.params().encode().contains(text)
+                ? DialectProxy.error(-32_000, "no such data")
+                : null));
+    return Audit.run(
+        new SnapshotSeries(chains.open(file(A)), new RsmId(B)),
+        new SnapshotSeries(chains.open(file(B).withRpc(URI.create(rpc.url()))), new RsmId(A)),
+        Optional.empty(),
+        List.of(acknowledged));
+  }
+
+  private String[] words(String name, String... options) throws IOException {
     List<String> words = new ArrayList<>(List.of(name.split(" ")));
     for (long chain : List.of(A, B)) {
       file(chain).write(folder.resolve(chain + ".toml"));
       words.add("--chain=" + folder.resolve(chain + ".toml"));
     }
     words.addAll(List.of(options));
-    return TestCli.output(words.toArray(String[]::new));
+    return words.toArray(String[]::new);
   }
 
   @Test
@@ -204,10 +253,7 @@ final class RouteAuditTest {
   void aLockMustHoldWhatItOwesUnlessTheShortfallIsAcknowledged() throws Exception {
     link(lock, six);
     send(lock, six, ISSUER, COIN);
-    net.network
-        .rpc(A)
-        .order("anvil_setBalance", address(lock).toHex(), "0x" + COIN.subtract(TEN).toString(16));
-    net.chain(A).advanceTime(Duration.ofSeconds(1));
+    setBalance(lock, COIN.subtract(TEN));
     String value = A + ":" + address(lock).toHex() + ":10@" + B;
 
     assertContains(command("audit"), "MISMATCH: route", "but owes 1 ", value);
@@ -234,14 +280,166 @@ final class RouteAuditTest {
     AuditReport report = audit(A, B);
     assertTrue(report.isOk(), report.mismatches()::toString);
     RouteAccounts.Holding holding = report.routes().getLast().holding().orElseThrow();
-    assertEquals(List.of(rest, rest), List.of(holding.balance(), holding.owed()));
+    assertEquals(List.of(rest, rest), List.of(holding.balance().orElseThrow(), holding.owed()));
     assertContains(String.join("\n", report.warnings()), "less than its waiting payouts");
     assertEquals(
         A + "-" + B + "-" + delayed, report.routes().getLast().waiting().getFirst().transfer());
 
-    net.network.rpc(B).order("anvil_setBalance", account, "0x" + rest.subtract(TEN).toString(16));
-    net.chain(B).advanceTime(Duration.ofSeconds(1));
+    setBalance(reserve, rest.subtract(TEN));
     assertContains(command("audit"), "MISMATCH: route " + account, B + ":" + account + ":10@" + A);
+  }
+
+  @Test
+  void aRouteWithTooManyRecordsIsUnverifiedButShowsItsShortfall() throws Exception {
+    link(lock, six);
+    send(lock, six, ISSUER, COIN);
+    send(lock, six, ISSUER, COIN);
+    net.deliver(A, B);
+    assertContains(
+        auditExiting(69, "--route-records=1"),
+        "UNVERIFIED: route " + address(lock).toHex(),
+        "--route-records all",
+        "Verdict: none for the token routes named above",
+        "TokenBridge's tokens are fully backed");
+    auditExiting(0, "--route-records=all");
+    assertEquals(2, TestCli.execute(words("audit", "--route-records=0")));
+
+    // An acknowledged loss may be among the unchecked records.
+    String acknowledgement = "--acknowledge-shortfall=" + A + ":" + address(lock).toHex() + ":20";
+    auditExiting(69, "--route-records=1", acknowledgement);
+    setBalance(lock, COIN);
+    String text = auditExiting(1, "--route-records=1");
+    assertContains(text, "MISMATCH: route", "but owes 2 ", "the audit failed for the token routes");
+    assertFalse(text.contains("--acknowledge-shortfall"), text);
+    auditExiting(1, "--route-records=1", acknowledgement);
+  }
+
+  @Test
+  void dustPayoutsCannotMakeAForgedPayoutPass() throws Exception {
+    link(lock, six);
+    RouteChains.setRoles(six, BridgeAddress.ZERO, RouteChains.key(5).address());
+    six.send(ZERO, six.wrapper().setLimit(lock.chain().number(), ZERO, ZERO));
+    Bytes dust = RouteChains.transfer(lock, MILLION.pow(2));
+    net.forge(lock, six, List.of(RouteChains.transfer(lock, COIN), dust));
+    RouteBounds bounds = new RouteBounds(10, 1);
+    AuditReport report =
+        Audit.run(
+            new SnapshotSeries(chains.open(file(A)), new RsmId(B), bounds),
+            new SnapshotSeries(chains.open(file(B)), new RsmId(A), bounds),
+            Optional.empty(),
+            List.of());
+    assertEquals(
+        List.of(2L),
+        report.routes().getLast().waiting().stream().map(RouteReport.Waiting::id).toList());
+    assertContains(String.join("\n", report.unverified()), address(six).toHex(), "--route-records");
+    assertContains(command("audit", "--route-records=all"), "FORGED payout 1 of");
+  }
+
+  @Test
+  void unreadableWaitingPayoutsHideNoShortfall() throws Exception {
+    TestRoute reserve = deploy(B, RouteMode.RESERVE, 18);
+    link(lock, reserve);
+    ChainClient chain = reserve.chain().chain();
+    var _ = chain.transact(Wallet.open(chain, 0), address(reserve).toHex(), COIN, "0x");
+    reserve.send(ZERO, reserve.wrapper().setPaused(lock.chain().number(), true));
+    send(lock, reserve, HOLDER, COIN);
+    net.deliver(A, B);
+    setBalance(reserve, TEN);
+    AuditReport report = auditFailingOn(reserve.wrapper().causeOf(ONE).encodeFunctionCall());
+    assertContains(String.join("\n", report.mismatches()), address(reserve).toHex(), "but owes 1 ");
+    assertContains(String.join("\n", report.unverified()), "waiting payouts", "no such data");
+    assertEquals(List.of(), report.routes().getFirst().awaitingRejection());
+  }
+
+  @Test
+  void aLockIsCheckedAlthoughItsPeerIsUnreadable() throws Exception {
+    link(lock, six);
+    send(lock, six, ISSUER, COIN);
+    setBalance(lock, COIN.subtract(TEN));
+    String peer = address(six).toHex();
+    AuditReport report = auditFailingOn(peer);
+    assertContains(String.join("\n", report.mismatches()), address(lock).toHex(), "but owes 1 ");
+    assertContains(String.join("\n", report.unverified()), peer, "could not be read");
+    assertFalse(report.unverified().toString().contains("not a listed route"));
+    assertEquals(Optional.empty(), report.shortfalls().getFirst().value());
+
+    String value = A + ":" + address(lock).toHex();
+    assertEquals(
+        List.of(), auditFailingOn(peer, Acknowledgement.parse(value + ":11")).mismatches());
+    assertEquals(1, auditFailingOn(peer, Acknowledgement.parse(value + ":9")).mismatches().size());
+  }
+
+  @Test
+  void aBalanceThatRevertsIsUnverifiedAndNoShortfall() throws Exception {
+    RecoveryChain origin = net.chain(A);
+    Wallet issuer = Wallet.open(origin.client, 0);
+    String address =
+        origin.client.deploy(
+            issuer, TestToken.BINARY, List.of(new Utf8String("T"), new Utf8String("T")));
+    TestToken token = origin.client.load(TestToken::load, address);
+    try (TestRoute locking =
+        TestRoute.deploy(net.network.file(A), RouteMode.LOCK, BridgeAddress.fromHex(address), 18)) {
+      listed.add(locking);
+      link(locking, six);
+      String bridge = origin.bridge.getContractAddress();
+      transact(origin, address, ZERO, token.mint(ISSUER, COIN.multiply(TWO)));
+      transact(origin, address, ZERO, token.approve(address(locking).toHex(), COIN));
+      transact(origin, address, ZERO, token.approve(bridge, COIN));
+      send(locking, six, HOLDER, COIN);
+      transact(origin, bridge, ZERO, origin.bridge.registerHome(address));
+      BigInteger to = six.chain().number();
+      BigInteger fee = origin.bridge.quote(to, ZERO, ZERO).send();
+      transact(
+          origin,
+          bridge,
+          fee,
+          origin.bridge.send(address, to, HOLDER, COIN, ZERO, ZERO, new byte[0], HOLDER, ZERO));
+      assertTrue(audit(A, B).isOk());
+
+      // The code reverts with the error 0xdeadbeef.
+      origin.rpc.order("anvil_setCode", address, "0x63deadbeef6000526004601cfd");
+      origin.advanceTime(Duration.ofSeconds(1));
+      AuditReport report = audit(A, B);
+      assertEquals(List.of(), report.mismatches());
+      assertEquals(List.of(), report.shortfalls());
+      assertEquals(2, report.unverified().size(), report.unverified()::toString);
+      report.unverified().forEach(one -> assertContains(one, "balanceOf reverts", "deadbeef"));
+      String text = auditExiting(69);
+      assertContains(text, "holds an unknown amount");
+      assertFalse(text.contains("  shortfall"), text);
+      assertContains(command("route status"), "Unverified: the balance of", "balanceOf reverts");
+      assertContains(
+          watcherAlerts().getOrDefault("unaudited", "no alert"),
+          "the TokenBridge",
+          address(locking).toHex(),
+          "deadbeef");
+
+      // A token that never recovers can be written off, so that the audit passes again.
+      listed.clear();
+      String writeOff = "--acknowledge-shortfall " + A + ":" + address + ":" + COIN + "@" + B;
+      assertContains(text, writeOff);
+      auditExiting(0, writeOff.replace(' ', '='));
+    }
+  }
+
+  /** Returns the alerts of a new watcher's first poll. */
+  private Map<String, String> watcherAlerts() throws IOException {
+    List<WatchedEndpoints> watched =
+        List.of(
+            new WatchedEndpoints(List.of(file(A)), Optional.empty()),
+            new WatchedEndpoints(List.of(file(B)), Optional.empty()));
+    Instant now = chains.open(file(A)).time();
+    try (SteppedWatcher watcher =
+        new SteppedWatcher(folder.resolve("watcher"), chains, watched, 1, Duration.ZERO, now)) {
+      watcher.poll(now);
+      return watcher.alerts();
+    }
+  }
+
+  private static void transact(
+      RecoveryChain chain, String to, BigInteger wei, RemoteFunctionCall<?> call)
+      throws IOException {
+    var _ = chain.client.transact(Wallet.open(chain.client, 0), to, wei, call.encodeFunctionCall());
   }
 
   @Test
@@ -305,8 +503,8 @@ final class RouteAuditTest {
     assertContains(
         String.join("\n", report.warnings()),
         "does not link it yet",
-        "is not a listed route there",
         address(six).toHex() + " on chain " + B + " has no verifier");
+    assertContains(String.join("\n", report.unverified()), "is not a listed route there");
     assertContains(command("audit"), "the audit failed for the token routes named above");
   }
 

@@ -11,7 +11,9 @@ import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.flow.audit.Audit;
+import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Option;
       "It compares the code of each EVM contract with Mallard's releases.",
       "It matches the payouts and refunds of the routes that the files list with the other chain's records.",
       "A missing rate limit, one that exposes a whole escrow, and escrow above the slashable stake, are warnings.",
-      "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read, or a check needs pruned blocks or a newer Mallard."
+      "Exits with 1 on a mismatch, and with 69 if a file or a chain cannot be read, or a check is unverified, as when it needs pruned blocks or a newer Mallard."
     })
 public final class AuditCommand extends BaseCommand {
   @Mixin private ChainPairParameters files = new ChainPairParameters();
@@ -54,6 +56,7 @@ public final class AuditCommand extends BaseCommand {
   private @Nullable BigDecimal coinValue;
 
   @Mixin private ShortfallOptions shortfalls = new ShortfallOptions();
+  @Mixin private RouteBoundsOption routes = new RouteBoundsOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
   @Mixin private JsonOption json = new JsonOption();
@@ -63,6 +66,7 @@ public final class AuditCommand extends BaseCommand {
     require(
         coinValue == null || coinValue.signum() > 0,
         "--coin-value " + coinValue + " must be greater than 0");
+    RouteBounds bounds = routes.bounds();
     AuditReport report;
     List<RsmId> chainsWithoutStatus;
     try {
@@ -75,8 +79,8 @@ public final class AuditCommand extends BaseCommand {
       HaltReports halts = HaltReports.read(nodes, folder, first, second);
       report =
           Audit.run(
-                  openChains().openUnchecked(first),
-                  openChains().openUnchecked(second),
+                  new SnapshotSeries(openChains().openUnchecked(first), second.id(), bounds),
+                  new SnapshotSeries(openChains().openUnchecked(second), first.id(), bounds),
                   Optional.ofNullable(coinValue),
                   acknowledged)
               .with(halts.reorgs(), halts.warnings());

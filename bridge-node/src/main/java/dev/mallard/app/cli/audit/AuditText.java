@@ -149,7 +149,9 @@ final class AuditText {
       rowUnlessZero(table, token, name(kind), token.inFlight(kind));
     }
     table.row("  difference", token.format(token.difference()));
-    table.row("  held by the TokenBridge", token.format(origin.balance()));
+    table.row(
+        "  held by the TokenBridge",
+        origin.balanceFailure().isPresent() ? "unknown" : token.format(origin.balance()));
     rowUnlessZero(table, token, "of which for delayed payouts", origin.delayed());
     rowUnlessZero(table, token, "of which in escrow for other chains", origin.otherEscrow());
     rowUnlessZero(table, token, "shortfall", origin.shortfall());
@@ -241,14 +243,16 @@ final class AuditText {
           : "both streams are genuine, and nothing is missing beyond the acknowledged shortfall of "
               + String.join(", ", report.shortfalls().stream().map(Shortfall::symbol).toList());
     }
+    if (report.routeMismatches().containsAll(report.mismatches())
+        && report.routeUnverified().containsAll(report.unverified())
+        && report.shortfalls().stream().noneMatch(Shortfall::isAcknowledged)) {
+      return (report.mismatches().isEmpty()
+              ? "none for the token routes named above, whose audit is incomplete."
+              : "the audit failed for the token routes named above: send nothing over them.")
+          + " The TokenBridge's tokens are fully backed, and both streams are genuine";
+    }
     if (report.mismatches().isEmpty()) {
       return "none. No mismatch was found, but the audit is incomplete";
-    }
-    if (report.routeMismatches().containsAll(report.mismatches())
-        && report.unverified().isEmpty()
-        && report.shortfalls().stream().noneMatch(Shortfall::isAcknowledged)) {
-      return "the audit failed for the token routes named above: send nothing over them. The"
-          + " TokenBridge's tokens are fully backed, and both streams are genuine";
     }
     List<String> seized =
         report.tokens().stream()

@@ -35,7 +35,7 @@ final class RouteText {
         .ifPresent(held ->
             lines.add(
                 "  holds "
-                    + token.format(held.balance())
+                    + held.balance().map(token::format).orElse("an unknown amount")
                     + ", and owes "
                     + token.format(held.owed())));
     for (RouteReport.Link link : route.links()) {

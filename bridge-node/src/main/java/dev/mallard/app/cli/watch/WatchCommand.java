@@ -7,6 +7,7 @@ import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.TransactionOptions.AccountOptions;
+import dev.mallard.app.cli.audit.RouteBoundsOption;
 import dev.mallard.app.cli.audit.ShortfallOptions;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -82,6 +83,7 @@ public final class WatchCommand extends BaseCommand {
 
   @Mixin private WatchTimes times = new WatchTimes();
   @Mixin private ShortfallOptions shortfalls = new ShortfallOptions();
+  @Mixin private RouteBoundsOption routeBounds = new RouteBoundsOption();
 
   @Option(
       names = "--data-dir",
@@ -147,7 +149,8 @@ public final class WatchCommand extends BaseCommand {
           chains.stream().anyMatch(chain -> chain.id().value() == id),
           "--at " + id + " is not a watched chain");
     }
-    WatchSettings settings = timing.expecting(shortfalls.byConnection(chains), ignored(chains));
+    WatchSettings settings =
+        timing.expecting(shortfalls.byConnection(chains), ignored(chains), routeBounds.bounds());
     Optional<AccountKey> key = openGuardian();
     List<WatchedEndpoints> watched = new ArrayList<>();
     for (ChainDescriptor chain : chains) {

@@ -251,7 +251,8 @@ public final class AlgorandSnapshot implements Snapshot {
     TokenBox box = tokens().boxes().token(origin).orElse(null);
     if (box == null) {
       BigInteger none = BigInteger.ZERO;
-      return new Escrow(id, none, none, none, Optional.empty(), Optional.empty(), List.of());
+      return new Escrow(
+          id, none, none, none, Optional.empty(), Optional.empty(), Optional.empty(), List.of());
     }
     Reserve reserve = tokens().reserves().of(origin, box);
     BigInteger amount =
@@ -261,6 +262,7 @@ public final class AlgorandSnapshot implements Snapshot {
         amount,
         tokens().boxes().totalEscrow(origin).subtract(amount),
         reserve.balance(),
+        Optional.empty(),
         limit(origin, box),
         box.asset() == 0 ? Optional.empty() : issuerAction(box, reserve),
         reserve

@@ -1,7 +1,6 @@
 package dev.mallard.bridge.evm.audit;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
-import static dev.mallard.bridge.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
 
 import dev.mallard.bridge.evm.client.ChainTime;
@@ -16,6 +15,7 @@ import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.CodeCheck;
 import dev.mallard.bridge.family.model.audit.RouteAccounts;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
 import dev.mallard.bridge.family.model.audit.TokenAccounts.Escrow;
@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -262,16 +263,13 @@ public final class EvmSnapshot implements Snapshot {
     for (BigInteger chain : thirdChains()) {
       forOthers = forOthers.add(callView(pinned.bridge().escrowed(token.toHex(), chain)));
     }
-    BigInteger balance =
-        token.equals(BridgeAddress.ZERO)
-            ? pinned.balance(token, pinned.file().bridge())
-            : callViewIfImplemented(pinned.token(token).balanceOf(pinned.file().bridge().toHex()))
-                .orElse(BigInteger.ZERO);
+    Lookup<BigInteger> balance = pinned.reportedBalance(token, pinned.file().bridge());
     return new Escrow(
         Optional.empty(),
         callView(pinned.bridge().escrowed(token.toHex(), remote)),
         forOthers,
-        balance,
+        balance.found().orElse(BigInteger.ZERO),
+        balance.obstacle(),
         pinned.limit(token, remote),
         Optional.empty(),
         List.of());
@@ -313,11 +311,12 @@ public final class EvmSnapshot implements Snapshot {
   }
 
   @Override
-  public void scanRoute(BridgeAddress address) throws IOException {
+  public void scanRoute(BridgeAddress address, RouteBounds bounds) throws IOException {
     if (!series.routes().containsKey(address)) {
       new RouteContract(pinned, address)
           .custody()
-          .map(custody -> new RouteHistory(pinned.file(), address, custody, series.remote()))
+          .map(
+              custody -> new RouteHistory(pinned.file(), address, custody, series.remote(), bounds))
           .ifPresent(history -> series.routes().put(address, history));
     }
     RouteHistory history = series.routes().get(address);
@@ -327,10 +326,17 @@ public final class EvmSnapshot implements Snapshot {
   }
 
   @Override
-  public Optional<RouteAccounts> route(BridgeAddress address) throws IOException {
-    scanRoute(address);
+  public Optional<RouteAccounts> route(BridgeAddress address, RouteBounds bounds)
+      throws IOException {
+    scanRoute(address, bounds);
     RouteHistory history = series.routes().get(address);
     return history == null ? Optional.empty() : Optional.of(history.accounts(pinned));
+  }
+
+  @Override
+  public RouteAccounts withWaitingPayouts(RouteAccounts route) throws IOException {
+    return Objects.requireNonNull(series.routes().get(route.address()))
+        .withWaitingPayouts(pinned, route);
   }
 
   private List<BigInteger> thirdChains() throws IOException {

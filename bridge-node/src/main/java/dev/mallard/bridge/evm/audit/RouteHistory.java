@@ -1,7 +1,6 @@
 package dev.mallard.bridge.evm.audit;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
-import static dev.mallard.bridge.evm.client.ContractViews.callViewIfImplemented;
 
 import dev.mallard.bridge.evm.audit.RouteRecords.Delay;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -11,6 +10,8 @@ import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
+import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
@@ -47,27 +48,29 @@ final class RouteHistory {
   /** The number of blocks whose logs are in memory at once. */
   private static final long WINDOW_BLOCKS = 10_000;
 
-  /** The records of each kind that are kept, which bounds the memory of a watcher. */
-  private static final int RECORDS_MAX = 50_000;
-
-  /** The waiting payouts that one audit reads, each with up to three requests. */
-  private static final int WAITING_MAX = 1_024;
-
   private final BridgeAddress address;
   private final RouteCustody custody;
   private final RsmId remote;
   private final Map<Hash32, Consumer<Log>> readers = new HashMap<>();
-  private final RouteRecords records = new RouteRecords(RECORDS_MAX);
+  private final RouteRecords records;
+  private final int waitingMax;
 
   /** The amount that the contract has taken, less the amount that it has paid, for all chains. */
   private BigInteger net = BigInteger.ZERO;
 
   private long nextBlock;
 
-  RouteHistory(ChainFile file, BridgeAddress address, RouteCustody custody, RsmId remote) {
+  RouteHistory(
+      ChainFile file,
+      BridgeAddress address,
+      RouteCustody custody,
+      RsmId remote,
+      RouteBounds bounds) {
     this.address = address;
     this.custody = custody;
     this.remote = remote;
+    this.records = new RouteRecords(bounds.records());
+    this.waitingMax = bounds.waiting();
     this.nextBlock = file.deploymentBlock();
     on(
         TokenRoute.TRANSFERSENT_EVENT,
@@ -193,15 +196,48 @@ final class RouteHistory {
                     BridgeAddress.of(entry.entry().recipient().toArray()))));
   }
 
-  /** Reads the state at a pinned block, up to which the logs must have been scanned. */
+  /**
+   * Reads the state at a pinned block, up to which the logs must have been scanned. All waiting
+   * payouts count as omitted.
+   */
   RouteAccounts accounts(PinnedChain pinned) throws IOException {
     RouteContract route = new RouteContract(pinned, address);
     Map<RsmId, RouteLink> links = route.links();
+    RouteAccounts.Omitted omitted = records.omitted();
+    for (Delay delay : records.waiting().values()) {
+      omitted = delay.omitFrom(omitted);
+    }
+    TokenMetadata reported = Erc20Metadata.readOrUnknown(pinned, custody.token());
+    return new RouteAccounts(
+        address,
+        custody,
+        new TokenMetadata("", reported.symbol(), OptionalInt.of(custody.decimals())),
+        route.roles(),
+        links,
+        route.limit(remote),
+        custody.mode() == RouteMode.LOCK || custody.mode() == RouteMode.RESERVE
+            ? Optional.of(holding(pinned))
+            : Optional.empty(),
+        records.sent(),
+        records.paid(),
+        records.rejections(),
+        omitted);
+  }
+
+  private RouteAccounts.Holding holding(PinnedChain pinned) throws IOException {
+    Lookup<BigInteger> balance = pinned.reportedBalance(custody.token(), address);
+    return new RouteAccounts.Holding(
+        balance.found(), balance.obstacle(), net.max(BigInteger.ZERO), BigInteger.ZERO);
+  }
+
+  /** Adds the newest waiting payouts to the accounts of the same block. */
+  RouteAccounts withWaitingPayouts(PinnedChain pinned, RouteAccounts accounts) throws IOException {
+    RouteContract route = new RouteContract(pinned, address);
     List<Payment> payments = new ArrayList<>(records.paid());
     BigInteger waitingTotal = BigInteger.ZERO;
     RouteAccounts.Omitted omitted = records.omitted();
     Map<BigInteger, Delay> waiting = records.waiting();
-    int excess = waiting.size() - WAITING_MAX;
+    int excess = waiting.size() - waitingMax;
     for (Map.Entry<BigInteger, Delay> delay : waiting.entrySet()) {
       if (excess-- > 0) {
         omitted = delay.getValue().omitFrom(omitted);
@@ -217,28 +253,6 @@ final class RouteHistory {
         payments.add(payment(delay.getValue(), stored.component3(), stored.component5(), held));
       }
     }
-    TokenMetadata reported = Erc20Metadata.readOrUnknown(pinned, custody.token());
-    return new RouteAccounts(
-        address,
-        custody,
-        new TokenMetadata("", reported.symbol(), OptionalInt.of(custody.decimals())),
-        route.roles(),
-        links,
-        route.limit(remote),
-        custody.mode() == RouteMode.LOCK || custody.mode() == RouteMode.RESERVE
-            ? Optional.of(
-                new RouteAccounts.Holding(balance(pinned), net.max(BigInteger.ZERO), waitingTotal))
-            : Optional.empty(),
-        records.sent(),
-        payments,
-        records.rejections(),
-        omitted);
-  }
-
-  private BigInteger balance(PinnedChain pinned) throws IOException {
-    return custody.isNative()
-        ? pinned.balance(custody.token(), address)
-        : callViewIfImplemented(pinned.token(custody.token()).balanceOf(address.toHex()))
-            .orElse(BigInteger.ZERO);
+    return accounts.with(payments, waitingTotal, omitted);
   }
 }

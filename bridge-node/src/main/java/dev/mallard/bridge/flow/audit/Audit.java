@@ -45,26 +45,17 @@ public final class Audit {
    */
   public static AuditReport run(Deployment first, Deployment second, Optional<BigDecimal> coinValue)
       throws IOException {
-    return run(first, second, coinValue, List.of());
-  }
-
-  /**
-   * Runs the audit, and expects exactly the acknowledged shortfalls, at most one for each token.
-   */
-  public static AuditReport run(
-      Deployment first,
-      Deployment second,
-      Optional<BigDecimal> coinValue,
-      List<Acknowledgement> acknowledged)
-      throws IOException {
     return run(
         new SnapshotSeries(first, second.id()),
         new SnapshotSeries(second, first.id()),
         coinValue,
-        acknowledged);
+        List.of());
   }
 
-  /** Runs the audit without reading the logs again that an earlier one has read. */
+  /**
+   * Runs the audit without reading the logs again that an earlier one has read. It expects exactly
+   * the acknowledged shortfalls, at most one for each token.
+   */
   public static AuditReport run(
       SnapshotSeries first,
       SnapshotSeries second,
@@ -137,7 +128,8 @@ public final class Audit {
                   + " \"Move to a successor\" in docs/operate/ALGORAND.md");
     }
     // The routes come last, so that a slow one cannot outlast the state that the others need.
-    RouteAudit routes = RouteAudit.run(cut, acknowledged);
+    RouteAudit routes =
+        RouteAudit.run(cut, first.routeBounds(), second.routeBounds(), acknowledged);
     if (!cut.first().isCanonical() || !cut.second().isCanonical()) {
       return Optional.empty();
     }
@@ -159,7 +151,8 @@ public final class Audit {
             findings.unverified(),
             findings.warnings(),
             routes.reports(),
-            routes.findings().mismatches()));
+            routes.findings().mismatches(),
+            routes.findings().unverified()));
   }
 
   private static boolean hasNotice(List<AuditReport.Chain> chains, Kind kind) {

@@ -7,12 +7,14 @@ import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.audit.RouteReport;
 import dev.mallard.bridge.family.model.audit.Shortfall;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.stake.BridgeAddress;
@@ -42,6 +44,11 @@ final class RouteAudit {
   private final List<RouteReport> reports = new ArrayList<>();
   private final List<Shortfall> shortfalls = new ArrayList<>();
 
+  /**
+   * The listed routes of one chain.
+   *
+   * @param unreadable the routes of which a read has failed, which is reported already
+   */
   private record Side(Snapshot state, List<RouteAccounts> routes, Set<BridgeAddress> unreadable) {
     RsmId id() {
       return state.deployment().id();
@@ -59,6 +66,10 @@ final class RouteAudit {
   private record End(Side side, RouteAccounts route) {
     String name() {
       return "route " + route.address().toHex() + " on " + side.label();
+    }
+
+    boolean isComplete() {
+      return route.omitted().count() == 0;
     }
 
     Optional<RouteLink> linkWith(Side other) {
@@ -80,23 +91,30 @@ final class RouteAudit {
   }
 
   /** Runs the audit. It sends no request unless a chain file lists a route. */
-  static RouteAudit run(ConsistentCut cut, List<Acknowledgement> acknowledged) {
+  static RouteAudit run(
+      ConsistentCut cut,
+      RouteBounds onFirst,
+      RouteBounds onSecond,
+      List<Acknowledgement> acknowledged) {
     RouteAudit audit = new RouteAudit(acknowledged);
-    Side first = audit.read(cut.first());
-    Side second = audit.read(cut.second());
-    audit.check(first, second);
-    audit.check(second, first);
+    Side first = audit.read(cut.first(), onFirst);
+    Side second = audit.read(cut.second(), onSecond);
+    // Many waiting payouts can outlast a block's state, so all balances are read before them.
+    audit.readWaitingPayouts(first);
+    audit.readWaitingPayouts(second);
+    first.routes().forEach(route -> audit.check(new End(first, route), second));
+    second.routes().forEach(route -> audit.check(new End(second, route), first));
     return audit;
   }
 
   /** A route that cannot be read must not keep the TokenBridge or other routes from an audit. */
-  private Side read(Snapshot state) {
+  private Side read(Snapshot state, RouteBounds bounds) {
     Side side = new Side(state, new ArrayList<>(), new HashSet<>());
     for (RoutePort listed : state.deployment().routes()) {
       String name = "the listed route " + listed.address().toHex() + " on " + side.label();
       try {
         state
-            .route(listed.address())
+            .route(listed.address(), bounds)
             .ifPresentOrElse(
                 side.routes()::add,
                 () ->
@@ -106,14 +124,33 @@ final class RouteAudit {
                             name
                                 + " does not have the code of a release's TokenRoute for this Outbox and Inbox"));
       } catch (IOException failure) {
-        side.unreadable().add(listed.address());
-        findings
-            .unverified()
-            .add(
-                name + " could not be read: " + Printable.of(String.valueOf(failure.getMessage())));
+        onUnreadable(side, listed.address(), name, failure);
       }
     }
     return side;
+  }
+
+  private void readWaitingPayouts(Side side) {
+    side.routes()
+        .replaceAll(route -> {
+          try {
+            return side.state().withWaitingPayouts(route);
+          } catch (IOException failure) {
+            onUnreadable(
+                side,
+                route.address(),
+                "the waiting payouts of " + new End(side, route).name(),
+                failure);
+            return route;
+          }
+        });
+  }
+
+  private void onUnreadable(Side side, BridgeAddress route, String subject, IOException failure) {
+    side.unreadable().add(route);
+    findings
+        .unverified()
+        .add(subject + " could not be read: " + Printable.of(String.valueOf(failure.getMessage())));
   }
 
   /**
@@ -150,16 +187,6 @@ final class RouteAudit {
         .toList();
   }
 
-  private void check(Side own, Side other) {
-    for (RouteAccounts route : own.routes()) {
-      End end = new End(own, route);
-      // Without the peer's records, the route's loss is unknown.
-      if (end.linkWith(other).map(RouteLink::peer).filter(other.unreadable()::contains).isEmpty()) {
-        check(end, other);
-      }
-    }
-  }
-
   private void check(End own, Side other) {
     RouteAccounts route = own.route();
     Optional<End> peer =
@@ -174,21 +201,33 @@ final class RouteAudit {
             findings
                 .warnings()
                 .add(links + ", which this audit does not cover: audit that connection too");
-          } else if (peer.isEmpty()) {
+          } else if (peer.isEmpty() && !other.unreadable().contains(link.peer())) {
             findings
-                .warnings()
-                .add(links + ", which is not a listed route there, so its payouts are not checked");
+                .unverified()
+                .add(
+                    links
+                        + ", which is not a listed route there, so its payouts are not checked: see `mallard route list`");
           }
         });
     peer.ifPresent(found -> checkLink(own, found));
     Map<Payment, String> forged =
         peer.map(found -> new RouteMatch(route, found.route()).forged()).orElse(Map.of());
-    if (!route.omitted().equals(RouteAccounts.Omitted.NONE)) {
+    if (route.omitted().count() > 0 && !own.side().unreadable().contains(route.address())) {
       findings
-          .warnings()
-          .add(own.name() + " has more records than an audit keeps, so the oldest are not checked");
+          .unverified()
+          .add(
+              (own.name()
+                      + " has more records or waiting payouts than this audit covers, so the oldest ")
+                  + (route.omitted().count()
+                      + " are not checked: add "
+                      + RouteBounds.OPTION
+                      + " all"));
     }
-    checkAmounts(own, other, forged);
+    boolean isComplete =
+        own.isComplete()
+            && peer.map(End::isComplete).orElse(own.linkWith(other).isEmpty())
+            && route.holding().filter(RouteAccounts.Holding::hasUnverifiedBalance).isEmpty();
+    checkAmounts(own, other, forged, isComplete);
     reports.add(
         new RouteReport(
             own.side().id(),
@@ -264,7 +303,7 @@ final class RouteAudit {
     }
   }
 
-  private void checkAmounts(End own, Side other, Map<Payment, String> forged) {
+  private void checkAmounts(End own, Side other, Map<Payment, String> forged, boolean isComplete) {
     RouteAccounts route = own.route();
     Map<Boolean, List<Payment>> byWaiting =
         route.payments().stream()
@@ -289,50 +328,72 @@ final class RouteAudit {
     BigInteger loss = paid.stream().map(Payment::amount).reduce(BigInteger.ZERO, BigInteger::add);
     if (route.holding().isPresent()) {
       RouteAccounts.Holding holding = route.holding().get();
-      String holds = own.name() + " holds " + route.token().format(holding.balance());
       loss = loss.add(holding.shortfall());
-      if (holding.shortfall().signum() > 0) {
-        losses.add(holds + ", but owes " + route.token().format(holding.owed()));
-      } else if (holding.waiting().compareTo(holding.balance()) > 0) {
-        findings
-            .warnings()
-            .add(
-                holds
-                    + ", less than its waiting payouts of "
-                    + route.token().format(holding.waiting()));
-      }
+      checkHolding(own, holding).ifPresent(losses::add);
     }
-    checkLoss(own, other, loss, losses);
+    checkLoss(own, other, loss, losses, isComplete);
   }
 
-  /** A loss is permanent, so the audit passes again once exactly that amount is acknowledged. */
-  private void checkLoss(End own, Side other, BigInteger loss, List<String> sentences) {
+  /** Returns the sentence for a shortfall, if there is one. */
+  private Optional<String> checkHolding(End own, RouteAccounts.Holding holding) {
+    TokenMetadata token = own.route().token();
+    if (holding.hasUnverifiedBalance()) {
+      findings
+          .unverified()
+          .add(
+              (own.name() + " owes " + token.format(holding.owed()))
+                  + (", but its balance is unknown, because "
+                      + holding.balanceFailure().orElseThrow()));
+    }
+    if (holding.balance().isEmpty()) {
+      return Optional.empty();
+    }
+    String holds = own.name() + " holds " + token.format(holding.balance().get());
+    if (holding.shortfall().signum() > 0) {
+      return Optional.of(holds + ", but owes " + token.format(holding.owed()));
+    }
+    if (holding.waiting().compareTo(holding.balance().get()) > 0) {
+      findings
+          .warnings()
+          .add(holds + ", less than its waiting payouts of " + token.format(holding.waiting()));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * A loss is permanent, so the audit passes again once exactly that amount is acknowledged.
+   *
+   * @param isComplete false if the loss is only a lower bound, because a check is unverified
+   */
+  private void checkLoss(
+      End own, Side other, BigInteger loss, List<String> sentences, boolean isComplete) {
     TokenId id = new TokenId(own.side().id(), own.route().address());
-    Optional<Acknowledgement> exact =
-        Optional.of(loss)
-            .filter(units -> units.signum() > 0)
-            .map(units -> new Acknowledgement(id, units));
-    boolean isAcknowledged = exact.filter(acknowledged::contains).isPresent();
-    (isAcknowledged ? findings.warnings() : findings.mismatches()).addAll(sentences);
-    exact.ifPresent(one ->
-        shortfalls.add(
-            new Shortfall(
-                "route " + own.route().address().toHex(),
-                own.side().id(),
-                own.route().address(),
-                loss,
-                isAcknowledged,
-                Optional.of(one.valueWith(other.id())))));
-    acknowledged.stream()
-        .filter(one -> one.token().equals(id) && exact.isEmpty())
-        .forEach(one ->
-            findings
-                .mismatches()
-                .add(
-                    Acknowledgement.OPTION
-                        + " "
-                        + one.value()
-                        + " names a route without a shortfall"));
+    Optional<Acknowledgement> known =
+        acknowledged.stream().filter(one -> one.token().equals(id)).findFirst();
+    int excess = known.map(Acknowledgement::amount).orElse(BigInteger.ZERO).compareTo(loss);
+    boolean isUndecided = excess > 0 && !isComplete;
+    (excess == 0 || isUndecided ? findings.warnings() : findings.mismatches()).addAll(sentences);
+    if (loss.signum() > 0) {
+      shortfalls.add(
+          new Shortfall(
+              "route " + own.route().address().toHex(),
+              own.side().id(),
+              own.route().address(),
+              loss,
+              /* isAcknowledged= */ excess == 0,
+              Optional.of(new Acknowledgement(id, loss).valueWith(other.id()))
+                  .filter(_ -> isComplete || excess == 0)));
+    }
+    if (excess > 0) {
+      String given = Acknowledgement.OPTION + " " + known.orElseThrow().value();
+      if (isUndecided) {
+        findings
+            .unverified()
+            .add(given + " exceeds the shortfall that this incomplete audit has found");
+      } else if (loss.signum() == 0) {
+        findings.mismatches().add(given + " names a route without a shortfall");
+      }
+    }
   }
 
   private static String names(

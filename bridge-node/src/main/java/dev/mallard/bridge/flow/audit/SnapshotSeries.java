@@ -3,6 +3,7 @@ package dev.mallard.bridge.flow.audit;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +19,21 @@ public final class SnapshotSeries {
 
   private final Deployment chain;
   private final RsmId remote;
+  private final RouteBounds routeBounds;
   private @Nullable Snapshot last;
 
   public SnapshotSeries(Deployment chain, RsmId remote) {
+    this(chain, remote, RouteBounds.DEFAULT);
+  }
+
+  public SnapshotSeries(Deployment chain, RsmId remote, RouteBounds routeBounds) {
+    this.routeBounds = routeBounds;
     this.chain = chain;
     this.remote = remote;
+  }
+
+  RouteBounds routeBounds() {
+    return routeBounds;
   }
 
   Deployment chain() {
@@ -44,7 +55,7 @@ public final class SnapshotSeries {
     }
     for (RoutePort route : chain.routes()) {
       try {
-        last.scanRoute(route.address());
+        last.scanRoute(route.address(), routeBounds);
       } catch (IOException unreadable) {
         LOG.debug(
             "The audit of this route will continue its scan, or report the failure", unreadable);

@@ -69,9 +69,11 @@ record Solvency(
    * @param all the findings of the whole audit
    */
   List<Shortfall> shortfalls(Findings all, boolean isRewinding) {
+    // An unknown balance has one finding, and leaves only its own token's amount open.
+    long unknown = tokens.stream().filter(token -> token.origin().hasUnverifiedBalance()).count();
     boolean isFinal =
         !isRewinding
-            && all.unverified().isEmpty()
+            && all.unverified().size() == unknown
             && all.mismatches().size() == tokenFindings.mismatches().size();
     List<Shortfall> found = new ArrayList<>();
     for (AuditReport.Token token : tokens) {
@@ -86,7 +88,7 @@ record Solvency(
                 token.origin().address(),
                 exact.amount(),
                 isAcknowledged,
-                isFinal || isAcknowledged
+                (isFinal && !token.origin().hasUnverifiedBalance()) || isAcknowledged
                     ? Optional.of(exact.valueWith(other))
                     : Optional.empty()));
       }

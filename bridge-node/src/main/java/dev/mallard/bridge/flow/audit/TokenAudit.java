@@ -32,9 +32,15 @@ record TokenAudit(
     for (BridgeAddress address : obligations.tokensOf(origin.streams().outgoing().source())) {
       Escrow escrow = origin.escrow(address);
       Optional<Supply> supply = remote.supply(address);
-      Token token = balanceSheet(address, escrow, supply);
+      Token token = balanceSheet(address, escrow, supply, escrow.balanceFailure());
       String name = token.symbol() + " of " + origin.deployment().label() + ": ";
-      checkBacking(name, token);
+      if (token.origin().hasUnverifiedBalance()) {
+        token =
+            checkWithoutBalance(
+                name, token, balanceSheet(address, escrow, supply, Optional.empty()));
+      } else {
+        checkBacking(name, token);
+      }
       for (String controller : supply.map(Supply::controllers).orElse(List.of())) {
         findings.mismatches().add(name + "its wrapped token has " + controller);
       }
@@ -42,6 +48,41 @@ record TokenAudit(
       tokens.add(token);
     }
     return tokens;
+  }
+
+  /**
+   * Checks a token whose balance is unknown, and returns the balance sheet to report. A token
+   * cannot be removed from the TokenBridge, so a user may acknowledge the loss of the whole
+   * balance.
+   *
+   * @param lost the balance sheet with a balance of zero
+   */
+  private Token checkWithoutBalance(String name, Token token, Token lost) {
+    String unknown =
+        name
+            + "the TokenBridge's balance is unknown, because "
+            + token.origin().balanceFailure().orElseThrow();
+    Acknowledgement writeOff = new Acknowledgement(token.id(), lost.unbacked());
+    if (acknowledged.contains(writeOff)) {
+      findings.warnings().add(unknown);
+      checkBacking(name, lost);
+      return lost;
+    }
+    findings
+        .unverified()
+        .add(
+            (unknown + "; it owes " + token.format(token.origin().owed()))
+                + (". If all of that is permanently lost, give " + Acknowledgement.OPTION + " ")
+                + writeOff.valueWith(token.wrapped().chain()));
+    // The unknown balance may hold the rest of a larger acknowledgement.
+    boolean isExplained =
+        acknowledged.stream()
+            .anyMatch(one ->
+                one.token().equals(token.id()) && one.amount().compareTo(token.unbacked()) >= 0);
+    if (!isExplained || token.difference().signum() > 0) {
+      checkDifference(name, token);
+    }
+    return token;
   }
 
   private void checkBacking(String name, Token token) {
@@ -171,7 +212,11 @@ record TokenAudit(
     };
   }
 
-  private Token balanceSheet(BridgeAddress token, Escrow escrow, Optional<Supply> supply) {
+  private Token balanceSheet(
+      BridgeAddress token,
+      Escrow escrow,
+      Optional<Supply> supply,
+      Optional<String> balanceFailure) {
     RsmId home = origin.streams().outgoing().source();
     RsmId other = origin.streams().outgoing().destination();
     Map<InFlight, BigInteger> inFlight = new EnumMap<>(InFlight.class);
@@ -193,6 +238,7 @@ record TokenAudit(
             obligations.delayed(home, token).add(obligations.delayedElsewhere(home, token)),
             escrow.forOthers(),
             escrow.balance(),
+            balanceFailure,
             escrow.limit(),
             escrow.issuerAction()),
         new AuditReport.Wrapped(

@@ -58,6 +58,7 @@ final class JsonReportsTest {
                 ONE,
                 TWO,
                 TEN,
+                Optional.empty(),
                 Optional.of(new RateLimit(TEN, ONE, TWO)),
                 Optional.empty()),
             new AuditReport.Wrapped(
@@ -112,6 +113,7 @@ final class JsonReportsTest {
                 List.of(cover),
                 List.of(new Shortfall("T", A, ACCOUNT, TWO, true, Optional.of("v"))),
                 List.of("m"),
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -34,10 +34,18 @@ final class RouteRecordsTest {
       records.onRejected(key, 40 - index, index);
     }
 
-    assertEquals(new Omitted(3, 13, 23, 39), records.omitted());
+    assertEquals(new Omitted(12, 3, 13, 23, 39), records.omitted());
     assertEquals(Set.of(4L, 5L), records.sent().keySet());
     assertEquals(List.of(14L, 15L), records.paid().stream().map(Payment::index).toList());
     assertEquals(Set.of(4L, 5L), Set.copyOf(records.rejections().values()));
     assertEquals(2, records.waiting().size());
+  }
+
+  @Test
+  void aDroppedPaymentWithTheIndexZeroIsNoted() {
+    RouteRecords records = new RouteRecords(1);
+    records.onPaid(new Payment(0, false, ACCOUNT, ONE, Optional.empty()));
+    records.onPaid(new Payment(1, false, ACCOUNT, ONE, Optional.empty()));
+    assertEquals(1, records.omitted().count());
   }
 }

@@ -51,6 +51,7 @@ final class FakeSnapshot implements Snapshot {
   StreamPosition accepted = StreamPosition.START;
   Optional<IssuerAction> issuerAction = Optional.empty();
   Supplier<Snapshot> newest = () -> this;
+  Optional<String> balanceFailure = Optional.empty();
   boolean isPruned;
   boolean isReorgSearchSlow;
   long voidUntil;
@@ -220,7 +221,8 @@ final class FakeSnapshot implements Snapshot {
         Optional.empty(),
         BigInteger.valueOf(amount),
         BigInteger.ZERO,
-        BigInteger.valueOf(amount),
+        BigInteger.valueOf(balanceFailure.isPresent() ? 0 : amount),
+        balanceFailure,
         Optional.empty(),
         issuerAction,
         List.of());

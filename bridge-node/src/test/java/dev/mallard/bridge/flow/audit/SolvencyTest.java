@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.AuditReport.InFlight;
 import dev.mallard.bridge.family.model.audit.OpenItem;
+import dev.mallard.bridge.family.model.audit.Shortfall;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
 import dev.mallard.bridge.family.model.audit.TokenEntry;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
@@ -185,6 +186,17 @@ final class SolvencyTest {
         check().shortfalls(findings, /* isRewinding= */ false).getFirst().value());
     assertFound(findings.mismatches());
     assertFound(findings.unverified(), "the rest of the acknowledged 7 T", "a gap");
+  }
+
+  @Test
+  void anUnknownBalanceHidesNoForgedPayout() throws IOException {
+    origin.balanceFailure = Optional.of("it reverts");
+    remote.amount += 7;
+    Shortfall shortfall = check().shortfalls(findings, /* isRewinding= */ false).getFirst();
+    assertEquals(BigInteger.valueOf(7), shortfall.amount());
+    assertEquals(Optional.empty(), shortfall.value());
+    assertFound(findings.mismatches(), "7 T short");
+    assertFound(findings.unverified(), "1:native:107@2");
   }
 
   @Test

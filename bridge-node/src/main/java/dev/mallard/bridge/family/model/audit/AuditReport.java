@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * @param warnings weaknesses of the deployment that are not inconsistencies
  * @param routes the listed token routes' contracts on both chains
  * @param routeMismatches those of the mismatches that concern only a token route
+ * @param routeUnverified those of the undecided checks that concern only a token route
  */
 public record AuditReport(
     List<Chain> chains,
@@ -40,7 +41,8 @@ public record AuditReport(
     List<String> unverified,
     List<String> warnings,
     List<RouteReport> routes,
-    List<String> routeMismatches) {
+    List<String> routeMismatches,
+    List<String> routeUnverified) {
   public AuditReport {
     chains = List.copyOf(chains);
     streams = List.copyOf(streams);
@@ -52,6 +54,7 @@ public record AuditReport(
     warnings = List.copyOf(warnings);
     routes = List.copyOf(routes);
     routeMismatches = List.copyOf(routeMismatches);
+    routeUnverified = List.copyOf(routeUnverified);
   }
 
   /** Returns whether every check was decided, and none found a mismatch. */
@@ -84,7 +87,8 @@ public record AuditReport(
         unverified,
         Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
         routes,
-        routeMismatches);
+        routeMismatches,
+        routeUnverified);
   }
 
   /**
@@ -183,6 +187,7 @@ public record AuditReport(
    *     the escrow but not yet paid
    * @param otherEscrow the amount held for third chains
    * @param balance the TokenBridge's balance; zero if the token does not report it
+   * @param balanceFailure why the token does not report it
    * @param issuerAction what the issuer has done to that balance, if the chain shows it
    */
   public record Origin(
@@ -194,6 +199,7 @@ public record AuditReport(
       BigInteger delayed,
       BigInteger otherEscrow,
       BigInteger balance,
+      Optional<String> balanceFailure,
       Optional<RateLimit> limit,
       Optional<TokenAccounts.IssuerAction> issuerAction) {
     /** Returns the minimum balance that the TokenBridge must hold. */
@@ -201,10 +207,21 @@ public record AuditReport(
       return escrow.add(voidPayouts).add(delayed).add(otherEscrow);
     }
 
-    /** Returns how much of what it owes the TokenBridge cannot pay. */
+    /** Returns whether the TokenBridge owes tokens, and its balance is unknown. */
+    public boolean hasUnverifiedBalance() {
+      return balanceFailure.isPresent() && owed().signum() > 0;
+    }
+
+    private BigInteger missing() {
+      return balanceFailure.isPresent()
+          ? BigInteger.ZERO
+          : owed().subtract(balance).max(BigInteger.ZERO);
+    }
+
+    /** Returns how much of what it owes the TokenBridge is known to be unable to pay. */
     public BigInteger shortfall() {
       boolean isFrozen = issuerAction.equals(Optional.of(TokenAccounts.IssuerAction.FROZEN));
-      return isFrozen ? owed() : owed().subtract(balance).max(BigInteger.ZERO);
+      return isFrozen ? owed() : missing();
     }
   }
 
@@ -263,11 +280,10 @@ public record AuditReport(
     /**
      * Returns how much of the claims on this token has no backing: a negative {@link #difference},
      * plus what is missing from the TokenBridge's balance. Deposits and redemptions do not change
-     * it. A frozen balance is not missing.
+     * it. A frozen or unknown balance is not missing.
      */
     public BigInteger unbacked() {
-      BigInteger missing = origin.owed().subtract(origin.balance()).max(BigInteger.ZERO);
-      return missing.add(difference().negate().max(BigInteger.ZERO));
+      return origin.missing().add(difference().negate().max(BigInteger.ZERO));
     }
 
     public TokenId id() {

@@ -38,37 +38,67 @@ public record RouteAccounts(
     Map<Hash32, Long> rejections,
     Omitted omitted) {
 
+  /** Returns these accounts with other payments, and with the total of those that wait. */
+  public RouteAccounts with(List<Payment> all, BigInteger waiting, Omitted left) {
+    return new RouteAccounts(
+        address,
+        custody,
+        token,
+        roles,
+        links,
+        limit,
+        holding.map(
+            held -> new Holding(held.balance(), held.balanceFailure(), held.owed(), waiting)),
+        sent,
+        all,
+        rejections,
+        left);
+  }
+
   /**
    * For each kind of record, the highest index of a transfer whose record was dropped to bound the
    * audit's memory or time; zero if none was.
+   *
+   * @param count the number of dropped records, which includes those with a forged index of zero
    */
-  public record Omitted(long sent, long paid, long refunded, long rejected) {
-    public static final Omitted NONE = new Omitted(0, 0, 0, 0);
+  public record Omitted(long count, long sent, long paid, long refunded, long rejected) {
+    public static final Omitted NONE = new Omitted(0, 0, 0, 0, 0);
 
     public Omitted withSent(long index) {
-      return new Omitted(Math.max(sent, index), paid, refunded, rejected);
+      return new Omitted(count + 1, Math.max(sent, index), paid, refunded, rejected);
     }
 
     public Omitted withPayment(long index, boolean isRefund) {
       return isRefund
-          ? new Omitted(sent, paid, Math.max(refunded, index), rejected)
-          : new Omitted(sent, Math.max(paid, index), refunded, rejected);
+          ? new Omitted(count + 1, sent, paid, Math.max(refunded, index), rejected)
+          : new Omitted(count + 1, sent, Math.max(paid, index), refunded, rejected);
     }
 
     public Omitted withRejected(long index) {
-      return new Omitted(sent, paid, refunded, Math.max(rejected, index));
+      return new Omitted(count + 1, sent, paid, refunded, Math.max(rejected, index));
     }
   }
 
   /**
    * The tokens of a lock or a reserve, for all of its chains.
    *
+   * @param balance empty if the token does not report it, and {@code balanceFailure} then says why
    * @param owed what the contract has taken, less what it has paid
    * @param waiting the total of those waiting payouts and refunds that were read
    */
-  public record Holding(BigInteger balance, BigInteger owed, BigInteger waiting) {
+  public record Holding(
+      Optional<BigInteger> balance,
+      Optional<String> balanceFailure,
+      BigInteger owed,
+      BigInteger waiting) {
+    /** Returns the amount that is known to be missing. */
     public BigInteger shortfall() {
-      return owed.subtract(balance).max(BigInteger.ZERO);
+      return owed.subtract(balance.orElse(owed)).max(BigInteger.ZERO);
+    }
+
+    /** Returns whether the contract owes tokens, and its balance is unknown. */
+    public boolean hasUnverifiedBalance() {
+      return balance.isEmpty() && owed.signum() > 0;
     }
   }
 

@@ -85,6 +85,7 @@ public record TokenAccounts(
    * @param amount the escrow for the remote chain
    * @param forOthers the escrow for third chains
    * @param balance what the bridge holds, without storage deposits
+   * @param balanceFailure why the token does not report that balance, which is then zero
    * @param warnings the issuer's powers over the escrow
    */
   public record Escrow(
@@ -92,6 +93,7 @@ public record TokenAccounts(
       BigInteger amount,
       BigInteger forOthers,
       BigInteger balance,
+      Optional<String> balanceFailure,
       Optional<RateLimit> limit,
       Optional<IssuerAction> issuerAction,
       List<String> warnings) {}

@@ -1,0 +1,32 @@
+package dev.mallard.app.cli.audit;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
+import dev.mallard.config.input.PastedText;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option by which {@code audit} and {@code watch} check a longer history of a token route. */
+public final class RouteBoundsOption extends CommandSupport {
+  @Option(
+      names = RouteBounds.OPTION,
+      paramLabel = "N",
+      description =
+          "Check the newest N transfers, payments, rejections and waiting payouts of each token route,"
+              + " or all (default: 50000 of each, but 1024 waiting payouts). A route with more is unverified.")
+  private @Nullable String typed;
+
+  /** Returns the chosen bounds. An invalid value is a usage error. */
+  public RouteBounds bounds() {
+    if (typed == null) {
+      return RouteBounds.DEFAULT;
+    }
+    String value = PastedText.trim(typed);
+    boolean isAll = value.equalsIgnoreCase("all");
+    require(
+        isAll || value.matches("[1-9][0-9]{0,8}"),
+        RouteBounds.OPTION + " '" + typed + "' must be all, or a number from 1 to 999999999");
+    int count = isAll ? Integer.MAX_VALUE : Integer.parseInt(value);
+    return new RouteBounds(count, count);
+  }
+}
