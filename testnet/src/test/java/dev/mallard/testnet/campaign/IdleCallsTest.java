@@ -78,7 +78,7 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
 
   private static final BridgeAddress TOKEN_BRIDGE = BridgeAddress.fromHex("0x" + "a4".repeat(20));
 
-  /** The daily calls of the sweep, as chain-connectors/README.md gives them. */
+  /** The daily calls of the sweep, as docs/reference/CHAIN_COSTS.md gives them. */
   private static final int SWEEP_CALLS = 2_160;
 
   /** The daily calls that are left to the registry's duties, governance and the other watches. */
