@@ -13,6 +13,7 @@ const folder = path.join(shipped, 'mutant');
 const supply = 'RouteSupplyInvariant';
 const limit = 'RouteLimitInvariant';
 const verifier = 'RouteVerifierInvariant';
+const verifierLimit = 'RouteVerifierLimitInvariant';
 const pool = 'GasPoolInvariant';
 
 /** Each replaces one text in one file. `fails` has the message with which each of its suites must fail. */
@@ -124,6 +125,13 @@ const mutants = [
     file: 'route/RoutePayouts.sol',
     from: 'payout.confirmedIn == verifierTerm',
     to: 'payout.confirmedIn != 0',
+  },
+  {
+    name: 'with a verifier, a payout uses no capacity',
+    fails: { [verifierLimit]: 'the free capacity bounds the loss' },
+    file: 'route/RoutePayouts.sol',
+    from: 'if (verifier != address(0) && amount > limit.room()) return AWAITS_VERIFIER;',
+    to: 'if (verifier != address(0)) return amount > limit.room() ? AWAITS_VERIFIER : block.timestamp;',
   },
   {
     name: 'the daily cap forgets earlier payouts',

@@ -76,7 +76,7 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         vm.recordLogs();
     }
 
-    function afterAction() internal override {
+    function afterAction() internal virtual override {
         readLogs();
         reentrySeed = 0;
     }
@@ -257,17 +257,24 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         }
         uint256 backing = worthOf(A, address(routes[A]));
         for (uint256 stream = 0; stream < 6; stream++) {
-            (, uint64 to) = streamAt(stream);
-            gains[stream] += worthOf(to, thiefOf(stream));
+            gains[stream] += stolenOn(stream);
             backing += gains[stream];
         }
         assertEq(claims, backing, "the supply is conserved");
     }
 
-    /// @dev Returns the most that a stream's forgers may have gained: 2 × (capacity + rate × t) for each incident.
+    /// @dev Returns the balance of a stream's thief, with 18 decimals.
+    function stolenOn(uint256 stream) internal view returns (uint256) {
+        (, uint64 to) = streamAt(stream);
+        return worthOf(to, thiefOf(stream));
+    }
+
+    /// @dev Returns the most that a stream's forgers may have gained: capacity + rate × t for each incident and each bucket
+    /// that pays without a confirmation. With a verifier, only the first of the two buckets does.
     function boundOf(uint256 stream) internal view returns (uint256 bound) {
         bound = pastBound[stream];
-        if (forgedSince[stream] != 0) bound += 2 * capacityOf(stream) * (1 days + time() - forgedSince[stream]) / 1 days;
+        uint256 buckets = hasVerifier() ? 1 : 2;
+        if (forgedSince[stream] != 0) bound += buckets * capacityOf(stream) * (1 days + time() - forgedSince[stream]) / 1 days;
     }
 
     /// @dev Ends all incidents and disturbances, and does all that an honest party can do for the open transfers.

@@ -125,3 +125,37 @@ contract RouteVerifierInvariant is RouteForgeries {
         invariant_aVerifierLeavesForgersNothing();
     }
 }
+
+/// With a verifier on every chain, a stream's forgers gain at most capacity + rate × t.
+contract RouteVerifierLimitInvariant is RouteForgeries {
+    function required() internal pure override returns (string memory) {
+        return string.concat(FORGERIES, ",forged payout unconfirmed,forgers gained half of their bound");
+    }
+
+    function capacityOf(uint256) internal pure override returns (uint256) {
+        return 10 ether;
+    }
+
+    function hasVerifier() internal pure override returns (bool) {
+        return true;
+    }
+
+    function invariant_aVerifierLeavesForgersOnlyTheFreeCapacity() public view {
+        (uint256[6] memory gains,) = checkBooks();
+        for (uint256 stream = 0; stream < 6; stream++) {
+            assertLe(gains[stream], boundOf(stream), "the free capacity bounds the loss");
+        }
+    }
+
+    function afterAction() internal override {
+        super.afterAction();
+        for (uint256 stream = 0; stream < 6; stream++) {
+            recordIf(2 * stolenOn(stream) > boundOf(stream), "forgers gained half of their bound");
+        }
+    }
+
+    function afterRun() internal override {
+        settleAll();
+        invariant_aVerifierLeavesForgersOnlyTheFreeCapacity();
+    }
+}
