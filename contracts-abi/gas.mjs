@@ -193,7 +193,10 @@ async function createWorld(chain) {
   return { owner, validators, outbox, inbox, bridge, peer, homeToken, count: 0n, sequence: 0n, acc: ZeroHash };
 }
 
-/** Returns the gas of one transfer's four steps, through the TokenBridge with a rate limit and through a route. */
+/**
+ * Returns the gas of one transfer's four steps, through the TokenBridge with a rate limit and through a route, and the gas
+ * of the steps with which a route pays a transfer that waits for its verifier.
+ */
 async function compareWithRoute(chain) {
   const world = await createWorld(chain);
   const { owner, outbox, bridge, peer, homeToken } = world;
@@ -215,8 +218,8 @@ async function compareWithRoute(chain) {
   const gasOf = async (sending) => Number((await sending).gasUsed);
   const viaBridge = (address, amount) => gasOf(bridge.send('send', address, SOURCE, owner, amount, 0n, 0n, '0x', owner));
   const viaRoute = (route, amount) => gasOf(route.send('send', SOURCE, owner, amount, 0n, owner));
-  const arrive = ({ address }, origin, originToken, amount) => {
-    const payload = solidityPacked(TRANSFER_FIELDS, [origin, originToken, amount, owner, owner]);
+  const arrive = ({ address }, origin, originToken, amount, recipient = owner) => {
+    const payload = solidityPacked(TRANSFER_FIELDS, [origin, originToken, amount, owner, recipient]);
     return submit(world, [{ ...createEntry(world, ++world.count, owner, 0n), recipient: address, payload }]);
   };
   // Half returns, so that no balance falls to zero.
@@ -234,7 +237,26 @@ async function compareWithRoute(chain) {
   });
   // The first round fills every counter and balance.
   await roundTrip();
-  return roundTrip();
+  const transferGas = await roundTrip();
+
+  // The release comes from another account than the recipient, as a node's does. It reverts unless the payout has waited
+  // and was confirmed.
+  const payConfirmed = async (route) => {
+    const deliver = await arrive(route, SOURCE, homeToken, AMOUNT, holder(0));
+    const payout = await route.read('delayedCount');
+    const confirm = await gasOf(route.send('confirm', [payout], [await route.read('causeOf', payout)]));
+    return { deliver, confirm, release: await gasOf(route.send('release', payout)) };
+  };
+  const viaVerifier = async (route) => {
+    await route.send('setRoles', owner, ZeroAddress, owner);
+    await route.send('setLimit', SOURCE, 0n, 0n);
+    // The first payout fills the route's counter and the recipient's balance.
+    await payConfirmed(route);
+    return payConfirmed(route);
+  };
+  // This deposit keeps the locked balance above zero.
+  await viaRoute(locking, AMOUNT);
+  return { transferGas, verifierGas: { mint: await viaVerifier(minting), unlock: await viaVerifier(locking) } };
 }
 
 async function measure() {
@@ -252,7 +274,7 @@ async function measure() {
         gasWithFee: await deliver(world, messages, 1, FEE),
       });
     }
-    return { rows, tableGas: await takeUpTable(world), transferGas: await compareWithRoute(chain) };
+    return { rows, tableGas: await takeUpTable(world), ...(await compareWithRoute(chain)) };
   } finally {
     chain.stop();
   }
@@ -261,7 +283,8 @@ async function measure() {
 const share = (gas, messages) => Math.ceil(gas / messages);
 const help = `Usage: mallard gas [--json FILE]
 Measure the delivery gas per message, with a certificate from 67 of 100 equal validators, and the gas for adopting
-the next validator set. Also compare a token route's transfer with the TokenBridge's.
+the next validator set. Also compare a token route's transfer with the TokenBridge's, and measure the steps of a
+transfer that waits for a route's verifier.
   --json FILE   also write the results as JSON`;
 
 function fail(message) {
@@ -286,7 +309,7 @@ if (args.includes('--help') || args.includes('-h')) {
   process.exit(0);
 }
 const json = jsonFile(args);
-const { rows, tableGas, transferGas } = await measure();
+const { rows, tableGas, transferGas, verifierGas } = await measure();
 console.log('gas per message (and of the transaction)');
 console.log('messages            to one holder          to many holders               with a fee');
 for (const { messages, ...gas } of rows) {
@@ -300,6 +323,11 @@ const steps = { lock: 'send: lock', mint: 'deliver: mint', burn: 'send: burn', u
 for (const [step, { tokenBridge, route }] of Object.entries(transferGas)) {
   console.log(steps[step].padEnd(18) + String(tokenBridge).padStart(12) + String(route).padStart(12));
 }
+console.log('\ngas of one transfer on a route with a verifier and a limit of 0');
+console.log('step                      mint      unlock');
+for (const step of Object.keys(verifierGas.mint)) {
+  console.log(step.padEnd(18) + String(verifierGas.mint[step]).padStart(12) + String(verifierGas.unlock[step]).padStart(12));
+}
 if (json) {
   const column = (name) => Object.fromEntries(rows.map((row) => [row.messages, share(row[name], row.messages)]));
   const report = {
@@ -308,6 +336,7 @@ if (json) {
     perMessageGasWithFee: column('gasWithFee'),
     stakeTableGas: tableGas,
     transferGas,
+    verifierGas,
   };
   fs.writeFileSync(json, `${JSON.stringify(report, null, 2)}\n`);
 }
