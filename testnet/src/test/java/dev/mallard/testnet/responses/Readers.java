@@ -1,5 +1,7 @@
 package dev.mallard.testnet.responses;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.mallard.bridge.algorand.client.AlgorandChainFile;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -60,19 +62,28 @@ record Readers(Interrupter proxies, Path folder) {
   /** Enough for a follower to read all blocks, and to repeat a poll that has failed. */
   private static final int POLLS = 5;
 
-  /** Runs a command, and undoes its changes to the chain files, so that it can run again. */
+  /**
+   * Runs a command, and undoes its changes to the chain files, so that it can run again. The text
+   * ends with the listings of the changed files. A dry run must change no file in the folder.
+   */
   String command(String line, List<Path> files) throws Exception {
-    List<String> before = new ArrayList<>();
-    for (Path file : files) {
-      before.add(Files.readString(file));
-    }
+    FolderSnapshot before = FolderSnapshot.of(folder);
     Interrupter.Result result = proxies.run(line);
-    for (int i = 0; i < files.size(); i++) {
-      Files.writeString(files.get(i), before.get(i));
+    List<Path> changed = before.changedFiles();
+    if (line.contains(" --dry-run")) {
+      assertEquals(List.of(), changed, () -> line + " has changed files:\n" + result);
     }
+    List<String> listings = new ArrayList<>();
+    for (Path file : files.stream().filter(changed::contains).toList()) {
+      listings.add(file.getFileName() + " now has " + Families.read(file).applications());
+      before.restore(file);
+    }
+    // A warning excuses a missing line. Only unlist may leave a file as it is and change another.
+    String separator = line.contains(" unlist ") ? "\n" : "; ";
     boolean isMismatch = line.startsWith("audit") && result.code() == 1;
     return result.out()
         + result.err()
+        + (listings.isEmpty() ? "" : String.join(separator, listings) + "\n")
         + (result.code() == 0 ? "" : FAILED + " with " + result.code())
         + (isMismatch ? " " + VERDICT : "");
   }

@@ -184,12 +184,28 @@ final class WrongResponsesTest {
           }
           default -> {
             String filled = fill(reading, line, files);
-            examine(filled, reading.startsWith("! "), () -> readers.command(filled, files));
+            if (filled.matches("(route|gas-pool) list .*")) {
+              examineListing(filled, files, readers);
+            } else {
+              examine(filled, reading.startsWith("! "), () -> readers.command(filled, files));
+            }
           }
         }
       }
     }
     examine(line, false, () -> readers.command(line + " --dry-run", files));
+  }
+
+  /** Examines a list command, and its dry run, on files that do not list its contracts. */
+  private void examineListing(String line, List<Path> files, Readers readers) throws Exception {
+    FolderSnapshot listed = FolderSnapshot.of(folder);
+    proxies.run(line.replaceFirst(" list ", " unlist ")).expect(0);
+    assertEquals(Set.copyOf(files), Set.copyOf(listed.changedFiles()), "unlist changes each file");
+    for (String variant : List.of(line, line + " --dry-run")) {
+      examine(variant, false, () -> readers.command(variant, files));
+    }
+    proxies.run(line).expect(0);
+    assertEquals(List.of(), listed.changedFiles(), "list restores each file");
   }
 
   /** Replaces the placeholders that {@link ReadingPlan} describes. */
