@@ -6,13 +6,19 @@ import java.util.Arrays;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * How a keystore marks the curve of its key. Almost every Ed25519 seed is also a valid secp256k1
- * key, so a program that knows only Web3 keystores must fail to open it. Some ignore the cipher's
- * name, so the MAC differs too.
+ * How a keystore marks the curve of its key. A keystore for an Ed25519 key, such as one from an
+ * Algorand mnemonic, has the layout of a Web3 keystore, with two differences: its cipher has
+ * another name, and the input of its MAC begins with a prefix.
+ *
+ * <p>Almost every Ed25519 seed is also a valid secp256k1 key, so a program that knows only Web3
+ * keystores must fail to open such a file. Some programs ignore the cipher's name, which is why the
+ * MAC differs too.
  */
 enum KeyType {
   SECP256K1("aes-128-ctr", ""),
   ED25519("aes-128-ctr/ed25519", "ed25519"),
+
+  /** An Ed25519 key of 64 bytes that has no seed, as derived from a mnemonic of 24 words. */
   ED25519_EXPANDED("aes-128-ctr/ed25519-expanded", "ed25519-expanded");
 
   private final String cipher;

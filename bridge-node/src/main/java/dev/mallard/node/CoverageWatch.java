@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Reads on its own thread the share of the local chain's stake that runs a bridge node. It reads
  * whenever the validator set changes, and at least every five minutes. No health check depends on
  * the result.
+ *
+ * <p>The share is unknown after a failed read, after a change of the validator set, and once it is
+ * older than {@link #AGE_MAX}.
  */
 final class CoverageWatch implements AutoCloseable {
   /**

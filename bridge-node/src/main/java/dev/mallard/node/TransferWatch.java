@@ -39,6 +39,11 @@ final class TransferWatch implements AutoCloseable {
   private static final int LOOKUPS_PER_POLL = 10;
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration RETRY = Duration.ofSeconds(5);
+
+  /**
+   * The open delays are compared with the TokenBridge's records once in this many polls, which is
+   * about once a minute.
+   */
   private static final int POLLS_PER_CHECK = 120;
 
   private final RsmId chain;

@@ -1,4 +1,28 @@
-/** The interface through which commands and the REST API use a chain of any family. */
+/**
+ * The interfaces through which commands and the REST API use a chain of any family, such as EVM or
+ * Algorand. Start with {@link dev.mallard.bridge.family.Family}. These interfaces are not released
+ * API, so a family must be built into this module, and listed in {@code
+ * META-INF/services/dev.mallard.bridge.family.Family}.
+ *
+ * <p>A family implements the following:
+ *
+ * <ul>
+ *   <li>{@code Family} and {@code ChainDescriptor} give its addresses, its chain file and its
+ *       constant capabilities, and open a chain.
+ *   <li>{@code Network} is a chain that needs no contracts yet. It serves probing, deployment,
+ *       balances and payments.
+ *   <li>{@code Deployment} is one opened chain with contracts. It supplies the ports below.
+ *   <li>{@code OutboxPort}, {@code InboxPort}, {@code RegistryPort} and {@code TokenBridgePort}
+ *       read the state of one contract each, and {@code RolePort} reads the administrator and the
+ *       guardian.
+ *   <li>{@code History} searches logs and blocks, and {@code Snapshot} reads one fixed block for an
+ *       audit.
+ *   <li>{@code Planner}, with one planner for each contract, describes an account's changes as
+ *       plans, which a command shows before it runs them.
+ *   <li>{@link dev.mallard.bridge.flow.send.TransactionPort} builds, signs, sends and finds
+ *       transactions for the transaction runner.
+ * </ul>
+ */
 @NullMarked
 package dev.mallard.bridge.family;
 

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>On Algorand, a delay that shrinks steadily is no lag either: after a halt, its timestamps
  * catch up by at most 25 s for each block. Thread-safe.
+ *
+ * <p>A lag that already exists when the node starts is reported only if it grows, because it looks
+ * like a wrong clock. {@code mallard check --live} reports such a lag. A slow wall clock postpones
+ * the report. With a fast wall clock, timestamps that ran ahead and then advance slowly look like a
+ * lag.
  */
 final class HeadLag {
   /** The two clocks may drift apart by one part in this many. */

@@ -11,6 +11,12 @@ import java.util.function.LongSupplier;
 /**
  * Decides how soon the follower reads blocks without a delivery, which can hold a retry or the
  * release of a payout. It affects only how quickly such an event shows. Thread-safe.
+ *
+ * <p>The follower reads every block at once while a payout is delayed. It also does so for {@link
+ * #WATCH_MILLIS} after a message has failed, and after a client has read a message that awaits a
+ * retry or a claim. At other times it collects such blocks and reads them in one query, called a
+ * sweep. A chain without range queries, such as Algorand, needs no sweep, because each block is
+ * read from the connector's cache.
  */
 public final class EventWatch {
   /** The longest time for which a finalized block without a delivery stays unread. */

@@ -11,6 +11,10 @@ import java.util.Optional;
 /**
  * Decides when a part has stalled, and when to rebuild it. It is a pure state machine, with no
  * clock, thread or I/O.
+ *
+ * <p>If a rebuild does not end the stall, the next follows after twice the limit. The interval then
+ * doubles, up to {@link #BACKOFF_LIMITS_MAX} times the limit. With the default limit of 5 minutes,
+ * the intervals are 10, 20, 40 and then 60 minutes.
  */
 final class StallTimer {
   /** Work is stalled only after this many attempts, however long they took. */

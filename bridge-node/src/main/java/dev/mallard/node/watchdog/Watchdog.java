@@ -99,7 +99,15 @@ public final class Watchdog {
     return isOn() ? new WatchedValidators(part(FOLLOWER), validators) : validators;
   }
 
-  /** Starts watching the follower of a monitor that uses {@link #followerChain}. */
+  /**
+   * Starts watching the follower of a monitor that uses {@link #followerChain}.
+   *
+   * <p>The follower has stalled if a call does not return, if its reads keep failing, if finalized
+   * entries stay unread, or if no block arrives on a chain that produces empty blocks. A rebuild
+   * would not help in the following cases, so they are no stall: a full send window, a halt after a
+   * reorg, an outage that leaves fewer endpoints than the RPC quorum (on a ledger, any failed
+   * read), and a wait for a checkpoint of bundles that the other chain has acknowledged.
+   */
   public void watchFollower(ChainMonitor monitor) {
     if (isOn()) {
       part(FOLLOWER).watch(new Follower(monitor));

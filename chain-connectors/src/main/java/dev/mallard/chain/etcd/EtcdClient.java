@@ -55,6 +55,11 @@ public final class EtcdClient implements AutoCloseable {
   @Deprecated public static final int REPEATED_MAX = 1 << 20;
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(8);
+
+  /**
+   * The timeout of a compaction or a defragmentation. The watchdog allows such a request this much
+   * time in addition to its own limit.
+   */
   private static final Duration MAINTENANCE_TIMEOUT = Duration.ofMinutes(10);
 
   private final GrpcChannel channel;

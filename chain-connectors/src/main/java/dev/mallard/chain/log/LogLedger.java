@@ -23,6 +23,11 @@ import java.util.TreeMap;
  * A ledger in a text file with one line for each block: its number, a space, and the block with
  * unprintable bytes percent-encoded. Several processes may share the file; a network file system
  * must support file locks.
+ *
+ * <p>An append takes a lock, and writes only if its number follows that of the last line. Of
+ * several concurrent writers, exactly one therefore succeeds. The line is synced before the call
+ * returns, so it survives a power loss. An incomplete last line is the remainder of a crashed
+ * append: readers ignore it, and the next writer truncates it.
  */
 public final class LogLedger implements Ledger {
   private static final int CHUNK_BYTES = 4_096;

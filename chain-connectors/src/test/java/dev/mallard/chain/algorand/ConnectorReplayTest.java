@@ -9,7 +9,11 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 
-/** Runs the scenario on the responses that {@link ConnectorRecordingTest} recorded. */
+/**
+ * Runs the scenario on the responses that {@link ConnectorRecordingTest} recorded from a real
+ * algod. It fails if Algorand's programs have changed since. To record again, put {@code algod} and
+ * {@code goal} on the {@code PATH}, and run {@link #RECORD_COMMAND}.
+ */
 final class ConnectorReplayTest extends ConnectorScenario {
   static final String PROGRAMS = "programs";
   static final String RECORD_COMMAND =

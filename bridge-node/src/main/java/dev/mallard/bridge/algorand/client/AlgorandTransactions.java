@@ -24,6 +24,12 @@ import org.apache.tuweni.bytes.Bytes;
 /**
  * Signs, sends and looks up a wallet's transaction groups. A recorded group is only ever sent again
  * as the same bytes, which the network executes at most once.
+ *
+ * <p>If algod rejects a group, another node's pool may still hold it. A labelled group, which would
+ * do harm if its step ran twice, therefore stays open until it expires. The exception is a group
+ * other than a payment whose lease another group has taken. A group without a label counts as
+ * dropped, and its step is planned again from the chain's state. For such a step, the contract or a
+ * lease refuses a second execution, or that execution costs only fees and at most one box deposit.
  */
 final class AlgorandTransactions implements TransactionPort<AlgorandTransactions.Unsigned> {
   private final AlgorandWallet wallet;

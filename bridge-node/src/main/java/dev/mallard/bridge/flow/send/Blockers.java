@@ -14,8 +14,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Deals with the pooled transactions of interrupted runs, behind which a new one would wait. One
- * that no pool holds is never sent, because the user may have meant to abort it.
+ * Deals with the pooled transactions of interrupted runs, behind which a new transaction of the
+ * same account would wait. A command names them before its plan is confirmed, also in a dry run.
+ *
+ * <p>Normally the user is asked whether to finish such a transaction, with higher fees if
+ * necessary. The transaction of a guarded step is left as it is, and the command waits behind it.
+ * An urgent command, such as a pause, does not ask. It takes the transaction's nonce if that is the
+ * account's lowest open one, and the transaction is stuck or in no visible pool.
+ *
+ * <p>A transaction that no pool holds is never sent, because the user may have meant to abort it.
+ * The fees of a transaction without a record are never raised.
  */
 final class Blockers {
   private final Invocation invocation;

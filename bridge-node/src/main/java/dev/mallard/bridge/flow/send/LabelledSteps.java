@@ -13,7 +13,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Remembers the fates of the labelled transactions of the runs that this one continues. */
+/**
+ * Remembers the fates of the labelled transactions of the runs that this one continues.
+ *
+ * <p>A step has a label if a second execution would do harm, and the chain's state may not show the
+ * first. Examples are a payment, a council's proposal, and added stake on Algorand. The record of a
+ * payment always binds a repeated command. The record of any other step binds it for {@link
+ * #REUSE_AGE_MAX} after the transaction was sent. A later repeat is a new request, whatever became
+ * of that transaction.
+ */
 final class LabelledSteps {
   /** After this time, an executed step that is no payment may be wanted again. */
   private static final Duration REUSE_AGE_MAX = Duration.ofHours(1);

@@ -13,6 +13,12 @@ import org.slf4j.LoggerFactory;
  * Keeps one etcd member of a mirror's copy within its storage quota, by compacting and
  * defragmenting it. A primary is compacted by its clients, such as Kubernetes, but a copy may have
  * no such client. Thread-safe.
+ *
+ * <p>A write is preceded by a reservation of its estimated {@link FileGrowth}. The file size that
+ * etcd reports omits buffered writes, so near the quota etcd is first made to commit them. Nothing
+ * is reserved for other clients' writes, for the tombstones of keys that a snapshot removes, or for
+ * older pages that a compaction copies. These can still raise the {@code NOSPACE} alarm, and so can
+ * another member with a larger file.
  */
 final class CopySpaceReclaimer {
   private static final Logger LOG = LoggerFactory.getLogger(CopySpaceReclaimer.class);

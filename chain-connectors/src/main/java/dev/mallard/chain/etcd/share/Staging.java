@@ -14,6 +14,11 @@ import org.apache.tuweni.bytes.Bytes;
  * only after the last page has arrived. The replay needs nothing from the primary, so the copy can
  * reach a consistent state and be promoted at any time.
  *
+ * <p>A staged snapshot needs space twice. Staging stores a second copy of each value that differs.
+ * The replay then needs up to 6 MB for its transactions, or 16 MB with values above 64 KiB. It also
+ * needs the size of each written key and value, counted up to about 2 KB, less the values that they
+ * replace. The replay starts only if it has the space to finish.
+ *
  * @param snapshotAt the snapshot's revision, if the pages belong to a snapshot
  * @param target the point in the primary's history that the replay will reach; {@link #NO_TARGET}
  *     until all pages have arrived

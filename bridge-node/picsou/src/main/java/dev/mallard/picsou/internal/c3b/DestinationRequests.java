@@ -11,6 +11,9 @@ import java.util.function.Consumer;
 final class DestinationRequests {
   /**
    * The interval at which each destination replica earns one more re-signing request ([EPOCH-8]).
+   *
+   * <p>Algorand's shortest production window of 110 rounds relies on this rate: it is long enough
+   * to re-sign all bundles that can be pending after a change of validators.
    */
   private static final long RENEWAL_MILLIS = 250;
 

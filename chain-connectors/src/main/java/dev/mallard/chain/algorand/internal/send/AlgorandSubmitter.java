@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Has a stream's deliveries accepted. The same group executes those of the first entries that pass
  * a simulation, and the {@link Settler} does the rest.
+ *
+ * <p>In a congested pool, the group also pays the fee of the {@link
+ * dev.mallard.chain.algorand.internal.app.CertificateVerifier}, and executes no entry.
  */
 public final class AlgorandSubmitter implements DeliverySubmitter {
   private static final Logger LOG = LoggerFactory.getLogger(AlgorandSubmitter.class);
@@ -46,7 +49,11 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   /** A group also needs the verifier's call, {@code accept} and a call that adds budget. */
   private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 3;
 
-  /** An acceptance starts windows, so executions must stay affordable if the price rises. */
+  /**
+   * An acceptance starts windows, so executions must stay affordable if the price rises.
+   *
+   * <p>Deliveries wait while a congested pool demands more than this, in microALGO a byte.
+   */
   private static final long FEE_PER_BYTE_MAX = Executions.FEE_PER_BYTE_MAX / 4;
 
   private static final int ATTEMPTS_KEPT_MAX = 32;

@@ -16,6 +16,8 @@ public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
   /**
    * Up to this price of a congested pool, in microALGO a byte, the node pays the surcharge itself.
    * A window runs on during congestion, so waiting could make a deliverable message fail.
+   *
+   * <p>The node pays a higher price only if the entries' gas limits cover it.
    */
   static final long FEE_PER_BYTE_MAX = 64;
 

@@ -37,6 +37,10 @@ import org.slf4j.LoggerFactory;
  * Executes the pending entries of one stream, and gives up those that still fail after their window
  * ([AVM-4]). It keeps nothing on disk: the Inbox's pages and the node's bundles are enough after
  * any restart. One thread calls {@link #settle}.
+ *
+ * <p>The node gives no entry up while the pool is congested, and settles nothing while it cannot
+ * pay for the largest group. An outage of algod or of the signer does not count as a failed try.
+ * The entries' windows keep running in all these cases.
  */
 public final class Settler {
   private static final Logger LOG = LoggerFactory.getLogger(Settler.class);

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * different block at a finalized height, or if the endpoints have not reached an anchor loaded from
  * the database. It then displays the heads that it reads, but does not act on them, until a quorum
  * of endpoints has the anchor again. Thread-safe.
+ *
+ * <p>A backup endpoint on a fork can look like a reorg while the other endpoints are down. If those
+ * endpoints had finalized further blocks after the backup forked, the node treats the situation as
+ * an outage. Otherwise it cannot tell the two cases apart, and halts until an endpoint confirms its
+ * blocks. It attests nothing in either case.
  */
 public final class FinalizedAnchor {
 

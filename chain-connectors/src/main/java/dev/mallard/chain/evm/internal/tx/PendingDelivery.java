@@ -83,7 +83,9 @@ final class PendingDelivery {
   }
 
   /**
-   * Records that pools have refused to take the transaction again.
+   * Records that pools have refused to take the transaction again. A refusal for its size, its gas
+   * limit or the endpoint's fee cap gives the delivery up at once. A refusal for its cost, or for
+   * an unknown reason, does so after {@link #REFUSALS_MAX} times.
    *
    * @param isHeld whether a pool may still hold a transaction with its nonce. A refusal whose cause
    *     may pass then never gives it up, because the next attempt could duplicate it under another

@@ -22,6 +22,12 @@ import java.util.concurrent.TimeUnit;
  * <p>A peer that delays its frame on purpose looks like one on a slow link. So all peers that have
  * kept others waiting count as slow, and together they must leave room for one maximum frame. While
  * frames wait, reservations also expire: see {@link #onSweep}. Thread-safe.
+ *
+ * <p>These rules bound the delay that peers can cause by sending their frames slowly. They can hold
+ * another peer's frame back beyond its turn for about 30 s, plus 6 s for each 20 MiB queued before
+ * it. After that they count as slow. A frame of a slow peer can wait about 30 s for each 16 MiB
+ * that is reserved or queued before it. Peers that release their memory within a second never count
+ * as slow, and add up to a second for each 20 MiB queued ahead.
  */
 public final class PartialFrameBudget {
   /** Frames up to this size need no reservation, so that acks pass while bundles wait. */
