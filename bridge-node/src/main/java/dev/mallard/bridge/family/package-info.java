@@ -22,6 +22,11 @@
  *   <li>{@link dev.mallard.bridge.flow.send.TransactionPort} builds, signs, sends and finds
  *       transactions for the transaction runner.
  * </ul>
+ *
+ * <p>The test {@code FamilyConformance} checks a family through these interfaces. It connects two
+ * chains, delivers transfers, and checks limits, pauses, snapshots and claims. It does not complete
+ * the replacement of a validator set, retry a failed message, change a price, or connect two
+ * different families.
  */
 @NullMarked
 package dev.mallard.bridge.family;

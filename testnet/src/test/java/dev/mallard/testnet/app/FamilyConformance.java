@@ -91,13 +91,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that a chain family keeps the contracts of the interfaces in {@code
- * dev.mallard.bridge.family}. A subclass only deploys the family's contracts.
- *
- * <p>The tests connect two chains, send and deliver transfers, and check limits, pauses and
- * snapshots. They also claim a cancelled payout's refund and a validator's fees, and announce and
- * withdraw a replacement of a validator set. They do not complete a replacement, retry a failed
- * message, change a price, or connect two different families.
+ * Checks the contracts of the interfaces in {@code dev.mallard.bridge.family}. A subclass only
+ * deploys.
  *
  * <p>The tests follow the life of one bridge, so each needs the earlier ones. All reads use the
  * deployments that were opened at the start, which shows that ports cache no state.

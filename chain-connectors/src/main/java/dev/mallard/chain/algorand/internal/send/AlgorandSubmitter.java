@@ -50,9 +50,8 @@ public final class AlgorandSubmitter implements DeliverySubmitter {
   private static final int EXECUTIONS_MAX = Group.SIZE_MAX - 3;
 
   /**
-   * An acceptance starts windows, so executions must stay affordable if the price rises.
-   *
-   * <p>Deliveries wait while a congested pool demands more than this, in microALGO a byte.
+   * Deliveries wait while a congested pool demands more than this, in microALGO a byte. Accepting
+   * an entry starts its window, so its execution must stay affordable even if the price rises.
    */
   private static final long FEE_PER_BYTE_MAX = Executions.FEE_PER_BYTE_MAX / 4;
 
