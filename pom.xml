@@ -856,6 +856,59 @@
       </build>
     </profile>
     <profile>
+      <!-- What .ci/maven-repository builds with: adds the jars of sources and Javadoc, in target/libraries. -->
+      <id>libraries</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <configuration>
+              <outputDirectory>${project.build.directory}/libraries</outputDirectory>
+              <excludeResources>true</excludeResources>
+            </configuration>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <jarOutputDirectory>${project.build.directory}/libraries</jarOutputDirectory>
+              <!-- A folder that each build empties, so that no page outlives its class. -->
+              <outputDirectory>${project.build.directory}/libraries</outputDirectory>
+              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <!-- Generated sources have comments that are not valid Javadoc. -->
+              <doclint>none</doclint>
+              <!-- The default names the copyright holder from an organization, and the pom has none. -->
+              <bottom>Licensed under the Apache License 2.0.</bottom>
+              <use>false</use>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <quiet>true</quiet>
+              <additionalOptions>--no-fonts</additionalOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Before a release: adds Avalanche, Ethereum, Kafka and the search for mutants. -->
       <id>long</id>
       <build>

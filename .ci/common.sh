@@ -27,6 +27,12 @@ read_seed() {
   seed=$((10#$1))
 }
 
+# Prints the version in pom.xml.
+project_version() { sed -n '/<version>/{s|.*<version>\(.*\)</version>.*|\1|p;q}' pom.xml; }
+
+# Prints the time that the files in jars and archives get, so that builds are reproducible.
+output_timestamp() { sed -n 's|.*<project.build.outputTimestamp>\(.*\)</.*|\1|p' pom.xml; }
+
 # Installs the npm packages that the folder $1 pins, unless it has them.
 install_npm_packages() {
   local script=$PWD/.mvn/npm-ci.mjs

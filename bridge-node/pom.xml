@@ -553,7 +553,7 @@
                   <systemPropertyVariables>
                     <mallard.tarball>${project.build.directory}/mallard-${project.version}-linux-x64.tar.gz</mallard.tarball>
                     <mallard.version>${project.version}</mallard.version>
-                    <mallard.repository>${settings.localRepository}</mallard.repository>
+                    <mallard.localRepository>${settings.localRepository}</mallard.localRepository>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

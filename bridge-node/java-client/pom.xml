@@ -12,7 +12,7 @@
 
   <artifactId>mallard-client</artifactId>
   <name>Mallard client for Java</name>
-  <description>Asks a bridge node, as its OpenAPI document says. All but the package `follow` is generated.</description>
+  <description>A client for a bridge node's REST API, generated from its OpenAPI document, and a follower of messages.</description>
 
   <properties>
     <!-- Whoever uses it may have an older Java than the nodes. -->

@@ -11,8 +11,20 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
     <mallard.version>0.5.0-SNAPSHOT</mallard.version>
+    <!-- The folder that .ci/maven-repository fills. Outside the checkout, set the URL of your copy. -->
+    <mallard.repository>${project.baseUri}../../../../target/maven-repository</mallard.repository>
     <ratis.version>3.3.0</ratis.version>
   </properties>
+
+  <repositories>
+    <repository>
+      <id>mallard</id>
+      <url>${mallard.repository}</url>
+      <snapshots>
+        <updatePolicy>always</updatePolicy>
+      </snapshots>
+    </repository>
+  </repositories>
 
   <dependencies>
     <dependency>

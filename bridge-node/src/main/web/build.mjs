@@ -84,6 +84,7 @@ async function buildClient() {
   await run(process.execPath, [tsc, '--project', here, '--noCheck', '--outDir', path.dirname(client)]);
   for (const name of ['package.json', 'README.md'])
     fs.copyFileSync(path.join(here, 'client', name), path.join(client, name));
+  fs.copyFileSync(path.resolve(target, '../../LICENSE'), path.join(client, 'LICENSE'));
   await run('npm', ['pack', '--silent', '--pack-destination', target], { cwd: client });
 }
 

@@ -7,53 +7,93 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Builds Maven projects outside the checkout, as a third party would. Mallard's artifacts come from
- * a private repository. The user's Maven repository is read but not modified.
+ * Builds projects outside the checkout, as a third party would. Maven finds Mallard's artifacts
+ * only in {@link #repository}, which {@code .ci/maven-repository} fills. It reads other artifacts
+ * from the user's Maven repository, and never modifies that.
  */
 final class ExternalBuild {
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   static final String VERSION = System.getProperty("mallard.version");
 
-  private final Path repository;
+  private static final String USER_POM =
+      """
+      <project xmlns="http://maven.apache.org/POM/4.0.0">
+        <modelVersion>4.0.0</modelVersion>
+        <groupId>org.example</groupId>
+        <artifactId>user</artifactId>
+        <version>1.0</version>
+        <properties>
+          <includeScope>runtime</includeScope>
+          <mdep.outputFile>class-path</mdep.outputFile>
+        </properties>
+        <repositories>
+          <repository>
+            <id>mallard</id>
+            <url>${mallard.repository}</url>
+          </repository>
+        </repositories>
+        <dependencies>
+          <dependency>
+            <groupId>dev.mallard</groupId>
+            <artifactId>ARTIFACT</artifactId>
+            <version>VERSION</version>
+          </dependency>
+        </dependencies>
+      </project>
+      """;
+
+  private final Path downloads;
   private final Path folder;
 
   /**
-   * Prepares a repository with the parent POM.
+   * Prepares to build in a folder.
    *
    * @param name differs between test classes, which may run at the same time
    * @param folder a temporary folder, in which all commands run
    */
-  ExternalBuild(String name, Path folder) throws IOException {
-    this.repository = ROOT.resolve("bridge-node/target", name, "repository");
+  ExternalBuild(String name, Path folder) {
+    this.downloads = ROOT.resolve("bridge-node/target", name, "repository");
     this.folder = folder;
-    installFile("mallard-parent", "pom.xml", ".pom");
   }
 
-  /** Installs the POMs and the built jars of modules, given by their paths in the checkout. */
-  void install(String... modules) throws IOException {
-    for (String module : modules) {
-      String artifact = Path.of(module).getFileName().toString();
-      installFile(artifact, module + "/pom.xml", ".pom");
-      installFile(artifact, module + "/target/" + artifact + "-" + VERSION + ".jar", ".jar");
-    }
+  /** Returns the folder of the Maven repository that holds Mallard's libraries. */
+  Path repository() {
+    return folder.resolve("maven-repository");
   }
 
-  /** Installs the test kit of {@code chain-connectors}. */
-  void installTestKit() throws IOException {
-    String kit = "chain-connectors/target/kit/chain-connectors-" + VERSION + "-tests.jar";
-    installFile("chain-connectors", kit, "-tests.jar");
+  /** Puts modules that the running build has made, given by their paths, into the repository. */
+  void addBuilt(String... modules) throws IOException, InterruptedException {
+    Stream<String> script = Stream.of(ROOT + "/.ci/maven-repository", repository() + "", "--built");
+    run(Stream.concat(script, Stream.of(modules)).toArray(String[]::new));
   }
 
-  private void installFile(String artifact, String file, String suffix) throws IOException {
-    Path home = Files.createDirectories(repository.resolve("dev/mallard", artifact, VERSION));
-    Path installed = home.resolve(artifact + "-" + VERSION + suffix);
-    Files.copy(ROOT.resolve(file), installed, StandardCopyOption.REPLACE_EXISTING);
+  /** Returns the runtime class path of a project whose only dependency is the artifact. */
+  String classPathOf(String artifact) throws IOException, InterruptedException {
+    Path project = Files.createTempDirectory(folder, artifact);
+    Path pom = project.resolve("pom.xml");
+    Files.writeString(pom, USER_POM.replace("ARTIFACT", artifact).replace("VERSION", VERSION));
+    maven(pom, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath");
+    return Files.readString(project.resolve("class-path"));
+  }
+
+  /** Compiles and runs a program of one source file, and returns its output. */
+  String java(String classPath, Path program, String... arguments)
+      throws IOException, InterruptedException {
+    Stream<String> java =
+        Stream.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Djava.io.tmpdir=" + folder,
+            "--class-path=" + classPath,
+            program.toString());
+    return run(Stream.concat(java, Stream.of(arguments)).toArray(String[]::new));
   }
 
   /** Copies an example's sources out of the checkout, builds and tests it, and returns the copy. */
@@ -67,14 +107,43 @@ final class ExternalBuild {
   }
 
   /** Runs a Maven goal or phase, and returns the output. */
-  String maven(Path pom, String goal) throws IOException, InterruptedException {
-    return run(
-        ROOT.resolve("mvnw").toString(),
-        "-B",
-        "--file=" + pom,
-        "-Dmaven.repo.local=" + repository,
-        "-Dmaven.repo.local.tail=" + System.getProperty("mallard.repository"),
-        goal);
+  private String maven(Path pom, String goal) throws IOException, InterruptedException {
+    // Maven must not find the copies that it made in an earlier run.
+    run("rm", "-rf", downloads.resolve("dev/mallard").toString());
+    Path links = usersRepositoryWithoutMallard();
+    try {
+      return run(
+          ROOT.resolve("mvnw").toString(),
+          "-B",
+          "--strict-checksums",
+          "--file=" + pom,
+          "-Dmallard.repository=" + repository().toUri(),
+          "-Dmaven.repo.local=" + downloads,
+          "-Dmaven.repo.local.tail=" + links,
+          goal);
+    } finally {
+      // JUnit would warn about each link when it deletes the temporary folder.
+      run("rm", "-r", links.toString());
+    }
+  }
+
+  /** Returns a folder of links to everything in the user's repository but {@code dev.mallard}. */
+  private Path usersRepositoryWithoutMallard() throws IOException {
+    Path user = Path.of(System.getProperty("mallard.localRepository"));
+    Path links = Files.createTempDirectory(folder, "links");
+    linkAllBut("dev", user, links);
+    if (Files.isDirectory(user.resolve("dev"))) {
+      linkAllBut("mallard", user.resolve("dev"), Files.createDirectory(links.resolve("dev")));
+    }
+    return links;
+  }
+
+  private static void linkAllBut(String name, Path source, Path links) throws IOException {
+    try (Stream<Path> children = Files.list(source)) {
+      for (Path child : children.filter(one -> !one.endsWith(name)).toList()) {
+        Files.createSymbolicLink(links.resolve(child.getFileName()), child);
+      }
+    }
   }
 
   /** Runs a command that must succeed, and returns its output. */

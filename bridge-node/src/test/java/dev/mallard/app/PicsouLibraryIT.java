@@ -22,27 +22,6 @@ final class PicsouLibraryIT {
           "/(org/web3j|info/picocli|io/vertx/vertx-web[^/]*"
               + "|dev/mallard/(contracts-abi|chain-connectors|bridge-node))/");
 
-  private static final String USER_POM =
-      """
-      <project xmlns="http://maven.apache.org/POM/4.0.0">
-        <modelVersion>4.0.0</modelVersion>
-        <groupId>org.example</groupId>
-        <artifactId>user</artifactId>
-        <version>1.0</version>
-        <properties>
-          <includeScope>runtime</includeScope>
-          <mdep.outputFile>class-path</mdep.outputFile>
-        </properties>
-        <dependencies>
-          <dependency>
-            <groupId>dev.mallard</groupId>
-            <artifactId>picsou</artifactId>
-            <version>VERSION</version>
-          </dependency>
-        </dependencies>
-      </project>
-      """;
-
   @TempDir private Path folder = Path.of("");
 
   @Test
@@ -54,10 +33,7 @@ final class PicsouLibraryIT {
   @Test
   void theTutorialRunsWithoutTheDependenciesOfTheNode() throws Exception {
     ExternalBuild build = installLibrary();
-    Path pom = folder.resolve("pom.xml");
-    Files.writeString(pom, USER_POM.replace("VERSION", ExternalBuild.VERSION));
-    build.maven(pom, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath");
-    String classPath = Files.readString(folder.resolve("class-path"));
+    String classPath = build.classPathOf("picsou");
     assertEquals(
         List.of(),
         Stream.of(classPath.split(File.pathSeparator)).filter(NODE_ONLY.asPredicate()).toList());
@@ -68,20 +44,17 @@ final class PicsouLibraryIT {
         Files.readString(ExternalBuild.ROOT.resolve("docs/tutorials/first-delivery.md"));
     assertTrue(tutorial.contains(Files.readString(program)), "the tutorial lists another program");
     String output =
-        build.run(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "--enable-native-access=ALL-UNNAMED",
-            "-Djava.io.tmpdir=" + folder,
-            "--class-path=" + classPath,
-            program.toString(),
+        build.java(
+            classPath,
+            program,
             Integer.toString(TestPorts.free()),
             Integer.toString(TestPorts.free()));
     assertTrue(output.contains("delivered entry 1: hello\nquacked: true\n"), output);
   }
 
-  private ExternalBuild installLibrary() throws IOException {
+  private ExternalBuild installLibrary() throws IOException, InterruptedException {
     ExternalBuild build = new ExternalBuild("library", folder);
-    build.install("stake-registry", "bridge-node/picsou");
+    build.addBuilt("stake-registry", "bridge-node/picsou");
     return build;
   }
 }

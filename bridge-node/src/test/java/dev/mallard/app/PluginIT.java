@@ -93,8 +93,7 @@ final class PluginIT {
   /** Builds the example plug-in and returns the folder with its jars. */
   private Path buildExample() throws Exception {
     ExternalBuild build = new ExternalBuild("plugin", folder);
-    build.install("contracts-abi", "stake-registry", "chain-connectors");
-    build.installTestKit();
+    build.addBuilt("contracts-abi", "stake-registry", "chain-connectors");
     return build.packageExample("chain-connectors/examples/jdbc-ledger").resolve("target/plugins");
   }
 

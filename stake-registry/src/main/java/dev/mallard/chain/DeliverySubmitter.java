@@ -68,7 +68,7 @@ public interface DeliverySubmitter {
   /**
    * Returns the submitter that replaces this one after a stall. It must be able to {@link #check}
    * this one's pending transactions, and must not wait for a call that is stuck in this one. If the
-   * result is empty, the node takes a new one from {@link ChainConnector#submitter}, as at a start.
+   * result is empty, the node takes a new one from {@code ChainConnector.submitter}, as at a start.
    */
   default Optional<DeliverySubmitter> successor() {
     return Optional.empty();
@@ -91,8 +91,8 @@ public interface DeliverySubmitter {
   }
 
   /**
-   * Returns whether the chain produces blocks without transactions; see {@link
-   * ChainConnector#hasEmptyBlocks}.
+   * Returns whether the chain produces blocks without transactions; see {@code
+   * ChainConnector.hasEmptyBlocks}.
    */
   default boolean hasEmptyBlocks() {
     return true;
