@@ -193,6 +193,11 @@
         <artifactId>vertx-grpc-client</artifactId>
         <version>${vertx.version}</version>
         <exclusions>
+          <!-- As for vertx-grpc-common. Gradle applies an exclusion only if every path to the artifact has it. -->
+          <exclusion>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
           <!-- Both gRPC artifacts declare it, and neither calls it. -->
           <exclusion>
             <groupId>com.google.guava</groupId>

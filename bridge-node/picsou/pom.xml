@@ -75,6 +75,13 @@
       <groupId>fr.acinq.secp256k1</groupId>
       <artifactId>secp256k1-kmp-jni-jvm-linux</artifactId>
       <scope>runtime</scope>
+      <exclusions>
+        <!-- For users of Gradle, which would look up this multiplatform alias of secp256k1-kmp-jvm. -->
+        <exclusion>
+          <groupId>fr.acinq.secp256k1</groupId>
+          <artifactId>secp256k1-kmp</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.consensys.tuweni</groupId>
