@@ -26,6 +26,7 @@ final class VersionTest {
           bridge-node/picsou/examples/ratis-kv/pom.xml  | <mallard.version>VERSION
           chain-connectors/examples/jdbc-ledger/pom.xml | <mallard.version>VERSION
           docs/integrate/CONNECTORS.md                  | chain-connectors:VERSION
+          docs/integrate/LIBRARIES.md                   | dev.mallard:picsou:VERSION
           docs/integrate/DAPPS.md                       | mallard-contracts-VERSION.tgz
           """)
   void theVersionMatchesThePom(String file, String text) throws IOException {
