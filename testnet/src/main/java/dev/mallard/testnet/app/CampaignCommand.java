@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "Run the EVM connector, follower, submitter and health checks against generated RPC, chain,"
           + " clock and restart faults, in virtual time.",
       "Exits with 0 if all properties (safety, recovery, progress, truth, cost) held in every run,"
-          + " and otherwise with 1; see testnet/src/main/java/dev/mallard/testnet/campaign/README.md."
+          + " and otherwise with 1; see docs/internals/CAMPAIGN.md."
     })
 final class CampaignCommand extends DevCommand {
 

@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
       "Simulate two to four chains and their nodes deterministically from a seed, with"
           + " virtual time and fault injection.",
       "Every guarantee is checked after every step. Exits with 0 if all held, with 1 if one was"
-          + " violated; testnet/src/main/java/dev/mallard/testnet/sim/README.md explains the output."
+          + " violated; docs/internals/SIMULATOR.md explains the output."
     })
 final class SimCommand extends DevCommand {
   private static final long SEEDS_MAX = 1_000_000_000;

@@ -76,7 +76,7 @@ public final class BenchPlan {
             || !selection.protocols().isEmpty()
             || !selection.replicas().isEmpty())) {
       throw new IllegalArgumentException(
-          "these options select no measurement; see testnet/src/main/java/dev/mallard/testnet/bench/README.md");
+          "these options select no measurement; see docs/internals/BENCHMARKS.md");
     }
   }
 
