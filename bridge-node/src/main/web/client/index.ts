@@ -386,6 +386,8 @@ export class Mallard {
     const call = await transfer.release(wallet);
     const refusal = await simulateWhenDue(wallet, account, call);
     if (refusal) throw transfer.explainRelease(refusal);
+    // Another account may pay a smart account's gas.
+    if ((await wallet.ask<Hex>('eth_getCode', account, 'latest')) === '0x') await wallet.requireFunds(account, call);
     return (await wallet.send(account, [], call)).transaction;
   }
 

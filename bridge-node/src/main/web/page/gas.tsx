@@ -11,7 +11,7 @@ import { FollowUpNotice } from './follow-up-notice.js';
 import { forgetUnconfirmed, noteFollowUp, type TransferName, useFollowUp } from './follow-ups.js';
 import { coinsOf, endsOf, nameOf, shorten, smallestLike, withChainNames } from './format.js';
 import { Notice } from './parts.js';
-import { isReleasable } from './route-actions.js';
+import { isReleasable, isWorthGas } from './route-actions.js';
 import { connected } from './wallets.js';
 import type { Shown } from './words.js';
 
@@ -126,10 +126,12 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   const lastId = useRef(purchase.id);
   const own = latest?.transferId === message.id ? latest : undefined;
   const [from, to] = endsOf(message);
+  // A shortfall follows a successful simulation, so it outweighs a wait in the status.
+  const canRelease = shortfall ? isReleasable(message, now) : isWorthGas(message, now);
   const mustAct = needsRejection(message)
     ? !isRefundRequested
     : message.transfer?.waits?.chain === to &&
-      (message.transfer.route ? isReleasable(message, now) : (message.transfer.waits.untilMillis ?? 0) <= now);
+      (message.transfer.route ? canRelease : (message.transfer.waits.untilMillis ?? 0) <= now);
   const hasReceived = message.status === 'delivered' && isSame(message.transfer?.recipient ?? '', account ?? '');
   // Any sender can name this account as its refund address, so gas for another recipient is offered only after an own attempt.
   const recipient = mustAct ? account : (own?.recipient ?? (hasReceived ? account : undefined));

@@ -23,6 +23,13 @@ export function isReleasable({ held, transfer }: Shown, now: number): boolean {
   return typeof held === 'object' && !held.isPaused && !held.awaitsVerifier && (held.untilMillis ?? 0) <= now;
 }
 
+/** Whether gas would let an account release the tokens, as far as the page knows before an attempt. */
+export function isWorthGas(message: Shown, now: number): boolean {
+  const waits = message.transfer?.waits;
+  const mayWait = waits?.why === 'pause' || (waits?.why === 'verifier' && !waits.isConfirmed);
+  return isReleasable(message, now) && !(message.held === 'unread' && mayWait);
+}
+
 interface Props {
   message: Shown;
   rejection: FollowUp;
@@ -59,10 +66,14 @@ function Release({ message, isFunded, onShortfall }: Props): JSX.Element {
         </p>
       )}
       <Ask
+        isFunded={isFunded}
         label={message.transfer?.claim ? 'Release refund' : 'Release tokens'}
         done="Released"
         act={(mallard) => mallard.release(message)}
-        onError={({ kind }) => setRefused(isRefused || kind === 'payout-refused')}
+        onError={({ kind, shortfall }) => {
+          setRefused(isRefused || kind === 'payout-refused');
+          onShortfall(shortfall);
+        }}
       />
       {isRefused && (
         <>

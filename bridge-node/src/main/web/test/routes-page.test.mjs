@@ -336,6 +336,32 @@ test('without details, the status suffices to release a payout or a refund', asy
   );
 });
 
+test('without details, gas is offered only if the status shows no wait, or after a shortfall', async () => {
+  Object.assign(node.settings, { lacksGas: true, hasDetails: false });
+  const { confirm } = await show(2000);
+  await press(page, 'Release tokens');
+  await page.getByText('The route’s verifier has not confirmed this yet.').waitFor();
+  assert.deepEqual(await buttons(), ['Release tokens']);
+  confirm();
+  await page.getByRole('button', { name: 'Buy gas' }).waitFor();
+
+  node.settings.weiLeft = 1_000n;
+  const { id, transfer, change } = node.routes.sendEarlier(1000, ME);
+  const { waits } = (await (await fetch(`${node.url}/v1/messages/${id}`)).json()).transfer;
+  change({ report: { transfer: { ...transfer, waits: { ...waits, why: 'pause', untilMillis: undefined } } } });
+  await page.goto(`${node.url}/#/message/${id}`);
+  await awaitState(page, 'Delayed');
+  await page.getByRole('button', { name: 'Release tokens' }).waitFor();
+  assert.deepEqual(await buttons(), ['Release tokens']);
+  await press(page, 'Release tokens');
+  await page.getByText('The account has too little ETH on Southchain for this transaction.').waitFor();
+  await press(page, 'Buy gas');
+  await page.getByText('Gas purchase: Arrived').waitFor();
+  change({ report: undefined });
+  await press(page, 'Release tokens');
+  await awaitState(page, 'Arrived');
+});
+
 test('details that never arrive hide no release, and an unlisted route gets none', async () => {
   await page.route('**/details', () => undefined);
   await show(1000);
