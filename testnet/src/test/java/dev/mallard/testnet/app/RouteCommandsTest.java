@@ -267,6 +267,8 @@ final class RouteCommandsTest {
     asIssuer(funded).expect(0, "The route is linked");
     assertEquals(nonces, nonces());
 
+    asIssuer(deploy + " --fund 4 --dry-run").expect(0, "to the guardian", "The route is linked");
+
     asIssuer("route roles --guardian " + VERIFIER).expect(0);
     asIssuer(deploy + " --fund 4").expect(0, "to the guardian and verifier " + VERIFIER);
     assertEquals(List.of(tokens(2), tokens(4), tokens(3), tokens(4)), roleBalances());
@@ -278,7 +280,7 @@ final class RouteCommandsTest {
         Map.of(71L, TestSafe.create(chains.a.client), 72L, TestSafe.create(chains.b.client));
     String safe = safes.get(71L).address;
     String deploy = "route deploy --lock 71=native --reserve 72=5 --limit 0 --fund 2" + ROLES;
-    asIssuer(deploy + " --issuer " + safe).expect(0, "must finish the set-up");
+    asIssuer(deploy + " --issuer " + safe).expect(0, "not complete yet", "must finish the set-up");
     assertEquals(Collections.nCopies(4, BigInteger.ZERO), roleBalances());
 
     String export = deploy + " --yes --export " + batches + " --account " + safe;

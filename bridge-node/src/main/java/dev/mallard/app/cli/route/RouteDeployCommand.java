@@ -187,12 +187,14 @@ final class RouteDeployCommand extends BaseCommand {
         others.computeIfAbsent(end.roles().issuer(), _ -> new ArrayList<>()).add(end.id());
       }
     });
+    Set<RouteEnd> incomplete = plans.isEmpty() ? Set.of() : setup.incompleteEnds();
     int code = ChainPlans.execute(options, own);
     if (code != ExitCode.FAILED) {
       LinkedRoute route = setup.read();
+      boolean hasExecuted = code == ExitCode.OK && !options.isDryRun();
       describe(
           route,
-          others.isEmpty() && (own.isEmpty() || (code == ExitCode.OK && !options.isDryRun())));
+          incomplete.stream().allMatch(end -> hasExecuted && end.roles().issuer().equals(account)));
       others.forEach(
           (issuer, chains) -> println(ChainPlans.describeTurn("issuer", issuer, chains)));
     }

@@ -544,6 +544,16 @@ public final class RouteSetup {
    * or not the account is the issuer there.
    */
   public SequencedMap<RouteEnd, Plan> planLinks() throws IOException {
+    return planLinks(funding);
+  }
+
+  /** Returns the contracts that lack a link or their reserve. Gas for a role does not count. */
+  public Set<RouteEnd> incompleteEnds() throws IOException {
+    return planLinks(Map.of()).keySet();
+  }
+
+  private SequencedMap<RouteEnd, Plan> planLinks(Map<RsmId, RoleFunding> topUps)
+      throws IOException {
     LinkedRoute route = read();
     requireNoError(route);
     roles.putAll(route.roles());
@@ -558,7 +568,7 @@ public final class RouteSetup {
                 wallet, Objects.requireNonNull(route.byChain().get(link.remote())), link.rate()));
       }
       // A payment to the reserve ends a Safe's batch, so it comes last.
-      RoleFunding gas = funding.get(end.id());
+      RoleFunding gas = topUps.get(end.id());
       if (gas != null) {
         steps.addAll(gas.steps(wallet));
       }
