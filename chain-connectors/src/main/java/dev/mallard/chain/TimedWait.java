@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +28,7 @@ public final class TimedWait {
   private final Instant start;
   private Duration timeout;
   private Duration nextReportAt = REPORT_INTERVAL;
+  private BooleanSupplier isFutile = () -> false;
 
   /**
    * Starts the wait at the current time.
@@ -45,6 +47,11 @@ public final class TimedWait {
     timeout = longer.compareTo(timeout) > 0 ? longer : timeout;
   }
 
+  /** Makes the wait end before its timeout once a condition holds, which each poll checks. */
+  public void endWhen(BooleanSupplier condition) {
+    isFutile = condition;
+  }
+
   /** Returns the time since the wait started. */
   public Duration elapsed() {
     return Duration.between(start, clock.instant());
@@ -56,7 +63,9 @@ public final class TimedWait {
    */
   public boolean goesOn(String status) {
     Duration elapsed = elapsed();
-    if (elapsed.compareTo(timeout) >= 0 || Thread.currentThread().isInterrupted()) {
+    if (elapsed.compareTo(timeout) >= 0
+        || Thread.currentThread().isInterrupted()
+        || isFutile.getAsBoolean()) {
       return false;
     }
     if (elapsed.compareTo(nextReportAt) >= 0) {

@@ -31,6 +31,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +59,12 @@ public final class ChainKey {
 
   /** Is fair, so that a flood in one route does not starve another. */
   private final Semaphore turn = new Semaphore(1, /* fair= */ true);
+
+  /** The sources for which the key may have to pause the TokenBridge. */
+  private final Set<RsmId> sources = ConcurrentHashMap.newKeySet();
+
+  /** The request of each running attempt to pause a route, oldest first. */
+  private final List<String> routePauses = new CopyOnWriteArrayList<>();
 
   private Optional<Runner> confirming = Optional.empty();
   private int pausesInFlight;
@@ -118,7 +126,40 @@ public final class ChainKey {
   /** Sends a route's pause, behind the other pauses and ahead of any confirmation. */
   void pauseRoute(String request, Path records, int endpoint, IoFunction<Planner, Plan> planning)
       throws IOException {
-    pause(request, records, endpoint, planning, /* hasPriority= */ false);
+    routePauses.add(request);
+    try {
+      pause(request, records, endpoint, planning, /* hasPriority= */ false);
+    } finally {
+      routePauses.remove(request);
+    }
+  }
+
+  /** Counts the routes' pauses that began before a running one, and that the balance must pay. */
+  long countRoutePausesBefore(String request) {
+    return routePauses.stream().takeWhile(other -> !other.equals(request)).distinct().count();
+  }
+
+  void addSource(RsmId source) {
+    sources.add(source);
+  }
+
+  /** Returns false only if the TokenBridge is paused or in its cooldown for every source. */
+  boolean mayPauseTokenBridge(Planner planner) {
+    return sources.stream()
+        .anyMatch(source -> {
+          try {
+            return !planTokenBridgePause(planner, source).steps().isEmpty();
+          } catch (CooldownException cooldown) {
+            return false;
+          } catch (IOException unknown) {
+            return true;
+          }
+        });
+  }
+
+  private static Plan planTokenBridgePause(Planner planner, RsmId source) throws IOException {
+    return planner.setPaused(
+        Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
   }
 
   private void pause(
@@ -295,12 +336,7 @@ public final class ChainKey {
   boolean guardsTokenBridge(RsmId source) {
     for (ChainDescriptor file : endpoints) {
       try (Chains chains = new Chains(Access.COMMAND)) {
-        Plan _ =
-            chains
-                .open(file)
-                .as(key)
-                .setPaused(
-                    Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
+        Plan _ = planTokenBridgePause(chains.open(file).as(key), source);
         return true;
       } catch (CooldownException cooldown) {
         return true;

@@ -1,6 +1,8 @@
 package dev.mallard.watch.key;
 
+import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
@@ -49,17 +51,30 @@ public record RouteKey(
 
   @Override
   public void pause(Part part, int endpoint) throws IOException {
+    String request = "mallard watch " + source + " " + route.toHex();
     key.pauseRoute(
-        "mallard watch " + source + " " + route.toHex(),
+        request,
         records,
         endpoint,
         planner -> {
           Plan plan = planner.pauseRoute(route, source);
           if (!plan.steps().isEmpty() && roles.guardsTokenBridge(key)) {
-            ChainKey.requireFunds(plan, TOKEN_BRIDGE_RESERVE_GAS);
+            requireReserve(planner, plan, key.countRoutePausesBefore(request));
           }
           return plan;
         });
+  }
+
+  /** Fails if this pause and those ahead of it would spend what the TokenBridge's may need. */
+  private void requireReserve(Planner planner, Plan plan, long pausesAhead) throws IOException {
+    long gas = plan.steps().stream().mapToLong(Step::cost).sum();
+    try {
+      ChainKey.requireFunds(plan, TOKEN_BRIDGE_RESERVE_GAS + pausesAhead * gas);
+    } catch (IOException lacking) {
+      if (key.mayPauseTokenBridge(planner)) {
+        throw lacking;
+      }
+    }
   }
 
   @Override

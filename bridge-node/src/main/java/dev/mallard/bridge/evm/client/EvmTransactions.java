@@ -11,6 +11,7 @@ import dev.mallard.bridge.flow.send.TransactionRecord.Status;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.EvmReader;
 import dev.mallard.chain.evm.NonceTakenException;
@@ -215,7 +216,7 @@ record EvmTransactions(
                     replace(next, replacements);
                     versions.add(next);
                   },
-                  chain.receiptWait());
+                  receiptWait());
     } catch (UncheckedIOException unrecorded) {
       throw new UnconfirmedException(transaction.id(), String.valueOf(unrecorded.getMessage()));
     } catch (UnconfirmedException pending) {
@@ -231,6 +232,13 @@ record EvmTransactions(
           : new UnconfirmedException(transaction.id(), String.valueOf(failure.getMessage()));
     }
     return included(transaction.with(encode(versions.getLast())), mined);
+  }
+
+  /** Starts the wait for a block, which an urgent transaction ends if it is behind a gap. */
+  TimedWait receiptWait() {
+    TimedWait wait = chain.receiptWait();
+    Runner.urgentNonces().ifPresent(urgent -> wait.endWhen(() -> urgent.mustChooseAgain(this)));
+    return wait;
   }
 
   /** Returns the equal transaction that has taken the nonce, such as a wallet's faster copy. */

@@ -121,7 +121,7 @@ record WalletSending(EvmTransactions port, WalletRpc wallet, TransactionPort.Rec
   private TransactionRecord await(TransactionRecord recorded) throws IOException {
     ChainClient chain = port.chain();
     TransactionRecord known = recorded;
-    TimedWait wait = chain.receiptWait();
+    TimedWait wait = port.receiptWait();
     do {
       boolean isNonceUsed = port.firstOpenSlot() > known.signed().slot();
       Optional<Hash32> hash = unverified(known);

@@ -96,6 +96,18 @@ public final class UrgentNonces {
   }
 
   /**
+   * Returns whether the run should stop waiting for its transaction and choose again, because a run
+   * that it has followed has left its nonce unused.
+   */
+  public boolean mustChooseAgain(TransactionPort<?> port) {
+    try {
+      return ticket.mayBeBehindGap() && ticket.giveUpIfBehind(port.firstFreeSlot());
+    } catch (IOException unreadable) {
+      return false; // The next poll asks again.
+    }
+  }
+
+  /**
    * Reports that the current step must wait behind a transaction. If an earlier run has already
    * queued that step, finishes its transaction and returns the id, so that retries do not pile up.
    */

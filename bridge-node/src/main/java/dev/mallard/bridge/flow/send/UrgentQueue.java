@@ -55,6 +55,9 @@ public final class UrgentQueue {
     private boolean isActive = true;
     private boolean wasDisplaced;
 
+    /** Whether a run with a lower nonce has ended, and so may have left that nonce unused. */
+    private boolean hasLostPredecessor;
+
     private Ticket(String request, int endpoint, boolean hasPriority) {
       this.request = request;
       this.endpoint = endpoint;
@@ -169,6 +172,28 @@ public final class UrgentQueue {
       }
     }
 
+    /** Returns whether the run should check for a gap below its nonce. */
+    boolean mayBeBehindGap() {
+      synchronized (UrgentQueue.this) {
+        return hasLostPredecessor;
+      }
+    }
+
+    /**
+     * Gives up the run's nonce, and returns true, if a lower one is unused and no run has it.
+     *
+     * @param firstFree the lowest nonce for which the run's endpoint shows no transaction
+     */
+    boolean giveUpIfBehind(long firstFree) {
+      synchronized (UrgentQueue.this) {
+        boolean isStranded =
+            firstFree < nonce
+                && tickets.stream().noneMatch(other -> other.isActive && other.nonce == firstFree);
+        wasDisplaced |= isStranded;
+        return isStranded;
+      }
+    }
+
     /** Returns whether the run has had to give up its nonce, and so should be repeated at once. */
     public boolean wasDisplaced() {
       synchronized (UrgentQueue.this) {
@@ -185,6 +210,7 @@ public final class UrgentQueue {
         changedAt = clock.instant();
         boolean mayBePending = !hasSucceeded && sentEvent > 0;
         tickets.remove(this);
+        tickets.forEach(other -> other.hasLostPredecessor |= nonce >= 0 && other.nonce > nonce);
         if (hasSucceeded || mayBePending) {
           tickets.removeIf(other -> !other.isActive && other.request.equals(request));
         }

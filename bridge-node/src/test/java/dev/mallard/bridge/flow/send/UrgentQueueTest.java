@@ -85,6 +85,22 @@ final class UrgentQueueTest {
   }
 
   @Test
+  void aRunChoosesAgainOnlyIfItsPredecessorHasLeftAGap() {
+    Ticket first = sent(queue.join("another source", 0, /* hasPriority= */ true));
+    now = now.plus(UrgentQueue.HANDOVER);
+    Ticket next = bridge();
+    assertEquals(6, choose(next, 0));
+    assertFalse(next.mayBeBehindGap() || next.giveUpIfBehind(5));
+
+    first.leave(/* hasSucceeded= */ false);
+    assertTrue(next.mayBeBehindGap());
+    assertFalse(next.giveUpIfBehind(7) || next.wasDisplaced());
+    assertTrue(next.giveUpIfBehind(5) && next.wasDisplaced());
+    next.leave(/* hasSucceeded= */ false);
+    assertEquals(5, choose(bridge(), 0));
+  }
+
+  @Test
   void aRouteNeverTakesThePriorityRunsNonce() {
     sent(bridge());
     now = now.plus(UrgentQueue.HANDOVER);

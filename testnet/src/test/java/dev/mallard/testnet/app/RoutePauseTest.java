@@ -1,0 +1,289 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.app.RouteChains.address;
+import static dev.mallard.testnet.app.RouteChains.key;
+import static java.math.BigInteger.ONE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.pause.CooldownException;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.flow.send.StuckNonceCheck;
+import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.RsmId;
+import dev.mallard.watch.key.ChainKey;
+import dev.mallard.watch.key.Guardian;
+import dev.mallard.watch.key.KeyGuardian;
+import dev.mallard.watch.key.KeyRoles;
+import dev.mallard.watch.key.RouteKey;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.web3j.utils.Numeric;
+
+/** How the pauses of one key share its nonces and its funds, on a real chain. */
+@Tag("system")
+@Tag("daily")
+final class RoutePauseTest {
+  private static final long A = 7_321;
+  private static final long B = 7_322;
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final String ACCOUNT = key(0).address().toHex();
+
+  private static RouteChains net;
+
+  @TempDir Path folder;
+  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final KeyRoles roles = new KeyRoles(/* hasPausePolicy= */ true);
+  private final StuckNonceCheck nonces = new StuckNonceCheck(InstantSource.system());
+  private final List<TestRoute> routes = new ArrayList<>();
+  private Map<Long, String> snapshots;
+  private ChainClient chain;
+  private ChainKey key;
+
+  @BeforeAll
+  static void connect(@TempDir Path home) throws IOException {
+    net = new RouteChains(home, A, B);
+  }
+
+  @AfterAll
+  static void stop() {
+    net.close();
+  }
+
+  @BeforeEach
+  void deploy() throws Exception {
+    snapshots = net.network.snapshot();
+    TestRoute lock = net.deploy(A, RouteMode.LOCK, 18);
+    for (int i = 0; i < 3; i++) {
+      routes.add(net.deploy(B, RouteMode.ERC7802, 18));
+      routes.getLast().link(lock, RecoveryChain.COIN, ONE);
+    }
+    chain = routes.getFirst().chain().chain();
+    sendThrough(net.file(B));
+  }
+
+  @AfterEach
+  void revert() throws IOException {
+    threads.shutdownNow(); // After a failure, they would wait for a block.
+    threads.close();
+    chain.node().order("anvil_dropAllTransactions");
+    net.network.revert(snapshots);
+  }
+
+  private void sendThrough(ChainFile file) {
+    key = new ChainKey(key(0), List.of(file), folder.resolve("confirmations"));
+  }
+
+  private Guardian routeGuardian(int index) {
+    Path records = folder.resolve("route-" + index);
+    return new RouteKey(key, address(routes.get(index)), new RsmId(A), records, nonces, roles);
+  }
+
+  private Guardian bridgeGuardian(long source) {
+    return new KeyGuardian(key, new RsmId(source), folder.resolve("own-" + source), nonces, roles);
+  }
+
+  private Future<?> startPause(Guardian guardian) {
+    return threads.submit(() -> {
+      guardian.pause(Part.TOKEN_BRIDGE, 0);
+      return true;
+    });
+  }
+
+  /** The network mines no block while its lock is held. */
+  private void withoutMining(Callable<?> work) throws Exception {
+    synchronized (net.network) {
+      chain.node().order("evm_setAutomine", false);
+      try {
+        var _ = work.call();
+      } finally {
+        chain.node().order("evm_mine");
+        chain.node().order("evm_setAutomine", true);
+      }
+    }
+  }
+
+  /** Returns the recipient of each pooled transaction by its nonce, also behind a gap. */
+  private static Map<Long, String> pool() throws IOException {
+    String request = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"txpool_content\",\"params\":[]}";
+    byte[] response =
+        new HttpEndpoint(net.file(B).rpc(), TIMEOUT, 1 << 20).post(request.getBytes(UTF_8));
+    JsonObject content = new JsonObject(new String(response, UTF_8)).getJsonObject("result");
+    Map<Long, String> recipients = new HashMap<>();
+    for (String part : List.of("pending", "queued")) {
+      for (String sender : content.getJsonObject(part).fieldNames()) {
+        JsonObject sent = content.getJsonObject(part).getJsonObject(sender);
+        for (String nonce : sent.fieldNames()) {
+          recipients.put(Long.valueOf(nonce), sent.getJsonObject(nonce).getString("to"));
+        }
+      }
+    }
+    return recipients;
+  }
+
+  private int countPaused() throws Exception {
+    int count = 0;
+    for (TestRoute route : routes) {
+      count += route.wrapper().isPaused(BigInteger.valueOf(A)).send() ? 1 : 0;
+    }
+    return count;
+  }
+
+  private void setFundsFor(long gas) throws IOException {
+    BigInteger funds = chain.feePerGas().multiply(BigInteger.valueOf(gas));
+    net.network.rpc(B).order("anvil_setBalance", ACCOUNT, Numeric.encodeQuantity(funds));
+  }
+
+  @Test
+  void pausesOfRoutesShareABlockAndTheTokenBridgesPauseGoesFirst() throws Exception {
+    long first = chain.nonce(ACCOUNT).longValueExact();
+    String bridge = net.file(B).bridge().toHex();
+    List<Future<?>> attempts = new ArrayList<>();
+    withoutMining(() -> {
+      for (int i = 0; i < routes.size(); i++) {
+        attempts.add(startPause(routeGuardian(i)));
+      }
+      waitForProcess("the routes' pauses", TIMEOUT, () -> pool().size() == 3);
+      Map<Long, String> expected = pool();
+      assertEquals(Set.of(first, first + 1, first + 2), expected.keySet());
+      assertEquals(
+          routes.stream().map(route -> address(route).toHex()).collect(Collectors.toSet()),
+          Set.copyOf(expected.values()));
+
+      attempts.add(startPause(bridgeGuardian(A)));
+      waitForProcess("the TokenBridge's pause", TIMEOUT, () -> pool().containsValue(bridge));
+      String replaced = expected.put(first, bridge);
+      Map<Long, String> pooled = pool();
+      pooled.remove(first + 3, replaced); // Its repeat may have arrived already.
+      assertEquals(expected, pooled);
+      chain.node().order("evm_mine");
+      assertTrue(chain.load(TokenBridge::load, bridge).isPaused(BigInteger.valueOf(A)).send());
+      assertEquals(2, countPaused(), "the TokenBridge's pause has replaced only one");
+
+      waitForProcess("the replaced pause", TIMEOUT, () -> pool().containsKey(first + 3));
+      assertEquals(Map.of(first + 3, replaced), pool());
+      return true;
+    });
+    for (Future<?> attempt : attempts) {
+      var _ = attempt.get(1, TimeUnit.MINUTES);
+    }
+    assertEquals(3, countPaused());
+    assertEquals(first + 4, chain.nonce(ACCOUNT).longValueExact());
+  }
+
+  @Test
+  void aPauseBehindARefusedOneTakesItsNonce() throws Exception {
+    long first = chain.nonce(ACCOUNT).longValueExact();
+    String refusedRoute = Numeric.cleanHexPrefix(address(routes.getFirst()).toHex());
+    CompletableFuture<Void> isBroadcast = new CompletableFuture<>();
+    CompletableFuture<Void> mayRefuse = new CompletableFuture<>();
+    DialectProxy rpc = net.network.newRpc(B);
+    rpc.setRules(
+        List.of(call -> {
+          if (!call.is("eth_sendRawTransaction")
+              || !call.params().getString(0).contains(refusedRoute)) {
+            return null;
+          }
+          isBroadcast.complete(null);
+          mayRefuse.join();
+          return DialectProxy.error(-32_000, "insufficient funds for gas * price + value");
+        }));
+    sendThrough(net.file(B).withRpc(URI.create(rpc.url())));
+
+    Future<?> refused = startPause(routeGuardian(0));
+    Future<?> next;
+    try {
+      isBroadcast.get(1, TimeUnit.MINUTES);
+      next = startPause(routeGuardian(1));
+      waitForProcess("a pause behind the gap", TIMEOUT, () -> pool().containsKey(first + 1));
+    } finally {
+      mayRefuse.complete(null);
+    }
+
+    assertThrows(ExecutionException.class, () -> refused.get(1, TimeUnit.MINUTES));
+    var _ = next.get(1, TimeUnit.MINUTES);
+    assertTrue(routes.get(1).wrapper().isPaused(BigInteger.valueOf(A)).send());
+  }
+
+  @Test
+  void aRoutesPauseLeavesFundsOnlyWhileTheTokenBridgeCanBePaused() throws Exception {
+    Guardian own = bridgeGuardian(A);
+    own.requireReady();
+    setFundsFor(200_000);
+    assertLacksFunds(routeGuardian(0));
+
+    own.pause(Part.TOKEN_BRIDGE, 0);
+    setFundsFor(200_000);
+    routeGuardian(0).pause(Part.TOKEN_BRIDGE, 0);
+
+    String bridge = net.file(B).bridge().toHex();
+    TokenBridge contract = chain.load(TokenBridge::load, bridge);
+    var _ =
+        Wallet.open(chain, 0)
+            .send(contract, BigInteger.ZERO, contract.setPaused(BigInteger.valueOf(A), false));
+    assertThrows(CooldownException.class, () -> own.pause(Part.TOKEN_BRIDGE, 0));
+    setFundsFor(200_000);
+    routeGuardian(1).pause(Part.TOKEN_BRIDGE, 0);
+    assertEquals(2, countPaused());
+
+    // The TokenBridge can still be paused for another source.
+    setFundsFor(200_000);
+    assertThrows(IOException.class, bridgeGuardian(B + 1)::requireReady);
+    assertLacksFunds(routeGuardian(2));
+  }
+
+  @Test
+  void pausesInFlightCountAgainstTheTokenBridgesReserve() throws Exception {
+    bridgeGuardian(A).requireReady();
+    withoutMining(() -> {
+      setFundsFor(340_000); // The reserve, and one and a half pauses of a route.
+      Future<?> affordable = startPause(routeGuardian(0));
+      waitForProcess("the first pause", TIMEOUT, () -> pool().size() == 1);
+      Future<?> excess = startPause(routeGuardian(1));
+      waitForProcess("the second pause", TIMEOUT, () -> excess.isDone() || pool().size() > 1);
+      assertEquals(1, pool().size());
+      TestCli.assertContains(
+          assertThrows(ExecutionException.class, excess::get).getMessage(), "and needs");
+      chain.node().order("evm_mine");
+      return affordable.get(1, TimeUnit.MINUTES);
+    });
+  }
+
+  private static void assertLacksFunds(Guardian route) {
+    IOException refused = assertThrows(IOException.class, () -> route.pause(Part.TOKEN_BRIDGE, 0));
+    TestCli.assertContains(refused.getMessage(), "and needs");
+  }
+}
