@@ -4,21 +4,26 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.stream.BundleEnd;
+import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.bridge.flow.audit.BundleCount;
 import dev.mallard.bridge.flow.audit.SnapshotSeries;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The data that audits have read through one endpoint. One audit uses it at a time. */
 final class AuditedEndpoint {
@@ -37,8 +42,11 @@ final class AuditedEndpoint {
   private Optional<SnapshotSeries> series = Optional.empty();
   private Instant scannedAt = Instant.EPOCH;
 
-  /** The listings of both chains when the series began. */
-  private List<ListedApplications> scannedLists = List.of();
+  /** This chain's deployment and the other chain's listing when the series began. */
+  private List<Object> scannedInputs = List.of();
+
+  /** Every route that was listed at the start or in an audit. */
+  private final Set<BridgeAddress> knownRoutes;
 
   private boolean hadMismatch;
 
@@ -58,6 +66,7 @@ final class AuditedEndpoint {
     this.context = context;
     this.chains = chains;
     this.file = file;
+    this.knownRoutes = new HashSet<>(file.get().applications().routes());
     this.name = context.scope().qualify(name);
     this.isChainAdvancing = isChainAdvancing;
     this.saved =
@@ -83,18 +92,32 @@ final class AuditedEndpoint {
 
   private AuditReport auditOnce(AuditedEndpoint other) throws IOException {
     Instant start = context.now();
-    AuditReport report =
-        Audit.run(
-            series(other),
-            other.series(this),
-            Optional.empty(),
+    ChainDescriptor own = file.get();
+    ChainDescriptor remote = other.file.get();
+    List<Acknowledgement> acknowledged =
+        new ArrayList<>(
             context
                 .settings()
                 .acknowledged()
-                .getOrDefault(Set.of(file.get().id(), other.file.get().id()), List.of()));
+                .getOrDefault(Set.of(own.id(), remote.id()), List.of()));
+    Set<TokenId> dropped = droppedRoutes(own);
+    dropped.addAll(other.droppedRoutes(remote));
+    acknowledged.removeIf(one -> dropped.contains(one.token()));
+    AuditReport report =
+        Audit.run(series(own, remote), other.series(remote, own), Optional.empty(), acknowledged);
     requireRecent(report.chains().getFirst(), start);
     other.requireRecent(report.chains().getLast(), start);
     return report;
+  }
+
+  /** Returns the routes that were listed since the start, and that a file no longer lists. */
+  private Set<TokenId> droppedRoutes(ChainDescriptor present) {
+    List<BridgeAddress> listed = present.applications().routes();
+    knownRoutes.addAll(listed);
+    return knownRoutes.stream()
+        .filter(route -> !listed.contains(route))
+        .map(route -> new TokenId(present.id(), route))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /**
@@ -113,19 +136,15 @@ final class AuditedEndpoint {
     return saved.falseBundle();
   }
 
-  private SnapshotSeries series(AuditedEndpoint other) throws IOException {
-    List<ChainDescriptor> files = List.of(file.get(), other.file.get());
-    List<ListedApplications> listed = files.stream().map(ChainDescriptor::applications).toList();
+  private SnapshotSeries series(ChainDescriptor own, ChainDescriptor remote) throws IOException {
+    Deployment chain = chains.open(own);
+    List<Object> inputs = List.of(chain, remote.applications());
     if (series.isEmpty()
         || context.hasPassed(RESCAN_INTERVAL, scannedAt)
-        || !listed.equals(scannedLists)) {
+        || !inputs.equals(scannedInputs)) {
       series =
-          Optional.of(
-              new SnapshotSeries(
-                  chains.open(files.getFirst()),
-                  files.getLast().id(),
-                  context.settings().routeBounds()));
-      scannedLists = listed;
+          Optional.of(new SnapshotSeries(chain, remote.id(), context.settings().routeBounds()));
+      scannedInputs = inputs;
       scannedAt = context.now();
     }
     return series.orElseThrow();

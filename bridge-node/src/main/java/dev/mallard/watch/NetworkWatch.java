@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -203,7 +204,8 @@ final class NetworkWatch {
       member.listing.poll(context.now());
       member.lastListing = context.now();
       context.report(owner, List.of());
-    } catch (IOException unusable) {
+    } catch (IOException | RuntimeException unusable) {
+      // No damage to a file may end the watcher, even if a parser does not expect it.
       if (context.hasPassed(RouteListing.SETTLE_TIME, member.lastListing)) {
         context.report(
             owner,
@@ -215,11 +217,14 @@ final class NetworkWatch {
                     ("the file of "
                             + member.chain.label()
                             + " cannot be used, so only the routes that it listed before are watched: ")
-                        + unusable.getMessage(),
+                        + Objects.requireNonNullElse(unusable.getMessage(), unusable.toString()),
                     "repair the file. If it is right, restart the watcher")));
       }
     }
     reportListing(member, before);
+    for (ChainDescriptor endpoint : member.chain.files()) {
+      chains.closeIf(file -> member.listing.isOutdated(file, endpoint));
+    }
   }
 
   /** A dropped route loses its protection and its alerts, so a line in the log is not enough. */

@@ -124,10 +124,9 @@ public record WatchedEndpoints(
     return new WatchedRoute(
         route,
         destination.files.stream()
-            .map(shared.listing()::applyTo)
-            // Another thread may have dropped the route meanwhile, and may list it again.
-            .map(file -> file.with(file.applications().withRoute(route)))
-            .<RouteView>map(file -> new RpcRouteView(chains, file, route, files.getFirst()))
+            .<RouteView>map(file ->
+                new RpcRouteView(
+                    chains, () -> shared.listing().applyTo(file), route, files.getFirst()))
             .toList(),
         files.stream()
             .<RouteView.Source>map(file ->

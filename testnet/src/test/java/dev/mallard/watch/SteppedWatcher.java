@@ -1,6 +1,8 @@
 package dev.mallard.watch;
 
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -42,13 +44,40 @@ public final class SteppedWatcher implements AutoCloseable {
       Optional<Duration> pauseUnchecked,
       Instant start)
       throws IOException {
+    this(folder, chains, sides, settings(quorum, headAgeMax, pauseUnchecked), start);
+  }
+
+  /** Creates a watcher of two chains that expects some shortfalls. */
+  public SteppedWatcher(
+      Path folder,
+      Chains chains,
+      List<WatchedEndpoints> sides,
+      List<Acknowledgement> acknowledged,
+      Instant start)
+      throws IOException {
+    this(
+        folder,
+        chains,
+        sides,
+        settings(1, Duration.ZERO, Optional.empty())
+            .expecting(
+                Map.of(Set.of(sides.getFirst().id(), sides.getLast().id()), acknowledged),
+                Set.of(),
+                RouteBounds.DEFAULT),
+        start);
+  }
+
+  private SteppedWatcher(
+      Path folder,
+      Chains chains,
+      List<WatchedEndpoints> sides,
+      WatchSettings settings,
+      Instant start)
+      throws IOException {
     now = start;
     WatchStore store =
         WatchStore.open(
             folder, sides.stream().map(WatchedEndpoints::inbox).collect(Collectors.toSet()));
-    WatchSettings settings =
-        new WatchSettings(
-            quorum, Duration.ZERO, Duration.ofHours(1), MARGIN, MARGIN, pauseUnchecked, headAgeMax);
     context =
         new WatchContext(
             settings,
@@ -57,6 +86,12 @@ public final class SteppedWatcher implements AutoCloseable {
             store,
             new Alerts(store, () -> now, /* hasWebhook= */ false));
     watch = new NetworkWatch(context, chains, sides);
+  }
+
+  private static WatchSettings settings(
+      int quorum, Duration headAgeMax, Optional<Duration> pauseUnchecked) {
+    return new WatchSettings(
+        quorum, Duration.ZERO, Duration.ofHours(1), MARGIN, MARGIN, pauseUnchecked, headAgeMax);
   }
 
   /** Polls the stream from the first chain, and returns its number of verified entries. */

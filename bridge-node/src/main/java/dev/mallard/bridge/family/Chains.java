@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,15 @@ public final class Chains implements AutoCloseable {
   /** Like {@link #open}, for a caller that reports a wrong chain id as a finding. */
   public Deployment openUnchecked(ChainDescriptor file) throws IOException {
     return slots.computeIfAbsent(file, _ -> new Slot()).open(file);
+  }
+
+  /** Closes the deployments of outdated files. A later use of such a file opens it again. */
+  public void closeIf(Predicate<ChainDescriptor> isOutdated) {
+    slots.forEach((file, slot) -> {
+      if (isOutdated.test(file) && slots.remove(file, slot)) {
+        slot.close();
+      }
+    });
   }
 
   @Override

@@ -49,6 +49,14 @@ public final class RouteListing {
     return file.with(new ListedApplications(routes, file.applications().gasPools()));
   }
 
+  /** Returns whether a file is an endpoint's, with neither its first listing nor the present. */
+  public boolean isOutdated(ChainDescriptor file, ChainDescriptor endpoint) {
+    return file.id().equals(endpoint.id())
+        && !file.equals(endpoint)
+        && !file.equals(applyTo(endpoint))
+        && file.with(endpoint.applications()).equals(endpoint);
+  }
+
   /**
    * Adopts the file's listing once it has settled.
    *

@@ -1,6 +1,7 @@
 package dev.mallard.watch.route;
 
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.route.HeldPayout;
@@ -13,11 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Reads a route's link through one RPC endpoint, which it opens at the first use. */
+/**
+ * Reads a route's link through one RPC endpoint, which it opens at the first use.
+ *
+ * @param file gives the endpoint's file with the routes that are listed now
+ */
 public record RpcRouteView(
-    Chains chains, ChainDescriptor file, BridgeAddress address, ChainDescriptor source)
+    Chains chains, Supplier<ChainDescriptor> file, BridgeAddress address, ChainDescriptor source)
     implements RouteView {
 
   @Override
@@ -30,7 +36,7 @@ public record RpcRouteView(
     return new RouteView.State(
         link.isPresent(),
         link.isPresent()
-            && chains.open(file).outbox().opening(source.id()).stream()
+            && open().outbox().opening(source.id()).stream()
                 .anyMatch(opening -> opening.remoteOutbox().equals(source.outbox())),
         link.filter(RouteLink::isPaused).isPresent(),
         Optional.of(route.roles()),
@@ -60,8 +66,14 @@ public record RpcRouteView(
             .toList());
   }
 
+  private Deployment open() throws IOException {
+    ChainDescriptor listed = file.get();
+    // Another thread may have dropped the route meanwhile.
+    return chains.open(listed.with(listed.applications().withRoute(address)));
+  }
+
   private RoutePort route() throws IOException {
-    return chains.open(file).routes().stream()
+    return open().routes().stream()
         .filter(route -> route.address().equals(address))
         .findFirst()
         .orElseThrow();

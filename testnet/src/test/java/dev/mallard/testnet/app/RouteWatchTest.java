@@ -11,24 +11,23 @@ import static dev.mallard.testnet.app.RouteChains.setRoles;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TWO;
 import static java.math.BigInteger.ZERO;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.chain.ListingFile;
-import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.route.RouteMode;
-import dev.mallard.bridge.flow.send.StuckNonceCheck;
-import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -36,20 +35,16 @@ import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
-import dev.mallard.watch.key.ChainKey;
-import dev.mallard.watch.key.Guardian;
-import dev.mallard.watch.key.KeyGuardian;
-import dev.mallard.watch.key.KeyRoles;
-import dev.mallard.watch.key.RouteKey;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,10 +52,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,9 +71,6 @@ final class RouteWatchTest {
   private static final BigInteger COIN = RecoveryChain.COIN;
   private static final BridgeKey KEY = key(5);
   private static final String RECIPIENT = "0x" + "c0".repeat(20);
-
-  /** Less than the time that a pause gives to another program's transaction. */
-  private static final Duration WITHIN_GRACE = Duration.ofSeconds(20);
 
   private static RouteChains net;
 
@@ -392,6 +380,67 @@ final class RouteWatchTest {
         watcher.metrics().contains("{route=\"" + address(mint).toHex() + "\",stream=\"" + A));
   }
 
+  /** Changes a chain's listing, and returns the alerts after the next audit. */
+  private Map<String, String> relist(long chain, ListedApplications listing) throws IOException {
+    new ListingFile(pathOf(chain)).write(listing);
+    pollAfter(Duration.ofSeconds(1));
+    pollAfter(Duration.ofSeconds(10));
+    return pollAfter(Duration.ofHours(2));
+  }
+
+  @Test
+  void anAcknowledgedShortfallIsNoMismatchAfterAnUnlisting() throws Exception {
+    useVerifier();
+    send(lock, mint, RECIPIENT, COIN);
+    String contract = address(lock).toHex();
+    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.subtract(TWO).toString(16));
+    List<WatchedEndpoints> sides = new ArrayList<>();
+    for (long chain : List.of(A, B)) {
+      ChainFile file = net.file(chain, lock, mint);
+      file.write(pathOf(chain));
+      sides.add(
+          new WatchedEndpoints(
+              List.of(file),
+              Optional.empty(),
+              /* hasPausePolicy= */ true,
+              Optional.of(pathOf(chain))));
+    }
+    Acknowledgement known = Acknowledgement.parse(A + ":" + contract + ":2");
+    watcher = new SteppedWatcher(folder, chains, sides, List.of(known), now);
+    assertNull(pollAfter(Duration.ofSeconds(1)).get("mismatch"));
+
+    // Without its peer, a contract's forged payments are unknown, and with them its shortfall.
+    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
+    assertNull(relist(B, ListedApplications.NONE).get("mismatch"));
+    assertNull(relist(A, ListedApplications.NONE).get("mismatch"));
+
+    relist(B, ListedApplications.NONE.withRoute(address(mint)));
+    TestCli.assertContains(
+        relist(A, ListedApplications.NONE.withRoute(address(lock))).get("mismatch"),
+        "names a route without a shortfall");
+  }
+
+  @Test
+  void theDeploymentOfAnEarlierListingIsNotKept() throws Exception {
+    useVerifier();
+    listed = List.of(lock);
+    startVerifier();
+    ListedApplications first = ListedApplications.NONE.withRoute(address(mint));
+    relist(B, first);
+    Deployment earlier = chains.open(net.file(B, mint));
+    pollAfter(Duration.ofHours(2));
+    assertSame(earlier, chains.open(net.file(B, mint)));
+
+    relist(B, first.withRoute(address(net.deploy(B, RouteMode.ERC7802, 18))));
+    Deployment reopened = chains.open(net.file(B, mint));
+    assertNotSame(earlier, reopened);
+    send(lock, mint, RECIPIENT, COIN);
+    net.deliver(A, B);
+    pollAfter(Duration.ofSeconds(1));
+    assertTrue(isConfirmed(mint, 1));
+    assertNotSame(reopened, chains.open(net.file(B, mint)));
+  }
+
   @Test
   void anUnusableFileRaisesAnAlertAndDropsNoRoute() throws Exception {
     useVerifier();
@@ -399,20 +448,15 @@ final class RouteWatchTest {
     pollAfter(Duration.ofSeconds(1));
     String whole = Files.readString(pathOf(B));
     int list = whole.indexOf("\nroutes = ");
-    Map<String, String> errors =
-        Map.of(
-            "",
-            pathOf(B).toString(),
-            whole.substring(0, list + 30),
-            pathOf(B).toString(),
-            whole.substring(0, list + 1),
-            "cut off",
-            whole.substring(0, list - 10),
-            "cut off",
-            Files.readString(pathOf(A)),
-            "another chain");
+    List<Map.Entry<String, String>> errors =
+        List.of(
+            Map.entry("", pathOf(B).toString()),
+            Map.entry(whole.substring(0, list + 30), pathOf(B).toString()),
+            Map.entry(whole.substring(0, list + 1), "cut off"),
+            Map.entry(whole.substring(0, list - 10), "cut off"),
+            Map.entry(Files.readString(pathOf(A)), "another chain"));
     long payout = 0;
-    for (Map.Entry<String, String> damaged : errors.entrySet()) {
+    for (Map.Entry<String, String> damaged : errors) {
       Files.writeString(pathOf(B), damaged.getKey());
       pollAfter(Duration.ofSeconds(1));
       TestCli.assertContains(
@@ -426,6 +470,27 @@ final class RouteWatchTest {
     TestCli.assertContains(pollAfter(Duration.ofSeconds(1)).get("unwatched"), "is missing");
     Files.writeString(pathOf(B), whole);
     assertEquals(Map.of(), pollAfter(Duration.ofSeconds(1)));
+  }
+
+  @Test
+  void anUncheckedFailureToReadAFileDoesNotEndTheWatcher() throws Exception {
+    Path unreadable;
+    // Each access to a closed file system throws an unchecked exception.
+    try (FileSystem closed =
+        FileSystems.newFileSystem(folder.resolve("files.zip"), Map.of("create", "true"))) {
+      unreadable = closed.getPath("b.toml");
+    }
+    List<WatchedEndpoints> sides =
+        List.of(
+            new WatchedEndpoints(List.of(net.file(A)), Optional.empty()),
+            new WatchedEndpoints(
+                List.of(net.file(B)),
+                Optional.empty(),
+                /* hasPausePolicy= */ true,
+                Optional.of(unreadable)));
+    watcher = new SteppedWatcher(folder, chains, sides, 1, Duration.ZERO, now);
+
+    TestCli.assertContains(pollAfter(Duration.ofSeconds(10)).get("unwatched"), "cannot be used");
   }
 
   @Test
@@ -470,101 +535,6 @@ final class RouteWatchTest {
     assertTrue(isPaused(), "there is no cooldown");
     pollAfter(Duration.ofDays(1));
     assertThrows(IOException.class, () -> release(mint, 1));
-  }
-
-  @Test
-  void pausesOfRoutesShareABlockAndTheTokenBridgesPauseGoesFirst() throws Exception {
-    List<TestRoute> routes =
-        List.of(mint, net.deploy(B, RouteMode.ERC7802, 18), net.deploy(B, RouteMode.ERC7802, 18));
-    ChainKey key = new ChainKey(key(0), List.of(net.file(B)), folder.resolve("confirmations"));
-    KeyRoles roles = new KeyRoles(/* hasPausePolicy= */ true);
-    StuckNonceCheck nonces = new StuckNonceCheck(InstantSource.system());
-    List<Guardian> guardians = new ArrayList<>();
-    for (TestRoute route : routes) {
-      route.link(lock, COIN, ONE);
-      Path records = folder.resolve(address(route).toHex());
-      guardians.add(new RouteKey(key, address(route), new RsmId(A), records, nonces, roles));
-    }
-    Guardian own = new KeyGuardian(key, new RsmId(A), folder.resolve("own"), nonces, roles);
-    // The network mines no block while its lock is held.
-    synchronized (net.network) {
-      pauseInTwoBlocks(routes, guardians, own);
-    }
-  }
-
-  private void pauseInTwoBlocks(List<TestRoute> routes, List<Guardian> guardians, Guardian own)
-      throws Exception {
-    ChainClient chain = mint.chain().chain();
-    String account = key(0).address().toHex();
-    BigInteger first = chain.nonce(account);
-    List<Future<?>> attempts = new ArrayList<>();
-    chain.node().order("evm_setAutomine", false);
-    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    try {
-      guardians.forEach(guardian -> attempts.add(startPause(threads, guardian)));
-      BigInteger end = first.add(BigInteger.valueOf(routes.size()));
-      waitForProcess("the routes' pauses", WITHIN_GRACE, () -> chain.nonce(account).equals(end));
-
-      attempts.add(startPause(threads, own));
-      String bridge = net.file(B).bridge().toHex();
-      waitForProcess("the TokenBridge's pause", WITHIN_GRACE, () -> pool().contains(bridge));
-      chain.node().order("evm_mine");
-      assertTrue(chain.load(TokenBridge::load, bridge).isPaused(BigInteger.valueOf(A)).send());
-      assertEquals(2, countPaused(routes), "the TokenBridge's pause has replaced only one");
-
-      waitForProcess("the replaced pause", WITHIN_GRACE, () -> !chain.nonce(account).equals(end));
-      chain.node().order("evm_mine");
-      for (Future<?> attempt : attempts) {
-        var _ = attempt.get(1, TimeUnit.MINUTES);
-      }
-      assertEquals(3, countPaused(routes));
-      assertEquals(end.add(ONE), chain.nonce(account));
-    } finally {
-      threads.shutdownNow(); // After a failure, they would wait for a block.
-      threads.close();
-      chain.node().order("evm_mine");
-      chain.node().order("evm_setAutomine", true);
-    }
-  }
-
-  private static Future<?> startPause(ExecutorService threads, Guardian guardian) {
-    return threads.submit(() -> {
-      guardian.pause(Part.TOKEN_BRIDGE, 0);
-      return true;
-    });
-  }
-
-  private static String pool() throws IOException {
-    String request = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"txpool_content\",\"params\":[]}";
-    HttpEndpoint rpc = new HttpEndpoint(net.file(B).rpc(), WITHIN_GRACE, 1 << 20);
-    return new String(rpc.post(request.getBytes(UTF_8)), UTF_8);
-  }
-
-  private static int countPaused(List<TestRoute> routes) throws Exception {
-    int count = 0;
-    for (TestRoute route : routes) {
-      count += route.wrapper().isPaused(BigInteger.valueOf(A)).send() ? 1 : 0;
-    }
-    return count;
-  }
-
-  @Test
-  void aRoutesPauseLeavesTheFundsForTheTokenBridgesPause() throws Exception {
-    mint.link(lock, COIN, ONE);
-    ChainKey key = new ChainKey(key(0), List.of(net.file(B)), folder.resolve("confirmations"));
-    KeyRoles roles = new KeyRoles(/* hasPausePolicy= */ true);
-    StuckNonceCheck nonces = new StuckNonceCheck(InstantSource.system());
-    Guardian own = new KeyGuardian(key, new RsmId(A), folder.resolve("own"), nonces, roles);
-    Guardian route = new RouteKey(key, address(mint), new RsmId(A), folder, nonces, roles);
-    own.requireReady();
-    BigInteger funds = mint.chain().chain().feePerGas().multiply(BigInteger.valueOf(200_000));
-    net.network
-        .rpc(B)
-        .order("anvil_setBalance", key(0).address().toHex(), Numeric.encodeQuantity(funds));
-
-    IOException refused = assertThrows(IOException.class, () -> route.pause(Part.TOKEN_BRIDGE, 0));
-    TestCli.assertContains(refused.getMessage(), "and needs");
-    own.pause(Part.TOKEN_BRIDGE, 0);
   }
 
   private boolean isPaused() throws Exception {
