@@ -163,6 +163,7 @@ final class RoutePauseTest {
   }
 
   private void setFundsFor(long gas) throws IOException {
+    chain.refresh(); // A cached price may be older than the last blocks.
     BigInteger funds = chain.feePerGas().multiply(BigInteger.valueOf(gas));
     net.network.rpc(B).order("anvil_setBalance", ACCOUNT, Numeric.encodeQuantity(funds));
   }
