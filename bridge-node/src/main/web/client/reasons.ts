@@ -1,5 +1,7 @@
-import { type Abi, decodeErrorResult, type Hex } from 'viem';
+import { type Abi, decodeErrorResult, type Hex, parseAbi } from 'viem';
 import { MallardError } from './errors.js';
+
+const ASK_ISSUER = 'Ask the token’s issuer.';
 
 /** What people can do about an error of the contracts; docs/integrate/DAPPS.md has more for developers. */
 const SENTENCES: Record<string, [text: string, remedy: string]> = {
@@ -65,7 +67,29 @@ const SENTENCES: Record<string, [text: string, remedy: string]> = {
   AbovePurchaseCap: ['The purchase exceeds the gas pool’s cap.', 'Try again for a new offer.'],
   ERC20InsufficientBalance: ['Insufficient token balance.', 'Send less.'],
   ERC20InsufficientAllowance: ['Insufficient token allowance.', 'Approve the amount, then try again.'],
+  AccessControlUnauthorizedAccount: ['The caller lacks a role that the token requires.', ASK_ISSUER],
+  AccessManagedUnauthorized: ['The token does not authorize the caller.', ASK_ISSUER],
+  OwnableUnauthorizedAccount: ['The token does not authorize the caller.', ASK_ISSUER],
+  Unauthorized: ['The token does not authorize the caller.', ASK_ISSUER],
+  EnforcedPause: ['The token is paused.', 'Try again when its issuer has ended the pause.'],
+  ERC20ExceededCap: ['The token’s supply would exceed its cap.', ASK_ISSUER],
+  IXERC20_NotHighEnoughLimits: ['The amount exceeds the token’s limit for minting or burning.', 'Try again later.'],
 };
+
+/** Errors of common tokens, which pass through the bridge's contracts although their ABIs do not declare them. */
+const TOKEN_ERRORS = parseAbi([
+  'error AccessControlUnauthorizedAccount(address account, bytes32 role)',
+  'error AccessManagedUnauthorized(address caller)',
+  'error OwnableUnauthorizedAccount(address account)',
+  'error Unauthorized()',
+  'error EnforcedPause()',
+  'error ERC20ExceededCap(uint256 supply, uint256 cap)',
+  'error ERC20InsufficientAllowance(address spender, uint256 allowance, uint256 needed)',
+  'error ERC20InsufficientBalance(address sender, uint256 balance, uint256 needed)',
+  'error ERC20InvalidReceiver(address receiver)',
+  'error ERC20InvalidSender(address sender)',
+  'error IXERC20_NotHighEnoughLimits()',
+]);
 
 /** Control characters, line separators, and those that reorder or hide text. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
@@ -137,7 +161,8 @@ function explainRevert(data: Hex, abi: Abi): MallardError {
   const refused = (text: string, remedy = 'Nothing was sent.', contractError?: string) =>
     new MallardError('refused', text, remedy, { data, ...(contractError && { contractError }) });
   try {
-    const { errorName, args } = decodeErrorResult({ abi, data });
+    const known: Abi = [...abi, ...TOKEN_ERRORS];
+    const { errorName, args } = decodeErrorResult({ abi: known, data });
     if (errorName === 'Error') return refused(`The call reverted: “${printable(String(args?.[0]))}”`);
     const [text, remedy] = SENTENCES[errorName] ?? [
       `The call reverted: ${errorName}(${printable(args?.join(', ') ?? '')}).`,

@@ -288,10 +288,11 @@ export function reasonOf({ error, reason, destinationFamily, transfer }: Message
   const onAlgorand = transfer ? 'The bridge' : 'The Inbox or the recipient';
   const author = destinationFamily === 'algorand' ? onAlgorand : transfer?.route ? 'The token' : 'The recipient';
   // Whoever wrote the recipient chooses these words. They are plain ASCII, so that they can't end the quotes.
-  if (error?.name === 'Error') return `${author} says: “${error.text.replace(/^it says: /, '')}”.`;
+  // The node's introduction ends at the first colon.
+  if (error?.name === 'Error') return `${author} says: “${error.text.replace(/^[^:]*: /, '')}”.`;
   // The node's text names the source by its ID, which adds nothing on the transfer's page.
   if (transfer?.route && error?.name === 'AboveLimit') return 'The route’s rate limit could not pay it within seven days.';
-  return sentence(error?.text ?? reason ?? 'Its recipient gave no reason');
+  return sentence(error?.text ?? reason ?? (transfer ? 'No reason was given' : 'Its recipient gave no reason'));
 }
 
 /** The stages of a message's life, for those who want to know it exactly. */

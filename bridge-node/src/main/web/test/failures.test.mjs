@@ -328,7 +328,7 @@ test('a bridge with Algorand opens on the explorer, and uses Algorand’s notati
 });
 
 test('a failure on Algorand does not blame the recipient, and names the claim that a long payload needs', async () => {
-  const error = { name: 'Error', text: 'it says: the payload is too long', data: '0x' };
+  const error = { name: 'Error', text: 'the application failed with: the payload is too long', data: '0x' };
   for (const needsClaim of [false, true]) {
     const page = await openPage(browser, node.url);
     await showAlgorand(page, node.url, { state: 'failed', outcome: 'failed', wantsReceipt: true, error, isReportedByClaim: needsClaim });
@@ -376,7 +376,7 @@ test('an open page follows the claim of a cancelled payout', async () => {
 });
 
 test('an oversized transfer to Algorand names its claim, and is not shown as refunded', async () => {
-  const error = { name: 'Error', text: 'it says: the payload is too long', data: '0x' };
+  const error = { name: 'Error', text: 'the application failed with: the payload is too long', data: '0x' };
   const account = `0x${'7'.repeat(40)}`;
   const token = { homeChain: 31338, homeToken: account };
   const transfer = { token, amount: '1', sender: account, recipient: account, refundTo: account };

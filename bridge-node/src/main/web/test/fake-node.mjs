@@ -452,21 +452,21 @@ export async function startFakeNode({ port = 0, history, hasRoutes = false } = {
       const token = { homeChain: home.chain, homeToken: home.address };
       const transfer = { token, amount: `${13n * 10n ** 18n}`, sender: me, recipient, refundTo: me, hasCall: false };
       const message = send(chains[0], chains[1], transfer, keccak256('0xf0'), 10_000);
-      message.error = { name: 'Error', text: 'it says: Mallard has moved your account' };
+      message.error = { name: 'Error', text: 'the contract reverted with: Mallard has moved your account' };
       detailed.set(message.id, { transferSender: recipient });
       return { id: message.id, recipient, transaction: message.sourceTransaction };
     },
     /** A retryable message to a contract, which has failed. */
     sendFailing(ageMillis) {
       const message = send(chains[0], chains[1], undefined, keccak256(numberToHex(messages.length)), ageMillis);
-      const error = { name: 'Error', text: 'it says: closed', data: '0x08c379a0' };
+      const error = { name: 'Error', text: 'the contract reverted with: closed', data: '0x08c379a0' };
       const parties = { sender: me, recipient: address(0x900 + messages.length) };
       return Object.assign(message, parties, { isSystem: false, wantsReceipt: false, isRetryable: true, error });
     },
     /** A message that the gateway has accepted, and stores until `repair`. */
     sendStored() {
       const message = send(chains[0], chains[1], undefined, keccak256(numberToHex(messages.length)), 10_000);
-      const gatewayFailure = { entryHash: zeroHash, name: 'Error', text: 'it says: <b>closed</b>', data: '0x08c379a0' };
+      const gatewayFailure = { entryHash: zeroHash, name: 'Error', text: 'the contract reverted with: <b>closed</b>', data: '0x08c379a0' };
       detailed.set(message.id, { gatewayFailure });
       Object.assign(message, { sender: me, recipient: address(chains[1].id), isSystem: false });
       return { id: message.id, repair: () => detailed.delete(message.id) };

@@ -106,7 +106,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
       if (own.isCancelled || whole === 13n || whole === 14n) {
         const error = own.isCancelled
           ? { name: 'Cancelled', text: 'it was cancelled' }
-          : { name: 'Error', text: 'it says: blocked' };
+          : { name: 'Error', text: 'the contract reverted with: blocked' };
         const ending = own.isCancelled ? { status: 'cancelled' } : { status: 'failed', outcome: 'failed' };
         const waits =
           own.claim === 'delayed' && !own.isCancelled ? { why: 'pause', ...payoutAt(here) } : undefined;

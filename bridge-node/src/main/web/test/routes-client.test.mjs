@@ -208,6 +208,20 @@ test('a payout is released at its route, and not before the verifier has confirm
   await assert.rejects(mallard.release(waiting), { message: /paid out already/ });
 });
 
+test('the errors of common tokens are explained, although no route declares them', async () => {
+  const { id, confirm } = node.routes.sendEarlier(2000, ME);
+  confirm();
+  for (const [data, contractError, message] of [
+    [`0xe2517d3f${'00'.repeat(64)}`, 'AccessControlUnauthorizedAccount', /lacks a role/],
+    ['0xd93c0665', 'EnforcedPause', /token is paused/],
+    ['0x0b6842aa', 'IXERC20_NotHighEnoughLimits', /limit for minting or burning/],
+  ]) {
+    const revert = () => Promise.reject(Object.assign(new Error('execution reverted'), { code: 3, data }));
+    const mallard = await connect({ eth_estimateGas: revert, eth_sendTransaction: revert });
+    await assert.rejects(mallard.release(mallard.message(id)), { contractError, message });
+  }
+});
+
 test('a payout that the token refuses is cancelled, and one that it accepts is paid', async () => {
   const mallard = await connect();
   const message = earlier(mallard, 3000);

@@ -145,9 +145,15 @@ final class ChangeWatch {
                   .orElse("none")));
     }
     report.routes().stream()
-        .filter(route -> route.chain().equals(chain.id()))
+        .filter(route -> route.chain().equals(chain.id()) && usesConnection(route, report))
         .forEach(route -> settings.addAll(settings(route, chain)));
     return settings;
+  }
+
+  /** An audit reports all routes that its chains list, also those that link only other chains. */
+  private static boolean usesConnection(RouteReport route, AuditReport report) {
+    return route.links().stream()
+        .anyMatch(link -> report.chains().stream().anyMatch(end -> end.id().equals(link.chain())));
   }
 
   private static List<Setting> settings(RouteReport route, AuditReport.Chain chain) {

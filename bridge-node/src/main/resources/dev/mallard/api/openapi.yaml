@@ -1032,8 +1032,8 @@ components:
               type: string
               description: |
                 The name of the Solidity error, such as `CallNotTaken`. It is `Error` for a revert string, the selector
-                (`0x` and eight hex digits) for an error that Mallard's contracts do not define, and `NoReasonGiven` for
-                empty revert data.
+                (`0x` and eight hex digits) for an error that neither Mallard's contracts nor common tokens define, and
+                `NoReasonGiven` for empty revert data.
             text: { type: string, description: "A sentence, the same as `reason`." }
             data:
               type: string

@@ -367,20 +367,19 @@ public final class TransactionOptions extends CommandSupport {
     String balance = currency.balance(estimate.balance());
     out.println("On " + chainLabel(estimate.chain()) + ", account " + estimate.payer() + " will");
     plan.descriptions().forEach(step -> out.println("  - " + step));
-    out.println(
-        "  It pays "
-            + (sends ? sent + ", plus " : "")
-            + (estimate.fees().signum() == 0 ? "no network costs" : fees + " in " + costs)
-            + "; it has "
-            + balance
-            + ".");
+    String paid = sends ? sent : "no network costs";
+    String needed = "the " + sent + " that it sends";
+    if (estimate.fees().signum() != 0) {
+      paid = (sends ? sent + ", plus " : "") + fees + " in " + costs;
+      needed = fees + " for " + costs + (sends ? ", plus " + needed : "");
+    }
+    out.println("  It pays " + paid + "; it has " + balance + ".");
     plan.permanentEffects()
         .forEach(effect -> out.println("  Permanent: " + Printable.of(effect) + "."));
     if (estimate.balance().compareTo(estimate.cost()) < 0) {
       throw new IOException(
           ("account " + estimate.payer() + " on " + chainLabel(estimate.chain()))
-              + (" has " + balance + " and needs " + fees + " for " + costs)
-              + (sends ? ", plus the " + sent + " that it sends" : "")
+              + (" has " + balance + " and needs " + needed)
               + ": fund it with `mallard key send`");
     }
   }

@@ -154,7 +154,9 @@ public final class AlgorandFamily implements Family {
   public BridgeGuide.Revert explain(Bytes data) {
     // An application gives its reason as plain text.
     return new BridgeGuide.Revert(
-        "Error", "it says: " + Printable.of(new String(data.toArray(), StandardCharsets.US_ASCII)));
+        "Error",
+        "the application failed with: "
+            + Printable.of(new String(data.toArray(), StandardCharsets.US_ASCII)));
   }
 
   @Override

@@ -66,6 +66,17 @@ final class AmountFormatsTest {
   }
 
   @Test
+  void aPlanWithoutNetworkCostsNamesOnlyTheAmount() {
+    StringWriter out = new StringWriter();
+    Plan plan = shown("pay", new Plan.Estimate("1", "0xa1", wei("0.1"), wei("0"), wei("0"), ETH));
+    String error =
+        assertThrows(IOException.class, () -> TransactionOptions.show(plan, new PrintWriter(out)))
+            .getMessage();
+    assertTrue(out.toString().contains("It pays 0.1 ETH; it has 0 ETH."), out::toString);
+    assertTrue(error.contains("has 0 ETH and needs the 0.1 ETH that it sends: fund"), error);
+  }
+
+  @Test
   void aPlanNeedsTheAmountAndItsCosts() throws IOException {
     assertEquals(2, show("1200", "1200.001231").size());
     String error = assertThrows(IOException.class, () -> show("1200", "1200.00123")).getMessage();

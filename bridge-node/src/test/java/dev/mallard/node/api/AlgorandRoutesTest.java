@@ -171,7 +171,7 @@ final class AlgorandRoutesTest {
 
       assertTrue(incoming.getBoolean("isFinal"));
       assertFalse(incoming.containsKey("isRetryable"));
-      assertEquals("it says: closed", incoming.getString("reason"));
+      assertEquals("the application failed with: closed", incoming.getString("reason"));
       assertTrue(rest.json("/v1/messages/1-2-1").getBoolean("isRetryable"));
     }
   }

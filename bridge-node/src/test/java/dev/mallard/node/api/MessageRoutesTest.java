@@ -174,8 +174,9 @@ final class MessageRoutesTest {
     addExecuted(1, Outcome.FAILED);
     JsonObject message = rest.json("/v1/messages/1-2-1");
     assertEquals("Error", message.getJsonObject("error").getString("name"));
-    assertEquals("it says: full", message.getJsonObject("error").getString("text"));
-    assertEquals("it says: full", message.getString("reason"));
+    assertEquals(
+        "the contract reverted with: full", message.getJsonObject("error").getString("text"));
+    assertEquals("the contract reverted with: full", message.getString("reason"));
   }
 
   /**

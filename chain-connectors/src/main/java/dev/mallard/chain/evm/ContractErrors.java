@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.web3j.abi.TypeReference;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.generated.Bytes32;
 
 /**
  * Decodes the revert data of the bridge's contracts, into an error name for operators or a sentence
@@ -40,8 +41,9 @@ public final class ContractErrors {
   }
 
   /**
-   * Returns a machine-readable identifier of the error: its name, its selector if no bridge
-   * contract declares it, or {@code NoReasonGiven} if the data is shorter than a selector.
+   * Returns a machine-readable identifier of the error: its name, its selector if neither a bridge
+   * contract nor a common token declares it, or {@code NoReasonGiven} if the data is shorter than a
+   * selector.
    */
   public String nameOf(byte[] data) {
     if (data.length < SELECTOR_BYTES) {
@@ -67,11 +69,11 @@ public final class ContractErrors {
     }
     String selector = HexFormat.of().formatHex(data, 0, SELECTOR_BYTES);
     if (KnownErrors.ERROR_STRING_SELECTOR.equals(selector)) {
-      return "it says: " + text(data);
+      return "the contract reverted with: " + text(data);
     }
     return KnownErrors.find(selector)
         .map(known -> sentence(known, data, nativeUnit))
-        .orElse("the recipient reverted with the unknown custom error 0x" + selector);
+        .orElse("the contract reverted with the unknown custom error 0x" + selector);
   }
 
   private static String sentence(KnownErrors.Known known, byte[] data, String nativeUnit) {
@@ -95,6 +97,9 @@ public final class ContractErrors {
   private static String argument(TypeReference<?> type, byte[] data, int from) {
     if (data.length < from + WORD_BYTES) {
       return "?";
+    }
+    if (type.getType().equals(Bytes32.class)) {
+      return "0x" + HexFormat.of().formatHex(data, from, from + WORD_BYTES);
     }
     return type.getType().equals(Address.class)
         ? BridgeAddress.of(data, from + WORD_BYTES - BridgeAddress.ADDRESS_BYTES).toHex()

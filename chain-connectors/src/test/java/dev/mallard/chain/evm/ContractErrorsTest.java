@@ -23,8 +23,11 @@ import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.CustomErrorEncoder;
 import org.web3j.abi.datatypes.CustomError;
+import org.web3j.crypto.Hash;
 
 final class ContractErrorsTest {
   private static final String FORTY_TWO = "0".repeat(62) + "2a";
@@ -186,15 +189,52 @@ final class ContractErrorsTest {
         "the bond is locked until a time that is not known yet", explain(held, "f".repeat(64)));
   }
 
+  @Test
+  void aMissingRoleIsNamed() {
+    String account = "ab".repeat(20);
+    assertEquals(
+        "0x" + account + " lacks the role 0x" + FORTY_TWO + " in the contract that it calls",
+        explain("e2517d3f", "0".repeat(24), account, FORTY_TWO));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "AccessManagedUnauthorized(address)",
+        "OwnableUnauthorizedAccount(address)",
+        "Unauthorized()",
+        "EnforcedPause()",
+        "ERC20ExceededCap(uint256,uint256)",
+        "ERC20InvalidApprover(address)",
+        "ERC20InvalidReceiver(address)",
+        "ERC20InvalidSender(address)",
+        "ERC20InvalidSpender(address)",
+        "IXERC20_NotHighEnoughLimits()",
+        "IXERC20_LimitsTooHigh()",
+        "IXERC20_NotFactory()",
+        "NoReasonGiven()"
+      })
+  void commonTokenErrorsAreExplainedWithoutBlamingTheRecipient(String signature) {
+    String selector = Hash.sha3String(signature).substring(2, 10);
+    assertEquals(
+        signature.substring(0, signature.indexOf('(')),
+        errors.nameOf(HexFormat.of().parseHex(selector)));
+    String sentence = explain(selector, FORTY_TWO, FORTY_TWO);
+    assertTrue(sentence.contains(" "), sentence);
+    assertFalse(sentence.contains("recipient"), sentence);
+  }
+
   /** A recipient chooses its revert reason freely, and the text ends up in terminals and logs. */
   @Test
   void untrustedRevertTextIsTruncatedAndPrintable() {
     String text = "08c379a0" + "0".repeat(62) + "20";
-    assertEquals("it says: no?[1m", explain(text, "0".repeat(63) + "6", "6e6f1b5b316d", "ffff"));
-    assertEquals(209, explain(text, "f".repeat(64), "41".repeat(5000)).length());
-    assertEquals("it says: ?", explain(text));
+    assertEquals(
+        "the contract reverted with: no?[1m",
+        explain(text, "0".repeat(63) + "6", "6e6f1b5b316d", "ffff"));
+    assertEquals(228, explain(text, "f".repeat(64), "41".repeat(5000)).length());
+    assertEquals("the contract reverted with: ?", explain(text));
     assertEquals("no reason was given", explain("0102"));
     assertEquals(
-        "the recipient reverted with the unknown custom error 0x01020304", explain("01020304"));
+        "the contract reverted with the unknown custom error 0x01020304", explain("01020304"));
   }
 }

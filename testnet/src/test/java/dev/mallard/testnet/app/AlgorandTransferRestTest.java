@@ -113,7 +113,7 @@ final class AlgorandTransferRestTest {
         "/outcome='failed'",
         "/transfer/hasCall=false",
         display("recipient", holder),
-        "/reason='it says: the recipient has not opted in'");
+        "/reason='the application failed with: the recipient has not opted in'");
 
     for (NodeApi node : bridge.nodes) {
       for (String route : List.of("/v1/transfers", "/v1/messages/search")) {

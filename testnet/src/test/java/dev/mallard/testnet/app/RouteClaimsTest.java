@@ -102,7 +102,7 @@ final class RouteClaimsTest {
     awaitStatus(id, "payout-delayed");
     String route = destination.contract().address().toHex();
     assertContains(read("release", "--list"), "Payout " + id, "1 RT", "to " + BOB.toHex(), route);
-    assertContains(asHolder("claim", id), "cannot be released");
+    assertContains(refusedClaim(id, folder), "cannot be released", "mallard claim " + id);
     node.awaitStatus(id, "delivered"); // A node without the listing sees a plain message.
     assertContains(
         read("message", id, "--json", "--node", "http://127.0.0.1:" + node.apiPort),
@@ -134,7 +134,8 @@ final class RouteClaimsTest {
   }
 
   @Test
-  void aCancelledPayoutAndItsCancelledRefundAreClaimedWithoutAnId() throws IOException {
+  void aCancelledPayoutAndItsCancelledRefundAreClaimedWithoutAnId(@TempDir Path folder)
+      throws IOException {
     link(RouteMode.ERC7802, CAPACITY);
     setPaused(destination, source, true);
     String id = send();
@@ -145,6 +146,7 @@ final class RouteClaimsTest {
 
     asHolder("claim");
     await(id, "refund: delayed");
+    assertContains(refusedClaim(id, folder), "cannot be released", "mallard claim " + id);
     source.send(ZERO, source.wrapper().cancel(ONE));
     assertContains(asHolder("claim"), "reject " + id);
     await(id, "refund: delayed");
@@ -241,11 +243,12 @@ final class RouteClaimsTest {
   }
 
   @Test
-  void noRejectionIsPaidForWhileTheSourceWouldRefuseTheRefund() throws IOException {
+  void noRejectionIsPaidForWhileTheSourceWouldRefuseTheRefund(@TempDir Path folder)
+      throws IOException {
     String id = failedTransfer();
     BigInteger remote = destination.chain().number();
     source.send(ZERO, source.wrapper().setLimit(remote, ZERO, ZERO));
-    String refused = asHolder("claim", id);
+    String refused = refusedClaim(id, folder);
     assertContains(refused, "rate limit", "issuer");
     assertFalse(refused.contains("reject " + id), refused);
 
@@ -439,6 +442,11 @@ final class RouteClaimsTest {
 
   private static String read(Object... arguments) {
     return TestCli.run(ChainNetwork.words(withChains(arguments)));
+  }
+
+  private static String refusedClaim(String id, Path folder) throws IOException {
+    String key = TestCli.account(folder, "holder", 0);
+    return TestCli.runFailing(ChainNetwork.words(withChains("claim", id, "--key", key, "--yes")));
   }
 
   private static String asHolder(Object... arguments) {

@@ -5,6 +5,7 @@ import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -308,7 +309,7 @@ final class RouteCommandsTest {
   @Test
   void aGuardianPausesAndCancelsAndOnlyTheIssuerResumes() throws Exception {
     asIssuer(NATIVE_ROUTE + " --limit 0 --verifier " + address(OTHER))
-        .expect(0, "Every chain of the route has a verifier");
+        .expect(0, "Every chain of the route has a verifier", "release-budget");
     String first = bridge.sendByRoute(tokens(1));
     bridge.sendByRoute(tokens(2));
     bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
@@ -338,15 +339,22 @@ final class RouteCommandsTest {
   }
 
   @Test
-  void resumingIsRefusedAfterAForgery() throws Exception {
+  void aForgeryIsReportedAndKeepsARoutePaused() throws Exception {
     asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
+    asIssuer(SALE).expect(0);
     asIssuer("route pause").expect(0);
     try (RecoveryChain source = new RecoveryChain(bridge.a.file());
         RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
       Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
       forger.deliver(List.of(forger.noOpMessage(1)), 1);
     }
-    asIssuer("route resume").expect(1, "may be forged");
+    String sign = "stream 71-72 may be forged: the Inbox accepted 1 entry, but the Outbox sent 0";
+    assertAll(
+        () -> read("route status").expect(1, "Route CN: broken", sign),
+        () -> read("gas-pool status").expect(1, sign),
+        () -> bridge.run("release 71-72-1").expect(1, "chain 72 has accepted", "a forgery"),
+        () -> bridge.run("release 71-72-2").expect(1, "check the ID"));
+    asIssuer("route resume").expect(1, sign);
     asIssuer("route resume --despite-forgery").expect(0, "done: resume");
   }
 

@@ -184,6 +184,7 @@ final class RouteQuoteTest {
     BigInteger failing = TEN.add(BigInteger.valueOf(Duration.ofDays(7).toSeconds()));
     Quote longest = quote(lock, mint, failing.subtract(ONE));
     assertEquals(List.of("limit"), codes(longest));
+    assertContains(longest.warnings().getFirst().text(), "a node or any account must release it");
     assertEquals(Duration.ofDays(7).toSeconds() - 1, longest.limitSeconds());
     assertEquals(Optional.empty(), arrive(lock, mint, failing.subtract(ONE)));
     assertFatal(quote(lock, mint, failing), "limit-exceeded", "seven days");
@@ -196,6 +197,7 @@ final class RouteQuoteTest {
     assertEquals(List.of("awaits-verifier", "refund-limit"), codes(verified));
     assertTrue(verified.route().orElseThrow().awaitsVerifier());
     assertEquals(0, verified.limitSeconds());
+    assertContains(verified.warnings().getFirst().text(), "a node or any account must release it");
     nameVerifier(lock);
     assertEquals(List.of("awaits-verifier"), codes(quote(lock, mint, ETHER.shiftLeft(1))));
 

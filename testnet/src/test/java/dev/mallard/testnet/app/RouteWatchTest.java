@@ -355,7 +355,9 @@ final class RouteWatchTest {
     pollAfter(Duration.ofSeconds(1));
 
     new ListingFile(pathOf(A)).write(ListedApplications.NONE.withRoute(address(lock)));
-    new ListingFile(pathOf(B)).write(ListedApplications.NONE.withRoute(address(mint)));
+    BridgeAddress unlinked = address(net.deploy(B, RouteMode.ERC7802, 18));
+    new ListingFile(pathOf(B))
+        .write(ListedApplications.NONE.withRoute(address(mint)).withRoute(unlinked));
     pollAfter(Duration.ofSeconds(1));
     assertFalse(isConfirmed(mint, 1), "the file has not settled");
     pollAfter(Duration.ofSeconds(10));
@@ -363,6 +365,7 @@ final class RouteWatchTest {
     assertTrue(isConfirmed(mint, 1));
     TestCli.assertContains(alerts.get("change"), "the verifier of route " + address(mint).toHex());
     assertEquals(Set.of("change"), alerts.keySet(), alerts::toString);
+    assertFalse(alerts.toString().contains(unlinked.toHex()), alerts::toString);
 
     net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
     pollAfter(Duration.ofSeconds(1));

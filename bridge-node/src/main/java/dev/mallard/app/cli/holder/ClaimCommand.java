@@ -28,6 +28,10 @@ import picocli.CommandLine.Parameters;
       "For a token route, request the refund of a transfer that has failed or was cancelled.",
       "With the ID of a message that Algorand has cancelled, run its sender's callback.",
       "Any account may pay the gas; tokens go only to the transfer's own accounts."
+    },
+    footer = {
+      "",
+      "Exits with 1 if a contract refuses the named transfer's payout or refund for now, or if a chain fails."
     })
 public final class ClaimCommand extends BaseCommand {
 
@@ -58,7 +62,7 @@ public final class ClaimCommand extends BaseCommand {
         println("Entries in flight may still create one:  mallard deliver " + last);
       }
     }
-    return collect(found);
+    return collect(found, id);
   }
 
   /**
@@ -66,11 +70,18 @@ public final class ClaimCommand extends BaseCommand {
    * others cannot, and returns the exit code. After a failure it continues with the next item,
    * unless a transaction was sent and remains unconfirmed.
    */
-  private int collect(List<Claimable> found) throws IOException {
+  private int collect(List<Claimable> found, Optional<MessageId> named) throws IOException {
     int code = ExitCode.OK;
     for (Claimable owed : found) {
       switch (owed) {
         case Claimable.Blocked left -> println(left.why());
+        case Claimable.Refused refused -> {
+          println(refused.why());
+          if (named.isPresent()) {
+            println("Once that is resolved, repeat:  mallard claim " + named.get());
+            code = ExitCode.FAILED;
+          }
+        }
         case Claimable.Unknown unknown -> {
           err().println("mallard: " + unknown.why());
           code = ExitCode.FAILED;

@@ -9,6 +9,7 @@ import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.InboxPlanner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.deliver.SelfDelivery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.keys.AccountKey;
@@ -56,7 +57,8 @@ public final class DeliverCommand extends BaseCommand {
     boolean wasDone = chain.inbox().isSettledUpTo(id);
     if (!wasDone) {
       if (source.isPresent() && isUnsent(id, source.get())) {
-        throw new IOException("message " + id + " has not been sent: check the ID");
+        long accepted = chain.inbox().stream(id.stream().source()).accepted().last();
+        throw new IOException(ClaimText.unsent(id, id.index() <= accepted));
       }
       if (nodes.isEmpty()) {
         throw new IOException("name a node of either chain with --node URL");

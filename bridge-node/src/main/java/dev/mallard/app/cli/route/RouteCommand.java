@@ -12,12 +12,9 @@ import dev.mallard.bridge.evm.issuer.RouteEnd;
 import dev.mallard.bridge.evm.issuer.RouteRequest;
 import dev.mallard.bridge.evm.issuer.RouteSearch;
 import dev.mallard.bridge.family.chain.ListedApplications;
-import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Refusal;
-import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
-import dev.mallard.bridge.flow.connect.Comparison;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
@@ -205,19 +202,10 @@ public final class RouteCommand extends CommandGroup {
               + remote
               + " were not checked for a forgery: give that chain's file");
     } else if (!acceptsForgery) {
-      for (Finding finding :
-          Comparison.compareAccumulators(chains.deployment(remote), chains.deployment(end.id()))) {
-        if (finding.severity() == Severity.ERROR) {
-          throw new Refusal(
-              ("nothing was resumed, because "
-                      + finding.title()
-                      + " may be forged: "
-                      + finding.detail())
-                  + "; see `mallard recover status`, or add --despite-forgery");
-        }
-        if (finding.severity() == Severity.WARNING) {
-          warn(finding.title() + ": " + finding.detail());
-        }
+      Optional<String> sign = chains.forgerySign(end.id(), remote, this::warn);
+      if (sign.isPresent()) {
+        throw new Refusal(
+            "nothing was resumed, because " + sign.get() + ", or add --despite-forgery");
       }
     }
     int waiting = end.contract().payoutsOf(Payout.Selection.from(remote)).size();

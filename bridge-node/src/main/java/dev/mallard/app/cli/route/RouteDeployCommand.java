@@ -232,7 +232,10 @@ final class RouteDeployCommand extends BaseCommand {
           "  mallard route list "
               + Eip55.checksummed(route.ends().getFirst().address())
               + " --at "
-              + route.ends().getFirst().id());
+              + route.ends().getFirst().id(),
+          "A payout that has waited for the limit or the verifier still needs a release, which costs gas.",
+          "Ask a node operator of each chain to list the route and to set routine.release-budget.",
+          "Otherwise such a payout waits until an account with gas on that chain runs `mallard release`.");
     }
   }
 

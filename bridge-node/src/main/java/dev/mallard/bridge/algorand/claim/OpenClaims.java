@@ -229,7 +229,7 @@ public final class OpenClaims {
   private void add(MessageId id, Optional<String> obstacle, Plan plan, List<String> next) {
     found.add(
         obstacle.isPresent()
-            ? new Claimable.Blocked(
+            ? new Claimable.Refused(
                 "The claim for "
                     + id
                     + " on "

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The EVM chains whose files a command has. Not thread-safe. */
 public final class KnownChains {
@@ -88,6 +89,29 @@ public final class KnownChains {
       connections.put(Set.of(one, other), isConnected);
     }
     return isConnected;
+  }
+
+  /**
+   * Compares the entries that a chain has accepted with those that their source has sent.
+   *
+   * @param onWarning receives the reason if they cannot be compared
+   * @return a clause that describes the sign of a forgery, if there is one
+   */
+  public Optional<String> forgerySign(RsmId chain, RsmId source, Consumer<String> onWarning)
+      throws IOException {
+    for (Finding finding : Comparison.compareAccumulators(deployment(source), deployment(chain))) {
+      if (finding.severity() == Severity.ERROR) {
+        return Optional.of(
+            finding.title()
+                + " may be forged: "
+                + finding.detail()
+                + "; see `mallard recover status`");
+      }
+      if (finding.severity() == Severity.WARNING) {
+        onWarning.accept(finding.title() + ": " + finding.detail());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns why a chain accepts no message from another, if that is an expired validator set. */

@@ -78,6 +78,7 @@ public record PoolReport(
       }
       try {
         PoolEnd other = verifiedPeer(chains, pool, remote, peer.getValue());
+        chains.forgerySign(pool.id(), remote, warnings::add).ifPresent(problems::add);
         checkSale(chains, pool, other, problems, warnings);
         checkPayouts(pool, other, findings);
       } catch (Refusal wrong) {

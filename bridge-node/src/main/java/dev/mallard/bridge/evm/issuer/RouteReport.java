@@ -238,6 +238,9 @@ public record RouteReport(
       chains.expiredSet(end.id(), remote).ifPresent(problems::add);
     }
     for (RouteEnd peer : route.ends()) {
+      if (end.names(peer) && chains.verifyConnection(end.id(), peer.id())) {
+        chains.forgerySign(end.id(), peer.id(), warnings::add).ifPresent(problems::add);
+      }
       if (peer.id().value() <= end.id().value()) {
         continue;
       }

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.bridge.evm.client.SentSearch.Sent;
+import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.message.ClaimState;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -26,7 +27,7 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
   public static CancelledMessage read(MessageId id, DeployedChain source) throws IOException {
     BigInteger remote = BigInteger.valueOf(id.stream().destination().value());
     if (id.index() > new SentSearch(source, remote).count()) {
-      throw new IOException("message " + id + " has not been sent: check the ID");
+      throw new IOException(ClaimText.unsent(id, /* isAccepted= */ false));
     }
     Sent sent = new SentSearch(source, remote).require(id.index());
     Hash32 hash = sent.hash();

@@ -11,6 +11,7 @@ import dev.mallard.bridge.family.TokenBridgePort;
 import dev.mallard.bridge.family.TokenPlanner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.family.model.claim.EntryLog;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
@@ -114,7 +115,7 @@ public final class ClaimChains {
     TokenPlanner chain = planner(payout.chain()).tokenBridge();
     Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
     return obstacle.isPresent()
-        ? new Claimable.Blocked(
+        ? new Claimable.Refused(
             payout.describeObstacle(file(payout.chain()).label(), obstacle.get()))
         : new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
   }
@@ -168,7 +169,16 @@ public final class ClaimChains {
 
   void requireSent(MessageId id) throws IOException {
     if (id.index() > sent(id.stream())) {
-      throw new IOException("message " + id + " has not been sent: check the ID");
+      throw new IOException(ClaimText.unsent(id, isAccepted(id)));
+    }
+  }
+
+  /** An unreachable destination must not hide that the source has not sent the message. */
+  private boolean isAccepted(MessageId id) {
+    try {
+      return id.index() <= received(id.stream()).accepted().last();
+    } catch (IOException unreachable) {
+      return false;
     }
   }
 

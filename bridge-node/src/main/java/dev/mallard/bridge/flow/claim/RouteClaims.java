@@ -96,7 +96,7 @@ record RouteClaims(ClaimChains chains) {
   private Claimable reject(RoutedTransfer routed, Optional<Plan> before) throws IOException {
     String source = routed.pair().source().chain().label();
     if (routed.pair().refusesRefund(routed.transfer().amount())) {
-      return new Claimable.Blocked(
+      return new Claimable.Refused(
           ("The refund of " + routed.id() + " would fail: the route's rate limit on " + source)
               + " cannot pay it within seven days. Ask the route's issuer to raise the limit.");
     }
@@ -106,7 +106,7 @@ record RouteClaims(ClaimChains chains) {
           destination(routed)
               .reject(routed.pair().destination().route().address(), routed.transfer());
     } catch (Refusal refused) {
-      return new Claimable.Blocked(
+      return new Claimable.Refused(
           "The refund of " + routed.id() + " cannot be requested: " + refused.getMessage() + ".");
     }
     List<String> next = new ArrayList<>();

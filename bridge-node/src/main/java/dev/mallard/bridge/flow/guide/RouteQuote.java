@@ -28,6 +28,9 @@ import java.util.Optional;
  * @param limitSeconds how long the rate limit would delay the payout
  */
 record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) {
+  private static final String NEEDS_RELEASE =
+      " After that, a node or any account must release it, which costs gas there.";
+
   /**
    * Reads both contracts' roles, and the source's limit.
    *
@@ -61,8 +64,10 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
       warnings.add(exceeded(to, received, limit));
     } else if (received.compareTo(room) > 0) {
       delay = limit.orElseThrow().delaySeconds(received);
+      Warning over =
+          TransferQuote.overLimit(to.chain().id(), limit.get(), received, /* isCall= */ false);
       warnings.add(
-          TransferQuote.overLimit(to.chain().id(), limit.get(), received, /* isCall= */ false));
+          new Warning(over.code(), over.text() + NEEDS_RELEASE, over.remedy(), over.isFatal()));
     }
     if (from.route().roles().verifier().isEmpty()
         && isAboveLimit(from.route().limit(to.chain().id()).map(LimitBucket::emptied), sent)) {
@@ -88,7 +93,8 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
         "awaits-verifier",
         "The payout would wait on "
             + to.chain().label()
-            + " until the route's verifier confirms it.",
+            + " until the route's verifier confirms it."
+            + NEEDS_RELEASE,
         "The verifier confirms once the source's block is final, unless it is offline."
             + (room.signum() == 0 || to.link().isPaused()
                 ? ""

@@ -19,6 +19,22 @@ public final class ClaimText {
         + " cancelled";
   }
 
+  /**
+   * Describes an ID that its source has not sent.
+   *
+   * @param isAccepted whether the destination's Inbox is known to have accepted that ID
+   */
+  public static String unsent(MessageId id, boolean isAccepted) {
+    String source = chainLabel(id.stream().source());
+    return isAccepted
+        ? (chainLabel(id.stream().destination()) + " has accepted message " + id)
+            + (", but "
+                + source
+                + " has not sent it. That is a sign of a forgery, unless the RPC of ")
+            + (source + " is behind: run `mallard audit`")
+        : "message " + id + " has not been sent: check the ID";
+  }
+
   public static String resend(MessageId entry) {
     return "confirm a refund to "
         + chainLabel(entry.stream().destination())

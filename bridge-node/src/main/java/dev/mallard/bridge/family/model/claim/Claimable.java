@@ -19,7 +19,7 @@ public sealed interface Claimable {
   record Due(Plan plan, Supplier<List<String>> nextSteps) implements Claimable {}
 
   /**
-   * A claim or payout that cannot be collected now.
+   * A claim or payout that has no step for the payer now, as when it is in flight or settled.
    *
    * @param why a sentence that gives the reason
    */
@@ -30,6 +30,13 @@ public sealed interface Claimable {
           "The next step for " + id + " is due, but " + ClaimText.missingAccount(chain) + ".");
     }
   }
+
+  /**
+   * A refund or payout that is owed, but whose next transaction a contract would refuse now.
+   *
+   * @param why a sentence that gives the reason
+   */
+  record Refused(String why) implements Claimable {}
 
   /**
    * A claim or payout that is due, but whose transactions the account cannot pay for.

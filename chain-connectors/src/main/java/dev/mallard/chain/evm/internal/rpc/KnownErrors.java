@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.web3j.abi.CustomErrorEncoder;
 import org.web3j.abi.TypeReference;
-import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.CustomError;
 import org.web3j.abi.datatypes.generated.Uint256;
 
@@ -113,7 +112,7 @@ public final class KnownErrors {
             + " retries");
     add(
         Inbox.NOREASONGIVEN_ERROR,
-        "the recipient gave no reason: it ran out of gas, or it has no such function");
+        "the contract gave no reason: it ran out of gas, or it has no such function");
     add(Inbox.ONLYADMIN_ERROR, "{0} is not the administrator");
     add(Inbox.SOURCEEXISTS_ERROR, "the Inbox already has a validator set of chain {0}");
     add(
@@ -403,10 +402,6 @@ public final class KnownErrors {
     add(TokenBridge.MALFORMEDTRANSFER_ERROR);
     add(TokenBridge.NAMETOOLONG_ERROR);
     add(TokenBridge.TOKENEXISTS_ERROR);
-    // A wrapped token inherits these from OpenZeppelin's ERC20.
-    for (String role : List.of("Approver", "Receiver", "Sender", "Spender")) {
-      add(new CustomError("ERC20Invalid" + role, List.of(TypeReference.create(Address.class))));
-    }
   }
 
   private static void applications() {

@@ -5,8 +5,15 @@ import static dev.mallard.chain.evm.internal.rpc.KnownErrors.add;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.RouteToken;
 import dev.mallard.contracts.TokenRoute;
+import java.util.List;
+import java.util.Locale;
+import org.web3j.abi.TypeReference;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.CustomError;
+import org.web3j.abi.datatypes.generated.Bytes32;
+import org.web3j.abi.datatypes.generated.Uint256;
 
-/** The errors that only token routes and gas pools have, for {@link KnownErrors}. */
+/** The errors of token routes, gas pools and issuers' own tokens, for {@link KnownErrors}. */
 final class RouteErrors {
   private RouteErrors() {}
 
@@ -14,6 +21,39 @@ final class RouteErrors {
     routeSetup();
     routeTransfers();
     gasPools();
+    tokens();
+  }
+
+  /** The errors of OpenZeppelin's contracts, of xERC20, and of common ERC-7802 tokens. */
+  private static void tokens() {
+    TypeReference<?> address = TypeReference.create(Address.class);
+    TypeReference<?> amount = TypeReference.create(Uint256.class);
+    add(
+        error("AccessControlUnauthorizedAccount", address, TypeReference.create(Bytes32.class)),
+        "{0} lacks the role {1} in the contract that it calls");
+    add(error("AccessManagedUnauthorized", address), "{0} is not authorized to make this call");
+    add(
+        error("OwnableUnauthorizedAccount", address),
+        "{0} does not own the contract that it calls");
+    add(error("Unauthorized"), "the caller is not authorized to make this call");
+    add(error("EnforcedPause"), "the token, or another contract that is called, is paused");
+    add(
+        error("ERC20ExceededCap", amount, amount),
+        "the token's supply would be {0} smallest units, above its cap of {1}");
+    for (String role : List.of("Approver", "Receiver", "Sender", "Spender")) {
+      add(
+          error("ERC20Invalid" + role, address),
+          "the token does not accept {0} as the " + role.toLowerCase(Locale.ROOT));
+    }
+    add(
+        error("IXERC20_NotHighEnoughLimits"),
+        "the amount exceeds what the xERC20 token currently lets the caller mint or burn");
+    add(error("IXERC20_LimitsTooHigh"), "the xERC20 token does not accept such high limits");
+    add(error("IXERC20_NotFactory"), "only the xERC20 token's factory may make this call");
+  }
+
+  private static CustomError error(String name, TypeReference<?>... parameters) {
+    return new CustomError(name, List.of(parameters));
   }
 
   private static void routeSetup() {
