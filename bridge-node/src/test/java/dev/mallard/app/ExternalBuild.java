@@ -21,6 +21,9 @@ final class ExternalBuild {
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   static final String VERSION = System.getProperty("mallard.version");
 
+  private static final Path USERS_REPOSITORY =
+      Path.of(System.getProperty("mallard.localRepository"));
+
   private static final String USER_POM =
       """
       <project xmlns="http://maven.apache.org/POM/4.0.0">
@@ -50,6 +53,7 @@ final class ExternalBuild {
 
   private final Path downloads;
   private final Path folder;
+  private final Path links;
 
   /**
    * Prepares to build in a folder.
@@ -60,6 +64,7 @@ final class ExternalBuild {
   ExternalBuild(String name, Path folder) {
     this.downloads = ROOT.resolve("bridge-node/target", name, "repository");
     this.folder = folder;
+    this.links = folder.resolve("links");
   }
 
   /** Returns the folder of the Maven repository that holds Mallard's libraries. */
@@ -79,7 +84,9 @@ final class ExternalBuild {
     Path pom = project.resolve("pom.xml");
     Files.writeString(pom, USER_POM.replace("ARTIFACT", artifact).replace("VERSION", VERSION));
     maven(pom, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath");
-    return Files.readString(project.resolve("class-path"));
+    // The links through which Maven found the user's jars are gone by now.
+    return Files.readString(project.resolve("class-path"))
+        .replace(links.toString(), USERS_REPOSITORY.toString());
   }
 
   /** Compiles and runs a program of one source file, and returns its output. */
@@ -110,7 +117,7 @@ final class ExternalBuild {
   private String maven(Path pom, String goal) throws IOException, InterruptedException {
     // Maven must not find the copies that it made in an earlier run.
     run("rm", "-rf", downloads.resolve("dev/mallard").toString());
-    Path links = usersRepositoryWithoutMallard();
+    linkUsersRepository();
     try {
       return run(
           ROOT.resolve("mvnw").toString(),
@@ -127,15 +134,13 @@ final class ExternalBuild {
     }
   }
 
-  /** Returns a folder of links to everything in the user's repository but {@code dev.mallard}. */
-  private Path usersRepositoryWithoutMallard() throws IOException {
-    Path user = Path.of(System.getProperty("mallard.localRepository"));
-    Path links = Files.createTempDirectory(folder, "links");
-    linkAllBut("dev", user, links);
-    if (Files.isDirectory(user.resolve("dev"))) {
-      linkAllBut("mallard", user.resolve("dev"), Files.createDirectory(links.resolve("dev")));
+  /** Makes links to everything in the user's repository but {@code dev.mallard}. */
+  private void linkUsersRepository() throws IOException {
+    linkAllBut("dev", USERS_REPOSITORY, Files.createDirectory(links));
+    Path dev = USERS_REPOSITORY.resolve("dev");
+    if (Files.isDirectory(dev)) {
+      linkAllBut("mallard", dev, Files.createDirectory(links.resolve("dev")));
     }
-    return links;
   }
 
   private static void linkAllBut(String name, Path source, Path links) throws IOException {
