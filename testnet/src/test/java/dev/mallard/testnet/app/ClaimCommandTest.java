@@ -341,7 +341,8 @@ final class ClaimCommandTest extends HolderTestBase {
     String others = bridge.transfer("--amount 3 --recipient " + address(OTHER));
     bridge.deliver(others).expect(0);
     bridge.run("claim").expect(0, "Payout 1 on chain 72 cannot be released");
-    bridge.run("claim " + others).expect(1, "cannot be released", "mallard claim " + others);
+    bridge.run("claim " + others).expect(0, "cannot be released");
+    bridge.run("release " + others).expect(1);
 
     chains.b.advanceTime(Duration.ofDays(7));
     bridge.run("claim").expect(0, "release payout 1");

@@ -119,7 +119,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     deliverNext(claim(arrival, "There is no open claim"));
     claim(arrival, arrival + " is refunded to " + EVM_HOLDER.toHex());
     deliverNext(claim(refund, "done: confirm a refund to chain 4160"));
-    claimRefused(refund, "the rate limit delays the payout until 20");
+    claim(refund, "the rate limit delays the payout until 20");
     tokens.limitOnAlgorand(ManualTokens.ALGO, false);
     claim(refund, "done: release payout " + refund);
 
@@ -148,7 +148,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     bridge.advanceTime(Duration.ofDays(32));
 
     for (MessageId id : List.of(failed, cancelled)) {
-      claimRefused(id, "is blocked: the validator set of chain 31337 expired at");
+      claim(id, "is blocked: the validator set of chain 31337 expired at");
     }
     cli.expect(0, "council call Outbox.announceReplacement 31337 --at 4160" + bridge.asAdmin);
     bridge.advanceTime(Duration.ofDays(1));
@@ -202,7 +202,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     String code = evm.code(contract);
     evm.node().order("anvil_setCode", contract, "0x60006000fd");
     deliverNext(deliver(0, etherTransfers.getLast()));
-    claimRefused(etherTransfers.getFirst(), "cannot be paid yet");
+    claim(etherTransfers.getFirst(), "cannot be paid yet");
     evm.node().order("anvil_setCode", contract, code);
 
     for (List<MessageId> ids : List.of(algoTransfers, etherTransfers)) {

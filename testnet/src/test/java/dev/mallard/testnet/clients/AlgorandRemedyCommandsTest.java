@@ -143,7 +143,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     forgeDelayedArrival();
     bridge.deliverToEvm();
     bridge.deliverToAlgorand();
-    claimRefused(unfunded, "the escrow or reserve for chain 31337 is too low");
+    claim(unfunded, "the escrow or reserve for chain 31337 is too low");
     cancelOnAlgorand(forged);
     assets.getLast().freeze(holder.address(), false);
 
@@ -250,7 +250,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     claim(toEvm, toEvm + " is refunded");
     deliverNext(claim(toAlgorand, "a claim opens on chain 4160"));
     bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
-    claimRefused(toAlgorand, "is blocked: the bridge is paused");
+    claim(toAlgorand, "is blocked: the bridge is paused");
     bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
     deliverNext(claim(toAlgorand, "done: confirm a refund", "a claim opens on chain 31337"));
     claim(toAlgorand, "The refund is a delayed payout");

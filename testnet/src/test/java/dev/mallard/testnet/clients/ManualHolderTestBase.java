@@ -71,10 +71,6 @@ abstract class ManualHolderTestBase extends ManualBridgeTestBase {
     return cli.expect(0, "claim " + id + asPayer, parts);
   }
 
-  void claimRefused(MessageId id, String reason) {
-    cli.expect(1, "claim " + id + asPayer, reason, "mallard claim " + id);
-  }
-
   void cancelOnAlgorand(MessageId id) {
     cli.expect(
         0,

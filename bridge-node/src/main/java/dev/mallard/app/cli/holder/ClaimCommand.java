@@ -31,7 +31,8 @@ import picocli.CommandLine.Parameters;
     },
     footer = {
       "",
-      "Exits with 1 if a contract refuses the named transfer's payout or refund for now, or if a chain fails."
+      "Exits with 1 if a chain fails, or if a token route refuses the named transfer's payout or refund for now.",
+      "A payout that still waits in the TokenBridge is no failure here, but is one for `mallard release ID`."
     })
 public final class ClaimCommand extends BaseCommand {
 

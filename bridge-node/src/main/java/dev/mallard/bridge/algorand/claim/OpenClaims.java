@@ -229,7 +229,7 @@ public final class OpenClaims {
   private void add(MessageId id, Optional<String> obstacle, Plan plan, List<String> next) {
     found.add(
         obstacle.isPresent()
-            ? new Claimable.Refused(
+            ? new Claimable.Blocked(
                 "The claim for "
                     + id
                     + " on "

@@ -65,7 +65,7 @@ final class Claim {
     String name = "The claim for " + sent.id() + " on " + deployment.file().label();
     if (ContractState.recoveryOf(deployment.inbox(), remote).isUnwinding()
         || callView(deployment.inbox().isVoid(remote, cause))) {
-      return new Claimable.Refused(
+      return new Claimable.Blocked(
           name
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
               + " again.");

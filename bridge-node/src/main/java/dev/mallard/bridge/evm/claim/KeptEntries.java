@@ -202,7 +202,7 @@ public record KeptEntries(WritableChain deployment) {
             receipt -> next.addAll(Claim.describeRefund(id, receipt)));
     return Optional.of(
         retry.obstacle().isPresent()
-            ? new Claimable.Refused(
+            ? new Claimable.Blocked(
                 "The refund of " + id + " cannot be paid yet: " + retry.obstacle().get() + ".")
             : new Claimable.Due(retry.plan(), () -> next));
   }

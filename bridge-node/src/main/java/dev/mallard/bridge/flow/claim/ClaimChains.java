@@ -114,10 +114,11 @@ public final class ClaimChains {
   Claimable release(Payout payout) throws IOException {
     TokenPlanner chain = planner(payout.chain()).tokenBridge();
     Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
-    return obstacle.isPresent()
-        ? new Claimable.Refused(
-            payout.describeObstacle(file(payout.chain()).label(), obstacle.get()))
-        : new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
+    if (obstacle.isEmpty()) {
+      return new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
+    }
+    String why = payout.describeObstacle(file(payout.chain()).label(), obstacle.get());
+    return payout.route().isPresent() ? new Claimable.Refused(why) : new Claimable.Blocked(why);
   }
 
   /** Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. */

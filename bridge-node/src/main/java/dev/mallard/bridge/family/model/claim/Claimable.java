@@ -19,7 +19,7 @@ public sealed interface Claimable {
   record Due(Plan plan, Supplier<List<String>> nextSteps) implements Claimable {}
 
   /**
-   * A claim or payout that has no step for the payer now, as when it is in flight or settled.
+   * A claim or payout that cannot be collected now.
    *
    * @param why a sentence that gives the reason
    */
@@ -32,7 +32,8 @@ public sealed interface Claimable {
   }
 
   /**
-   * A refund or payout that is owed, but whose next transaction a contract would refuse now.
+   * A token route's refund or payout whose next transaction the route would refuse now. The
+   * TokenBridge's are {@link Blocked} instead, because scripts rely on exit code 0 for them.
    *
    * @param why a sentence that gives the reason
    */
