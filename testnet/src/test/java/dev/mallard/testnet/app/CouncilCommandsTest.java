@@ -46,6 +46,11 @@ final class CouncilCommandsTest {
       assertTrue(runFailing(network, 0, "approve", "9").contains("there is no proposal 9"));
       council(network, 2, "approve", "1");
       assertTrue(council(network, 0, "show").contains("waits until"));
+      String repeated = council(network, 2, "approve", "1");
+      assertTrue(repeated.contains("Nothing was sent: this key has already approved"), repeated);
+      assertTrue(repeated.contains("State of proposal 1: waits until"), repeated);
+      String absent = council(network, 3, "approve", "1", "--not");
+      assertTrue(absent.contains("Nothing was sent: this key has no approval"), absent);
       network.advanceTime(0, Duration.ofSeconds(11));
       String ready = council(network, 0, "show");
       assertTrue(ready.contains("Inbox.setGuardian " + GUARDIAN) && ready.contains("ready"), ready);

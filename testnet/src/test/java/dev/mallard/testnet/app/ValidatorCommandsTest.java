@@ -81,7 +81,8 @@ final class ValidatorCommandsTest {
     String joined = run(late, "join", "--bond", "20", "--fund", "1");
     assertTrue(joined.contains("from the next epoch on, if that begins after"), joined);
     String young = status();
-    assertTrue(young.contains("It can't end now: the epoch cannot end before"), young);
+    assertTrue(
+        young.contains("It can't end now: the epoch reaches its minimum age only at"), young);
     assertTrue(young.contains("joins with 20, not before"), young);
     assertTrue(young.contains("25 %"), young);
     String left = run(first.getFirst(), "leave");
@@ -138,6 +139,17 @@ final class ValidatorCommandsTest {
     assertTrue(status().contains("joins with 30"), status());
     assertTrue(runFailing(node, "withdraw").contains("has not left"));
     assertTrue(runFailing(node(1), "leave").contains("is not a validator of chain"));
+  }
+
+  @Test
+  void topUpDoesNotAdviseStartingANodeThatValidates() throws IOException {
+    Path node = node(0);
+    String joined = run(node, "join", "--bond", "25");
+    assertTrue(joined.contains("then mallard run"), joined);
+    activate(1);
+    sendHeartbeat(node);
+    String toppedUp = run(node, "join", "--bond", "30");
+    assertFalse(toppedUp.contains("then mallard run"), toppedUp);
   }
 
   @Test

@@ -330,8 +330,9 @@ public final class CouncilCommand extends CommandGroup {
   }
 
   /** The transaction has succeeded, so a failure to describe it is only a warning. */
-  private void printExecuted(Deployment chain, CouncilClient council, long id) {
+  private void printOutcome(Deployment chain, CouncilClient council, long id) {
     try {
+      println("State of proposal " + id + ": " + state(council.proposal(id)) + ".");
       council
           .executedCall(id)
           .ifPresent(made -> printPauseEnd(chain, made.call(), made.arguments()));
@@ -464,7 +465,13 @@ public final class CouncilCommand extends CommandGroup {
           if (!isRefused) {
             council.verifyProposal(id, calls(chain, at, evidence));
           }
-          return council.planApproval(wallet, id, !isRefused);
+          Plan vote = council.planApproval(wallet, id, !isRefused);
+          if (vote.remaining().descriptions().isEmpty()) {
+            println(
+                "Nothing was sent: this key has "
+                    + (isRefused ? "no approval to withdraw." : "already approved the proposal."));
+          }
+          return vote;
         });
   }
 
@@ -485,7 +492,7 @@ public final class CouncilCommand extends CommandGroup {
     Plan plan = action.plan(chain, council, wallet);
     TransactionOptions.Result end = options.executeLast(plan);
     if (end.isDone()) {
-      proposal.ifPresent(id -> printExecuted(deployment, council, id));
+      proposal.ifPresent(id -> printOutcome(deployment, council, id));
       println("Follow the proposal with `mallard council show`.");
     }
     return end.exitCode();

@@ -271,10 +271,12 @@ public final class ValidatorCommand extends CommandGroup {
     if (result.isDone()) {
       EpochOutlook outlook = context.outlook();
       context.advice(outlook).forEach(this::println);
-      if (outlook.member(subject).orElseThrow().isListed()) {
-        println(
-            context.describeBalance(),
-            "Next: mallard check --live, until only peer checks fail; then mallard run");
+      EpochOutlook.Member member = outlook.member(subject).orElseThrow();
+      if (member.isListed()) {
+        println(context.describeBalance());
+        if (!member.isActive() || !member.hasRecentHeartbeat()) {
+          println("Next: mallard check --live, until only peer checks fail; then mallard run");
+        }
       }
       println(extraLines);
     }

@@ -311,9 +311,7 @@ public final class KnownErrors {
         "the node of {0} has sent no recent heartbeat: start it, and try again");
     add(StakeRegistry.BONDNOTFREE_ERROR, "the bond is locked until {0 time}");
     add(StakeRegistry.UNKNOWNEPOCH_ERROR, "the first epoch has not begun");
-    add(
-        StakeRegistry.EPOCHTOOYOUNG_ERROR,
-        "the epoch cannot end before {0 time}, when it reaches its minimum age");
+    add(StakeRegistry.EPOCHTOOYOUNG_ERROR, "the epoch reaches its minimum age only at {0 time}");
     add(
         StakeRegistry.NOTHINGCHANGED_ERROR,
         "the validator set has changed too little to end the epoch before {0 time}");
