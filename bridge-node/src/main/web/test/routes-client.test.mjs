@@ -59,6 +59,20 @@ test('a locking route gets an approval for the amount without its dust', async (
   assert.equal((await message.outcome()).status, 'delivered');
 });
 
+test('a token that calls a missing allowance unauthorized still gets its approval', async () => {
+  const unauthorized = Object.assign(new Error('execution reverted'), { code: 3, data: '0x82b42900' });
+  const simulate = (method) => (params, signer) =>
+    mallard.sent.length === 0 && params[0].to === lock.address
+      ? Promise.reject(unauthorized)
+      : signer.request({ method, params });
+  const mallard = await connect({ eth_call: simulate('eth_call'), eth_estimateGas: simulate('eth_estimateGas') });
+  await mallard.transfer(over(lock, parseEther('1')));
+  assert.deepEqual(
+    mallard.sent.map(({ to }) => to),
+    [lock.token, lock.address],
+  );
+});
+
 test('a burning route and the native token need no approval', async () => {
   const mallard = await connect();
   await mallard.transfer(over(mint, 1_500_001n));

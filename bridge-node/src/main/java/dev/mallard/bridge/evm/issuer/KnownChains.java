@@ -105,7 +105,7 @@ public final class KnownChains {
             finding.title()
                 + " may be forged: "
                 + finding.detail()
-                + "; see `mallard recover status`");
+                + "; unless the source's RPC is behind, see `mallard recover status`");
       }
       if (finding.severity() == Severity.WARNING) {
         onWarning.accept(finding.title() + ": " + finding.detail());

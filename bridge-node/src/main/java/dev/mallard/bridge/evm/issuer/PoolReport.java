@@ -78,9 +78,9 @@ public record PoolReport(
       }
       try {
         PoolEnd other = verifiedPeer(chains, pool, remote, peer.getValue());
-        chains.forgerySign(pool.id(), remote, warnings::add).ifPresent(problems::add);
         checkSale(chains, pool, other, problems, warnings);
         checkPayouts(pool, other, findings);
+        chains.forgerySign(pool.id(), remote, warnings::add).ifPresent(problems::add);
       } catch (Refusal wrong) {
         problems.add(String.valueOf(wrong.getMessage()));
       } catch (IOException failure) {

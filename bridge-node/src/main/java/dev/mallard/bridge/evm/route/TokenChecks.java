@@ -237,7 +237,6 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     try {
       String _ = chain().call(from.toHex(), to.toHex(), data);
     } catch (RefusedException refused) {
-      // The explanation of an unknown error would blame the recipient.
       String error = new ContractErrors().nameOf(refused.revertData());
       reason =
           error.startsWith("0x")

@@ -25,8 +25,7 @@ import org.slf4j.LoggerFactory;
  * Finds an overdue message from a stream's two chains alone. It therefore also finds one that the
  * source's nodes cannot read, and of which the destination's nodes know nothing. Thread-safe.
  *
- * <p>Only a quote starts a search, and only quotes show the result. It does not appear in the
- * node's status or metrics.
+ * <p>In a node, only a quote starts a search. Commands start one for their warnings about a stream.
  */
 public final class OverdueSearch {
   private static final Logger LOG = LoggerFactory.getLogger(OverdueSearch.class);

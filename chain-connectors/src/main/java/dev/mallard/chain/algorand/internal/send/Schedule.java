@@ -13,9 +13,9 @@ import java.util.function.LongFunction;
  * Decides when this node tries each pending entry of a stream ([AVM-4]). Times are values of the
  * stream's clock, which counts rounds. Not thread-safe.
  *
- * <p>The node that submitted an entry tries it in the next round, and the other nodes 3 to 9 rounds
- * later. A failing entry is tried again after 1, 2, 4 and up to {@link #BACKOFF_ROUNDS_MAX} rounds,
- * and once more before it is given up.
+ * <p>The node that submitted an entry tries it in the next round, and the other nodes at most 9
+ * rounds later. A failing entry is tried again after 1, 2, 4 and up to {@link #BACKOFF_ROUNDS_MAX}
+ * rounds, and once more before it is given up.
  */
 final class Schedule {
   /** Nodes hold at most 4,096 unsettled bundles of 64 entries. */
