@@ -12,6 +12,9 @@ import dev.mallard.stake.RsmId;
  * @param subject distinguishes the alerts of one kind on one chain
  */
 record Alert(AlertKind kind, String chain, String subject, String detail, String remedy) {
+  /** The subject of the alert that counts the tokens without a balance, if there are too many. */
+  static final String FURTHER_TOKENS = "further-tokens";
+
   private static final int DETAIL_CHARS_MAX = 2_000;
 
   Alert {
@@ -30,10 +33,13 @@ record Alert(AlertKind kind, String chain, String subject, String detail, String
 
   /**
    * Returns a value that changes when the alert must be announced again: the guardian must hear at
-   * once that it can resume, or that there is a further mismatch. It is empty for other kinds.
+   * once that it can resume, or that there is a further mismatch or unknown balance. It is empty
+   * for other alerts.
    */
   String revision() {
-    return kind == AlertKind.PAUSED || kind == AlertKind.MISMATCH
+    return kind == AlertKind.PAUSED
+            || kind == AlertKind.MISMATCH
+            || subject.endsWith(FURTHER_TOKENS)
         ? Integer.toHexString(remedy.hashCode())
         : "";
   }

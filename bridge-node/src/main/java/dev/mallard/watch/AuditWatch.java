@@ -5,6 +5,7 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.RouteReport;
+import dev.mallard.bridge.family.model.audit.RouteVerdict;
 import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.chain.Printable;
 import dev.mallard.stake.RsmId;
@@ -13,7 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -84,12 +87,9 @@ final class AuditWatch {
     }
     context.report("audit-failures", unaudited().stream().toList());
     long passed = reports.stream().filter(AuditReport::isOk).count();
-    List<List<String>> failed =
-        reports.stream().map(AuditReport::mismatches).filter(found -> !found.isEmpty()).toList();
-    if (Math.max(passed, failed.size()) >= context.quorum()) {
-      context.report(
-          "mismatch",
-          failed.size() < context.quorum() ? List.of() : List.of(mismatch(failed.getFirst())));
+    long failed = reports.stream().filter(report -> !report.mismatches().isEmpty()).count();
+    reportMismatches(context, reports);
+    if (Math.max(passed, failed) >= context.quorum()) {
       lastComplete = context.now();
       context.report("audit-progress", List.of());
     } else if (context.hasPassed(context.settings().grace(), lastComplete)) {
@@ -135,6 +135,24 @@ final class AuditWatch {
                 "run `mallard audit` with each RPC, and replace one that fails"));
   }
 
+  /**
+   * Keeps one alert for the TokenBridge, and one for each route's contract. Each ends once a quorum
+   * of audits has passed its own checks, whatever else is unverified.
+   */
+  static void reportMismatches(WatchContext context, List<AuditReport> reports) {
+    List<List<String>> failed =
+        reports.stream()
+            .map(AuditWatch::tokenBridgeMismatches)
+            .filter(found -> !found.isEmpty())
+            .toList();
+    if (failed.size() >= context.quorum()) {
+      context.report("mismatch", List.of(mismatch(failed.getFirst())));
+    } else if (reports.stream().filter(AuditWatch::passesTokenBridge).count() >= context.quorum()) {
+      context.report("mismatch", List.of());
+    }
+    context.report("route-mismatch", routeAlerts(context, reports));
+  }
+
   /** The remedy has their number, so that a lasting mismatch does not hide a new one. */
   static Alert mismatch(List<String> found) {
     return Alert.general(
@@ -142,6 +160,61 @@ final class AuditWatch {
         String.join("; ", found),
         "run `mallard audit`"
             + (found.size() == 1 ? "" : " to see all " + found.size() + " mismatches"));
+  }
+
+  private static List<String> tokenBridgeMismatches(AuditReport report) {
+    List<String> found = new ArrayList<>(report.mismatches());
+    found.removeAll(report.routeMismatches());
+    return found;
+  }
+
+  /** An unknown balance has one finding and its own critical alert, and may last forever. */
+  private static boolean passesTokenBridge(AuditReport report) {
+    long unknown =
+        report.tokens().stream().filter(token -> token.origin().hasUnverifiedBalance()).count();
+    return tokenBridgeMismatches(report).isEmpty()
+        && report.unverified().size() == report.routeUnverified().size() + unknown;
+  }
+
+  /** A route that is no longer listed has no verdict in a report, and so passes. */
+  private static List<Alert> routeAlerts(WatchContext context, List<AuditReport> reports) {
+    Map<String, Alert> alerts = new LinkedHashMap<>();
+    List<Set<String>> notPassed = new ArrayList<>();
+    List<List<String>> failed = new ArrayList<>();
+    Map<String, Alert> found = new LinkedHashMap<>();
+    for (AuditReport report : reports) {
+      notPassed.add(new HashSet<>());
+      failed.add(new ArrayList<>());
+      for (RouteVerdict route : report.routeVerdicts()) {
+        Alert alert = routeAlert(route);
+        if (!route.mismatches().isEmpty()) {
+          failed.getLast().add(alert.key());
+          found.putIfAbsent(alert.key(), alert);
+        }
+        if (!route.mismatches().isEmpty() || !route.isDecided()) {
+          notPassed.getLast().add(alert.key());
+        }
+      }
+    }
+    for (Alert active : context.findAlerts(AlertKind.MISMATCH, RouteWatch.SUBJECT_PREFIX)) {
+      if (notPassed.stream().filter(keys -> !keys.contains(active.key())).count()
+          < context.quorum()) {
+        alerts.put(active.key(), active);
+      }
+    }
+    found.keySet().retainAll(context.agreed(failed));
+    alerts.putAll(found);
+    return List.copyOf(alerts.values());
+  }
+
+  private static Alert routeAlert(RouteVerdict route) {
+    Alert texts = mismatch(route.mismatches());
+    return new Alert(
+        texts.kind(),
+        route.chain().toString(),
+        RouteWatch.subjectOf(route.address()),
+        texts.detail(),
+        texts.remedy());
   }
 
   private List<Alert> agreed(List<List<Alert>> reported) {
@@ -157,7 +230,7 @@ final class AuditWatch {
         .toList();
   }
 
-  private static List<Alert> alerts(AuditPairs.Result result) {
+  static List<Alert> alerts(AuditPairs.Result result) {
     AuditReport report = result.report();
     List<Alert> alerts = new ArrayList<>(result.falseBundles());
     for (AuditReport.Chain chain : report.chains()) {
@@ -166,9 +239,12 @@ final class AuditWatch {
           .forEach(notice -> alerts.add(alert(chain, notice)));
     }
     // Any account can register a token, but only the chain files list routes.
-    report.tokens().stream()
-        .map(AuditReport.Token::origin)
-        .filter(AuditReport.Origin::hasUnverifiedBalance)
+    List<AuditReport.Origin> unknown =
+        report.tokens().stream()
+            .map(AuditReport.Token::origin)
+            .filter(AuditReport.Origin::hasUnverifiedBalance)
+            .toList();
+    unknown.stream()
         .limit(UNKNOWN_BALANCES_MAX)
         .forEach(origin ->
             alerts.add(
@@ -177,6 +253,19 @@ final class AuditWatch {
                     "token-" + origin.address().toHex(),
                     "the TokenBridge's balance of " + origin.address().toHex(),
                     origin.balanceFailure().orElseThrow())));
+    if (unknown.size() > UNKNOWN_BALANCES_MAX) {
+      alerts.add(
+          new Alert(
+              AlertKind.UNAUDITED,
+              "",
+              Alert.FURTHER_TOKENS,
+              "more than "
+                  + UNKNOWN_BALANCES_MAX
+                  + " of the TokenBridge's tokens report no balance",
+              "run `mallard audit` to see all "
+                  + unknown.size()
+                  + ", because each can hide a theft"));
+    }
     for (RouteReport route : report.routes()) {
       route
           .holding()

@@ -36,7 +36,7 @@ final class RouteWatch {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
   private static final int NAMES_MAX = 10;
-  private static final String SUBJECT_PREFIX = "route-";
+  static final String SUBJECT_PREFIX = "route-";
 
   private final WatchContext context;
   private final StreamId stream;

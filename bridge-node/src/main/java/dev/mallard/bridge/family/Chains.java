@@ -52,6 +52,7 @@ public final class Chains implements AutoCloseable {
 
   private final class Slot {
     private volatile @Nullable Deployment opened;
+    private volatile boolean isSlotClosed;
     private volatile long failures;
     private @Nullable IOException failure;
 
@@ -79,12 +80,12 @@ public final class Chains implements AutoCloseable {
 
     private Deployment attempt(ChainDescriptor file) throws IOException {
       Deployment known = opened;
-      if (known == null && !isClosed) {
+      if (known == null && !isClosed && !isSlotClosed) {
         known = Families.of(file).open(file, access);
         opened = known;
       }
       // A close during the opening has not seen the deployment.
-      if (known == null || isClosed) {
+      if (known == null || isClosed || isSlotClosed) {
         close();
         throw new IOException("the connection to " + file.label() + " is closed");
       }
@@ -93,6 +94,7 @@ public final class Chains implements AutoCloseable {
 
     /** Takes no lock, so that a command's end does not wait for an unreachable chain. */
     void close() {
+      isSlotClosed = true;
       Deployment known = opened;
       if (known != null) {
         known.close();

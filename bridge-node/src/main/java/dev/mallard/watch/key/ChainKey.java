@@ -31,7 +31,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
@@ -60,11 +59,8 @@ public final class ChainKey {
   /** Is fair, so that a flood in one route does not starve another. */
   private final Semaphore turn = new Semaphore(1, /* fair= */ true);
 
-  /** The sources for which the key may have to pause the TokenBridge. */
-  private final Set<RsmId> sources = ConcurrentHashMap.newKeySet();
-
-  /** The request of each running attempt to pause a route, oldest first. */
-  private final List<String> routePauses = new CopyOnWriteArrayList<>();
+  /** The running attempts to pause a route, oldest first. */
+  private final List<Attempt> routePauses = new CopyOnWriteArrayList<>();
 
   private Optional<Runner> confirming = Optional.empty();
   private int pausesInFlight;
@@ -84,6 +80,15 @@ public final class ChainKey {
     this.endpoints = List.copyOf(endpoints);
     this.confirmations = confirmations;
     this.mayHaveRouteTransaction = Files.isDirectory(confirmations);
+  }
+
+  /** Has an identity, because several endpoints' attempts share one request. */
+  private static final class Attempt {
+    final String request;
+
+    Attempt(String request) {
+      this.request = request;
+    }
   }
 
   private static final class Unattended implements Invocation.User {
@@ -126,40 +131,22 @@ public final class ChainKey {
   /** Sends a route's pause, behind the other pauses and ahead of any confirmation. */
   void pauseRoute(String request, Path records, int endpoint, IoFunction<Planner, Plan> planning)
       throws IOException {
-    routePauses.add(request);
+    Attempt attempt = new Attempt(request);
+    routePauses.add(attempt);
     try {
       pause(request, records, endpoint, planning, /* hasPriority= */ false);
     } finally {
-      routePauses.remove(request);
+      routePauses.remove(attempt);
     }
   }
 
   /** Counts the routes' pauses that began before a running one, and that the balance must pay. */
   long countRoutePausesBefore(String request) {
-    return routePauses.stream().takeWhile(other -> !other.equals(request)).distinct().count();
-  }
-
-  void addSource(RsmId source) {
-    sources.add(source);
-  }
-
-  /** Returns false only if the TokenBridge is paused or in its cooldown for every source. */
-  boolean mayPauseTokenBridge(Planner planner) {
-    return sources.stream()
-        .anyMatch(source -> {
-          try {
-            return !planTokenBridgePause(planner, source).steps().isEmpty();
-          } catch (CooldownException cooldown) {
-            return false;
-          } catch (IOException unknown) {
-            return true;
-          }
-        });
-  }
-
-  private static Plan planTokenBridgePause(Planner planner, RsmId source) throws IOException {
-    return planner.setPaused(
-        Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
+    return routePauses.stream()
+        .map(attempt -> attempt.request)
+        .takeWhile(other -> !other.equals(request))
+        .distinct()
+        .count();
   }
 
   private void pause(
@@ -336,7 +323,12 @@ public final class ChainKey {
   boolean guardsTokenBridge(RsmId source) {
     for (ChainDescriptor file : endpoints) {
       try (Chains chains = new Chains(Access.COMMAND)) {
-        Plan _ = planTokenBridgePause(chains.open(file).as(key), source);
+        Plan _ =
+            chains
+                .open(file)
+                .as(key)
+                .setPaused(
+                    Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
         return true;
       } catch (CooldownException cooldown) {
         return true;

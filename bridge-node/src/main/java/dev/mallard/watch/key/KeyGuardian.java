@@ -32,7 +32,6 @@ public record KeyGuardian(
   /** A key that serves token routes need not be this guardian, unless it has been. */
   @Override
   public void requireReady() throws IOException {
-    key.addSource(source);
     if (!isExpectedToPause()) {
       if (!key.guardsTokenBridge(source)) {
         roles.onNotGuardian(key);

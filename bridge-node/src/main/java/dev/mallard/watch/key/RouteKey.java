@@ -1,6 +1,5 @@
 package dev.mallard.watch.key;
 
-import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.pause.Part;
@@ -59,22 +58,16 @@ public record RouteKey(
         planner -> {
           Plan plan = planner.pauseRoute(route, source);
           if (!plan.steps().isEmpty() && roles.guardsTokenBridge(key)) {
-            requireReserve(planner, plan, key.countRoutePausesBefore(request));
+            requireReserve(plan, key.countRoutePausesBefore(request));
           }
           return plan;
         });
   }
 
   /** Fails if this pause and those ahead of it would spend what the TokenBridge's may need. */
-  private void requireReserve(Planner planner, Plan plan, long pausesAhead) throws IOException {
+  private static void requireReserve(Plan plan, long pausesAhead) throws IOException {
     long gas = plan.steps().stream().mapToLong(Step::cost).sum();
-    try {
-      ChainKey.requireFunds(plan, TOKEN_BRIDGE_RESERVE_GAS + pausesAhead * gas);
-    } catch (IOException lacking) {
-      if (key.mayPauseTokenBridge(planner)) {
-        throw lacking;
-      }
-    }
+    ChainKey.requireFunds(plan, TOKEN_BRIDGE_RESERVE_GAS + pausesAhead * gas);
   }
 
   @Override

@@ -68,6 +68,23 @@ final class ChainsTest {
     }
   }
 
+  @Test
+  void aChainThatIsOutdatedWhileItOpensIsNotHandedOut() throws IOException {
+    AtomicInteger requests = new AtomicInteger();
+    try (Chains chains = new Chains(Access.COMMAND);
+        StubHttpServer rpc =
+            StubHttpServer.responding(request -> {
+              if (requests.incrementAndGet() == 1) {
+                chains.closeIf(_ -> true);
+              }
+              return respond(request);
+            })) {
+      ChainFile file = fileOf(rpc);
+      assertThrows(IOException.class, () -> chains.openUnchecked(file));
+      assertEquals(file.id(), chains.open(file).id());
+    }
+  }
+
   private static String respond(String request) {
     return new JsonObject().put("result", request.contains("eth_chainId") ? "0x1" : "0x").encode();
   }

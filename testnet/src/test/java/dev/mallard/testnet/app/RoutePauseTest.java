@@ -240,30 +240,24 @@ final class RoutePauseTest {
   }
 
   @Test
-  void aRoutesPauseLeavesFundsOnlyWhileTheTokenBridgeCanBePaused() throws Exception {
+  void aRoutesPauseLeavesFundsAlsoWhileTheTokenBridgeCannotBePaused() throws Exception {
     Guardian own = bridgeGuardian(A);
     own.requireReady();
-    setFundsFor(200_000);
-    assertLacksFunds(routeGuardian(0));
+    assertKeepsReserve();
 
+    setFundsFor(10_000_000);
     own.pause(Part.TOKEN_BRIDGE, 0);
-    setFundsFor(200_000);
-    routeGuardian(0).pause(Part.TOKEN_BRIDGE, 0);
+    assertKeepsReserve();
 
+    setFundsFor(10_000_000);
     String bridge = net.file(B).bridge().toHex();
     TokenBridge contract = chain.load(TokenBridge::load, bridge);
     var _ =
         Wallet.open(chain, 0)
             .send(contract, BigInteger.ZERO, contract.setPaused(BigInteger.valueOf(A), false));
     assertThrows(CooldownException.class, () -> own.pause(Part.TOKEN_BRIDGE, 0));
-    setFundsFor(200_000);
-    routeGuardian(1).pause(Part.TOKEN_BRIDGE, 0);
-    assertEquals(2, countPaused());
-
-    // The TokenBridge can still be paused for another source.
-    setFundsFor(200_000);
-    assertThrows(IOException.class, bridgeGuardian(B + 1)::requireReady);
-    assertLacksFunds(routeGuardian(2));
+    assertKeepsReserve();
+    assertEquals(0, countPaused());
   }
 
   @Test
@@ -272,7 +266,7 @@ final class RoutePauseTest {
     withoutMining(() -> {
       setFundsFor(340_000); // The reserve, and one and a half pauses of a route.
       Future<?> affordable = startPause(routeGuardian(0));
-      waitForProcess("the first pause", TIMEOUT, () -> pool().size() == 1);
+      waitForProcess("the first pause", TIMEOUT, () -> affordable.isDone() || pool().size() == 1);
       Future<?> excess = startPause(routeGuardian(1));
       waitForProcess("the second pause", TIMEOUT, () -> excess.isDone() || pool().size() > 1);
       assertEquals(1, pool().size());
@@ -283,8 +277,13 @@ final class RoutePauseTest {
     });
   }
 
-  private static void assertLacksFunds(Guardian route) {
-    IOException refused = assertThrows(IOException.class, () -> route.pause(Part.TOKEN_BRIDGE, 0));
-    TestCli.assertContains(refused.getMessage(), "and needs");
+  /** Holds the mining lock, because each empty block lowers the base fee. */
+  private void assertKeepsReserve() throws IOException {
+    synchronized (net.network) {
+      setFundsFor(200_000);
+      IOException refused =
+          assertThrows(IOException.class, () -> routeGuardian(0).pause(Part.TOKEN_BRIDGE, 0));
+      TestCli.assertContains(refused.getMessage(), "and needs");
+    }
   }
 }

@@ -424,6 +424,30 @@ final class RouteWatchTest {
   }
 
   @Test
+  void aRoutesMismatchEndsOnceItsOwnChecksAreDecided() throws Exception {
+    useVerifier();
+    send(lock, mint, RECIPIENT, COIN);
+    TestRoute unverified = net.deploy(B, RouteMode.ERC7802, 18);
+    unverified.link(net.deploy(A, RouteMode.LOCK, 18), COIN, COIN);
+    listed = List.of(lock, mint, unverified);
+    String contract = address(lock).toHex();
+    net.network.rpc(A).order("anvil_setBalance", contract, "0x1");
+    startVerifier();
+    TestCli.assertContains(pollAfter(Duration.ofHours(2)).get("mismatch"), contract);
+
+    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
+    assertNull(pollAfter(Duration.ofHours(2)).get("mismatch"));
+
+    net.network.rpc(A).order("anvil_setBalance", contract, "0x1");
+    pollAfter(Duration.ofHours(2));
+    String key = "mismatch/" + A + "/route-" + contract;
+    assertTrue(watcher.alertKeys().contains(key));
+    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
+    relist(B, ListedApplications.NONE);
+    assertTrue(watcher.alertKeys().contains(key), "without its peer, the lock is unverified");
+  }
+
+  @Test
   void theDeploymentOfAnEarlierListingIsNotKept() throws Exception {
     useVerifier();
     listed = List.of(lock);

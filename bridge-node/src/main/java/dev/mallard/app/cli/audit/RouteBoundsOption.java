@@ -12,9 +12,23 @@ public final class RouteBoundsOption extends CommandSupport {
       names = RouteBounds.OPTION,
       paramLabel = "N",
       description =
-          "Check the newest N transfers, payments, rejections and waiting payouts of each token route,"
-              + " or all (default: 50000 of each, but 1024 waiting payouts). A route with more is unverified.")
+          "Check the newest N transfers, payments, rejections and waiting payouts of each token route"
+              + " (default: 50000 of each, but 1024 waiting payouts). A route with more is unverified."
+              + " Only audit accepts all, and reads more than 1024 waiting payouts.")
   private @Nullable String typed;
+
+  /** Returns the bounds for a watcher, whose heap and requests no sender may grow at will. */
+  public RouteBounds watcherBounds() {
+    RouteBounds chosen = bounds();
+    require(
+        chosen.records() < Integer.MAX_VALUE,
+        RouteBounds.OPTION
+            + " all would let any sender exhaust the watcher's memory: give a number, or run `mallard audit "
+            + RouteBounds.OPTION
+            + " all`");
+    return new RouteBounds(
+        chosen.records(), Math.min(chosen.waiting(), RouteBounds.DEFAULT.waiting()));
+  }
 
   /** Returns the chosen bounds. An invalid value is a usage error. */
   public RouteBounds bounds() {

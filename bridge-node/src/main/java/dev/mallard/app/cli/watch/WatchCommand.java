@@ -150,7 +150,8 @@ public final class WatchCommand extends BaseCommand {
           "--at " + id + " is not a watched chain");
     }
     WatchSettings settings =
-        timing.expecting(shortfalls.byConnection(chains), ignored(chains), routeBounds.bounds());
+        timing.expecting(
+            shortfalls.byConnection(chains), ignored(chains), routeBounds.watcherBounds());
     Optional<AccountKey> key = openGuardian();
     List<WatchedEndpoints> watched = new ArrayList<>();
     for (ChainDescriptor chain : chains) {

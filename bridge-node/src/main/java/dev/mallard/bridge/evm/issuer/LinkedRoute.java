@@ -101,10 +101,13 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
 
   /** Returns what is wrong with the contracts and links, apart from links that are missing. */
   public List<String> errors() {
+    return Stream.concat(readFailures().stream(), provenErrors().stream()).toList();
+  }
+
+  /** Returns the {@link #errors} without the {@link #readFailures}. */
+  List<String> provenErrors() {
     List<String> errors = new ArrayList<>();
-    unread.values().stream()
-        .filter(one -> !one.lacksFile())
-        .forEach(one -> errors.add(one.reason()));
+    unread.values().stream().filter(Unread::isForeign).forEach(one -> errors.add(one.reason()));
     for (RouteEnd end : ends()) {
       if (!end.token().decimals().equals(OptionalInt.of(end.custody().decimals()))) {
         errors.add(

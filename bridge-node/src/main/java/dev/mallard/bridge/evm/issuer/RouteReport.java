@@ -100,7 +100,7 @@ public record RouteReport(
     boolean isProven = problems.isEmpty() && unverified.isEmpty();
     warnings.addAll(route.unverified());
     unverified.addAll(route.readFailures());
-    route.errors().stream().filter(error -> !unverified.contains(error)).forEach(problems::add);
+    problems.addAll(route.provenErrors());
     problems.addAll(route.missingLinks());
     LinkedRoute.partialVerification(route.roles()).ifPresent(warnings::add);
     List<End> ends = new ArrayList<>();

@@ -139,7 +139,8 @@ public final class Audit {
     shortfalls.addAll(
         routes.shortfalls(
             !isRewinding && solvency.streams().stream().allMatch(StreamProgress::isGenuine)));
-    findings.addAll(routes.findings());
+    findings.warnings().addAll(solvency.writeOffs(findings, isRewinding));
+    routes.findings().forEach(findings::addAll);
     return Optional.of(
         new AuditReport(
             chains,
@@ -151,8 +152,7 @@ public final class Audit {
             findings.unverified(),
             findings.warnings(),
             routes.reports(),
-            routes.findings().mismatches(),
-            routes.findings().unverified()));
+            routes.verdicts()));
   }
 
   private static boolean hasNotice(List<AuditReport.Chain> chains, Kind kind) {

@@ -9,6 +9,7 @@ import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
 import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.audit.RouteReport;
+import dev.mallard.bridge.family.model.audit.RouteVerdict;
 import dev.mallard.bridge.family.model.audit.Shortfall;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +42,8 @@ final class RouteAudit {
   private static final int NAMES_MAX = 10;
 
   private final List<Acknowledgement> acknowledged;
-  private final Findings findings = new Findings();
+  private final List<Side> sides = new ArrayList<>();
+  private final Set<TokenId> complete = new HashSet<>();
   private final List<RouteReport> reports = new ArrayList<>();
   private final List<Shortfall> shortfalls = new ArrayList<>();
 
@@ -49,7 +52,15 @@ final class RouteAudit {
    *
    * @param unreadable the routes of which a read has failed, which is reported already
    */
-  private record Side(Snapshot state, List<RouteAccounts> routes, Set<BridgeAddress> unreadable) {
+  private record Side(
+      Snapshot state,
+      List<RouteAccounts> routes,
+      Set<BridgeAddress> unreadable,
+      Map<BridgeAddress, Findings> findings) {
+    Findings findingsOf(BridgeAddress route) {
+      return findings.computeIfAbsent(route, _ -> new Findings());
+    }
+
     RsmId id() {
       return state.deployment().id();
     }
@@ -64,6 +75,10 @@ final class RouteAudit {
   }
 
   private record End(Side side, RouteAccounts route) {
+    Findings findings() {
+      return side.findingsOf(route.address());
+    }
+
     String name() {
       return "route " + route.address().toHex() + " on " + side.label();
     }
@@ -109,8 +124,10 @@ final class RouteAudit {
 
   /** A route that cannot be read must not keep the TokenBridge or other routes from an audit. */
   private Side read(Snapshot state, RouteBounds bounds) {
-    Side side = new Side(state, new ArrayList<>(), new HashSet<>());
+    Side side = new Side(state, new ArrayList<>(), new HashSet<>(), new LinkedHashMap<>());
+    sides.add(side);
     for (RoutePort listed : state.deployment().routes()) {
+      Findings findings = side.findingsOf(listed.address());
       String name = "the listed route " + listed.address().toHex() + " on " + side.label();
       try {
         state
@@ -148,7 +165,7 @@ final class RouteAudit {
 
   private void onUnreadable(Side side, BridgeAddress route, String subject, IOException failure) {
     side.unreadable().add(route);
-    findings
+    side.findingsOf(route)
         .unverified()
         .add(subject + " could not be read: " + Printable.of(String.valueOf(failure.getMessage())));
   }
@@ -163,8 +180,24 @@ final class RouteAudit {
                 .anyMatch(route -> one.token().equals(new TokenId(chain.id(), route.address()))));
   }
 
-  Findings findings() {
-    return findings;
+  List<Findings> findings() {
+    return sides.stream().flatMap(side -> side.findings().values().stream()).toList();
+  }
+
+  List<RouteVerdict> verdicts() {
+    List<RouteVerdict> verdicts = new ArrayList<>();
+    for (Side side : sides) {
+      side.findings()
+          .forEach((route, found) ->
+              verdicts.add(
+                  new RouteVerdict(
+                      side.id(),
+                      route,
+                      found.mismatches(),
+                      found.unverified(),
+                      complete.contains(new TokenId(side.id(), route)))));
+    }
+    return verdicts;
   }
 
   List<RouteReport> reports() {
@@ -198,11 +231,11 @@ final class RouteAudit {
         .forEach((chain, link) -> {
           String links = own.name() + " links " + link.peer().toHex() + " on " + chainLabel(chain);
           if (!chain.equals(other.id())) {
-            findings
+            own.findings()
                 .warnings()
                 .add(links + ", which this audit does not cover: audit that connection too");
           } else if (peer.isEmpty() && !other.unreadable().contains(link.peer())) {
-            findings
+            own.findings()
                 .unverified()
                 .add(
                     links
@@ -213,20 +246,23 @@ final class RouteAudit {
     Map<Payment, String> forged =
         peer.map(found -> new RouteMatch(route, found.route()).forged()).orElse(Map.of());
     if (route.omitted().count() > 0 && !own.side().unreadable().contains(route.address())) {
-      findings
+      own.findings()
           .unverified()
           .add(
               (own.name()
                       + " has more records or waiting payouts than this audit covers, so the oldest ")
                   + (route.omitted().count()
-                      + " are not checked: add "
+                      + " are not checked: run `mallard audit "
                       + RouteBounds.OPTION
-                      + " all"));
+                      + " all`, or give that option a larger number"));
     }
     boolean isComplete =
         own.isComplete()
             && peer.map(End::isComplete).orElse(own.linkWith(other).isEmpty())
             && route.holding().filter(RouteAccounts.Holding::hasUnverifiedBalance).isEmpty();
+    if (isComplete) {
+      complete.add(new TokenId(own.side().id(), route.address()));
+    }
     checkAmounts(own, other, forged, isComplete);
     reports.add(
         new RouteReport(
@@ -258,7 +294,7 @@ final class RouteAudit {
     RouteCustody there = peer.route().custody();
     String links = own.name() + " links " + peer.name();
     if (link.decimals() != there.decimals()) {
-      findings
+      own.findings()
           .mismatches()
           .add(
               links
@@ -268,7 +304,7 @@ final class RouteAudit {
                   + there.decimals());
     }
     if (link.isLocking() != (there.mode() == RouteMode.LOCK)) {
-      findings
+      own.findings()
           .mismatches()
           .add(
               links
@@ -278,11 +314,13 @@ final class RouteAudit {
     }
     Optional<BridgeAddress> back = peer.linkWith(own.side()).map(RouteLink::peer);
     if (back.isEmpty()) {
-      findings
+      own.findings()
           .warnings()
           .add(links + ", which does not link it yet, so transfers to that chain fail");
     } else if (!back.get().equals(own.route().address())) {
-      findings.mismatches().add(links + ", which links another contract: " + back.get().toHex());
+      own.findings()
+          .mismatches()
+          .add(links + ", which links another contract: " + back.get().toHex());
     }
     List<String> locks =
         Stream.concat(own.locks(), peer.locks()).distinct().map(id -> chainLabel(id)).toList();
@@ -290,12 +328,12 @@ final class RouteAudit {
         !back.equals(Optional.of(own.route().address()))
             || own.side().id().value() < peer.side().id().value();
     if (locks.size() > 1 && reportsPair) {
-      findings
+      own.findings()
           .mismatches()
           .add(links + ", and together they have more than one lock: " + String.join(", ", locks));
     }
     if (own.route().roles().verifier().isEmpty() && peer.route().roles().verifier().isPresent()) {
-      findings
+      own.findings()
           .warnings()
           .add(
               (own.name() + " has no verifier, although " + peer.name() + " has one:")
@@ -313,7 +351,7 @@ final class RouteAudit {
     List<Payment> paid = byWaiting.getOrDefault(false, List.of());
     String contradicted = " that the records on " + other.label() + " contradict: ";
     if (!waiting.isEmpty()) {
-      findings
+      own.findings()
           .mismatches()
           .add(
               (own.name() + " has waiting payouts" + contradicted)
@@ -338,7 +376,7 @@ final class RouteAudit {
   private Optional<String> checkHolding(End own, RouteAccounts.Holding holding) {
     TokenMetadata token = own.route().token();
     if (holding.hasUnverifiedBalance()) {
-      findings
+      own.findings()
           .unverified()
           .add(
               (own.name() + " owes " + token.format(holding.owed()))
@@ -353,7 +391,7 @@ final class RouteAudit {
       return Optional.of(holds + ", but owes " + token.format(holding.owed()));
     }
     if (holding.waiting().compareTo(holding.balance().get()) > 0) {
-      findings
+      own.findings()
           .warnings()
           .add(holds + ", less than its waiting payouts of " + token.format(holding.waiting()));
     }
@@ -372,7 +410,8 @@ final class RouteAudit {
         acknowledged.stream().filter(one -> one.token().equals(id)).findFirst();
     int excess = known.map(Acknowledgement::amount).orElse(BigInteger.ZERO).compareTo(loss);
     boolean isUndecided = excess > 0 && !isComplete;
-    (excess == 0 || isUndecided ? findings.warnings() : findings.mismatches()).addAll(sentences);
+    (excess == 0 || isUndecided ? own.findings().warnings() : own.findings().mismatches())
+        .addAll(sentences);
     if (loss.signum() > 0) {
       shortfalls.add(
           new Shortfall(
@@ -387,11 +426,11 @@ final class RouteAudit {
     if (excess > 0) {
       String given = Acknowledgement.OPTION + " " + known.orElseThrow().value();
       if (isUndecided) {
-        findings
+        own.findings()
             .unverified()
             .add(given + " exceeds the shortfall that this incomplete audit has found");
       } else if (loss.signum() == 0) {
-        findings.mismatches().add(given + " names a route without a shortfall");
+        own.findings().mismatches().add(given + " names a route without a shortfall");
       }
     }
   }

@@ -62,19 +62,37 @@ record Solvency(
   }
 
   /**
-   * Returns the shortfalls. It offers an acknowledgement only if the amount is final: the audit is
-   * complete, no rewind is running, and all mismatches concern tokens, not streams, validator sets
-   * or code.
+   * Returns whether the amounts are final: the audit is complete, no rewind is running, and all
+   * mismatches concern tokens, not streams, validator sets or code.
    *
    * @param all the findings of the whole audit
    */
-  List<Shortfall> shortfalls(Findings all, boolean isRewinding) {
+  private boolean isFinal(Findings all, boolean isRewinding) {
     // An unknown balance has one finding, and leaves only its own token's amount open.
     long unknown = tokens.stream().filter(token -> token.origin().hasUnverifiedBalance()).count();
-    boolean isFinal =
-        !isRewinding
-            && all.unverified().size() == unknown
-            && all.mismatches().size() == tokenFindings.mismatches().size();
+    return !isRewinding
+        && all.unverified().size() == unknown
+        && all.mismatches().size() == tokenFindings.mismatches().size();
+  }
+
+  /** Offers to write off each unknown balance, if the amounts are final and it has no deficit. */
+  List<String> writeOffs(Findings all, boolean isRewinding) {
+    if (!isFinal(all, isRewinding)) {
+      return List.of();
+    }
+    return tokens.stream()
+        .filter(token -> token.origin().hasUnverifiedBalance() && token.unbacked().signum() == 0)
+        .map(token ->
+            ("if all " + token.format(token.origin().owed()) + " that the TokenBridge owes")
+                + (" are permanently lost, give " + Acknowledgement.OPTION + " ")
+                + new Acknowledgement(token.id(), token.origin().owed())
+                    .valueWith(token.wrapped().chain()))
+        .toList();
+  }
+
+  /** Returns the shortfalls. It offers an acknowledgement only if the amounts are final. */
+  List<Shortfall> shortfalls(Findings all, boolean isRewinding) {
+    boolean isFinal = isFinal(all, isRewinding);
     List<Shortfall> found = new ArrayList<>();
     for (AuditReport.Token token : tokens) {
       if (token.unbacked().signum() > 0) {

@@ -62,9 +62,15 @@ record TokenAudit(
         name
             + "the TokenBridge's balance is unknown, because "
             + token.origin().balanceFailure().orElseThrow();
-    Acknowledgement writeOff = new Acknowledgement(token.id(), lost.unbacked());
-    if (acknowledged.contains(writeOff)) {
-      findings.warnings().add(unknown);
+    Optional<String> deficit =
+        Optional.of(token.unbacked())
+            .filter(amount -> amount.signum() > 0)
+            .map(amount ->
+                "the deficit of " + token.format(amount) + ", which suggests a forged payout");
+    if (acknowledged.contains(new Acknowledgement(token.id(), lost.unbacked()))) {
+      findings
+          .warnings()
+          .add(unknown + deficit.map(text -> "; its write-off includes " + text).orElse(""));
       checkBacking(name, lost);
       return lost;
     }
@@ -72,8 +78,9 @@ record TokenAudit(
         .unverified()
         .add(
             (unknown + "; it owes " + token.format(token.origin().owed()))
-                + (". If all of that is permanently lost, give " + Acknowledgement.OPTION + " ")
-                + writeOff.valueWith(token.wrapped().chain()));
+                + deficit
+                    .map(text -> ". A write-off would also have to acknowledge " + text)
+                    .orElse(""));
     // The unknown balance may hold the rest of a larger acknowledgement.
     boolean isExplained =
         acknowledged.stream()

@@ -116,7 +116,6 @@ final class JsonReportsTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
                 List.of()),
             List.of(B)));
   }

@@ -1,6 +1,7 @@
 package dev.mallard.bridge.flow.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
@@ -196,7 +197,38 @@ final class SolvencyTest {
     assertEquals(BigInteger.valueOf(7), shortfall.amount());
     assertEquals(Optional.empty(), shortfall.value());
     assertFound(findings.mismatches(), "7 T short");
-    assertFound(findings.unverified(), "1:native:107@2");
+    assertFound(findings.unverified(), "the deficit of 7 T");
+    assertFalse(findings.toString().contains("1:native:107"), findings::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, false, false, true",
+    "7, false, false, false",
+    "0, true, false, false",
+    "0, false, true, false"
+  })
+  void aWriteOffIsOfferedOnlyForFinalAmountsWithoutADeficit(
+      long deficit, boolean isRewinding, boolean hasGap, boolean isOffered) throws IOException {
+    origin.balanceFailure = Optional.of("it reverts");
+    remote.amount += deficit;
+    if (hasGap) {
+      origin.open.add(new OpenItem.Unreadable("a gap"));
+      remote.voidUntil = 1;
+    }
+    List<String> offers = check().writeOffs(findings, isRewinding);
+    assertFound(offers, isOffered ? new String[] {"1:native:100@2"} : new String[0]);
+    assertFalse(findings.toString().contains(Acknowledgement.OPTION), findings::toString);
+  }
+
+  @Test
+  void aWriteOffThatIncludesADeficitNamesIt() throws IOException {
+    origin.balanceFailure = Optional.of("it reverts");
+    remote.amount += 7;
+    acknowledge("1:native:107");
+    check();
+    assertFound(findings.mismatches());
+    assertFound(findings.warnings(), "the deficit of 7 T", "107 T is acknowledged");
   }
 
   @Test

@@ -28,8 +28,7 @@ import java.util.stream.Stream;
  * @param unverified one sentence for each check that could not be decided, or for what it needs
  * @param warnings weaknesses of the deployment that are not inconsistencies
  * @param routes the listed token routes' contracts on both chains
- * @param routeMismatches those of the mismatches that concern only a token route
- * @param routeUnverified those of the undecided checks that concern only a token route
+ * @param routeVerdicts those of the findings that concern only a token route, by its contract
  */
 public record AuditReport(
     List<Chain> chains,
@@ -41,8 +40,7 @@ public record AuditReport(
     List<String> unverified,
     List<String> warnings,
     List<RouteReport> routes,
-    List<String> routeMismatches,
-    List<String> routeUnverified) {
+    List<RouteVerdict> routeVerdicts) {
   public AuditReport {
     chains = List.copyOf(chains);
     streams = List.copyOf(streams);
@@ -53,8 +51,17 @@ public record AuditReport(
     unverified = List.copyOf(unverified);
     warnings = List.copyOf(warnings);
     routes = List.copyOf(routes);
-    routeMismatches = List.copyOf(routeMismatches);
-    routeUnverified = List.copyOf(routeUnverified);
+    routeVerdicts = List.copyOf(routeVerdicts);
+  }
+
+  /** Returns those of the mismatches that concern only a token route. */
+  public List<String> routeMismatches() {
+    return routeVerdicts.stream().flatMap(route -> route.mismatches().stream()).toList();
+  }
+
+  /** Returns those of the undecided checks that concern only a token route. */
+  public List<String> routeUnverified() {
+    return routeVerdicts.stream().flatMap(route -> route.unverified().stream()).toList();
   }
 
   /** Returns whether every check was decided, and none found a mismatch. */
@@ -87,8 +94,7 @@ public record AuditReport(
         unverified,
         Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
         routes,
-        routeMismatches,
-        routeUnverified);
+        routeVerdicts);
   }
 
   /**
