@@ -3,7 +3,11 @@ package dev.mallard.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +19,11 @@ final class AuditPairsTest extends WatchTestBase {
   private AuditPairs.Pair failed;
 
   private AuditedEndpoint endpoint(String name) throws IOException {
-    return new AuditedEndpoint(context(Runnable::run), null, null, name, () -> true);
+    BridgeAddress any = BridgeAddress.ZERO;
+    ChainFile file =
+        new ChainFile(
+            new RsmId(1), URI.create("http://127.0.0.1:1"), any, any, any, any, 1, List.of());
+    return new AuditedEndpoint(context(Runnable::run), null, () -> file, name, () -> true);
   }
 
   @BeforeEach
