@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/** Tests that the configurations and chain files of each release load with the expected values. */
 class ReleasedFilesTest {
   private static final Path FIXTURES = Path.of("src/test/fixtures").toAbsolutePath();
   private static final Path WITH_CHAIN_SETTINGS = FIXTURES.resolve("46f7d67f");

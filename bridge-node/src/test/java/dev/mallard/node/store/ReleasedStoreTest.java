@@ -45,6 +45,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/**
+ * Opens the store that each release wrote. Its records must still be encoded identically, and
+ * converted messages must equal newly indexed ones. A store of a newer version must be left
+ * unchanged.
+ */
 class ReleasedStoreTest {
   private static final List<Family> EMPTIED =
       List.of(IndexColumns.MESSAGE, IndexColumns.ARRIVAL, IndexColumns.SENDER);

@@ -41,6 +41,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+/**
+ * Migrates the store of the first release. The result must be complete and still refuse conflicting
+ * attestations, also if the migration resumes from a copy taken after any step, or after {@code
+ * kill -9}.
+ */
 class StoreMigrationTest {
   @TempDir Path parent;
   private Path folder;

@@ -27,6 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+/**
+ * Opens file and etcd ledgers of block versions 1 and 2, with their payload files, and appends new
+ * blocks to them.
+ */
 class ReleasedLedgerTest {
   private static final Path VERSION_1 = Path.of("src/test/fixtures/1b2c32ae");
 

@@ -16,11 +16,23 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Mixes messages of every kind with outages, lost data folders and late joiners. No node may report
- * a false end, and once the bridge is quiet, all must agree with the chains.
+ * Mixes messages of every kind with outages, a missing quorum, lost data folders and late joiners,
+ * on three nodes for each of two chains. The nodes run in the test's JVM, and are compared with the
+ * chains' events.
+ *
+ * <ul>
+ *   <li>At each poll, no node may report a false final state. Nor may it call a message pending or
+ *       unsent that ended before the node started.
+ *   <li>While receipts cannot be certified, no node may call an executed message overdue, in its
+ *       status or in a quote.
+ *   <li>Once no entry is in flight, every node must show each entry's state, transactions and block
+ *       times, in listings and by ID. It must find each transfer by transaction and by account, and
+ *       have no gaps.
+ * </ul>
  *
  * <p>The seed chooses the order of the messages, their later steps and the faults. It does not fix
- * the nodes' timing.
+ * the nodes' timing. Nodes shut down gracefully, the validator sets stay the same, and no chain
+ * prunes. {@code -Dconvergence.seconds} (180) limits each wait for agreement.
  */
 final class ConvergenceTest {
   private static final long SEED = Seeds.one(1);

@@ -20,7 +20,8 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Upgrades one node whose index release 0.3.0 has written, while all its peers stay on that
- * release.
+ * release. The node has missed deliveries, receipts and releases. It must relay, fill its gaps, and
+ * agree with the chains about every message. After a rollback, 0.3.0 must read the filled index.
  */
 @Tag("system")
 @Tag("daily")

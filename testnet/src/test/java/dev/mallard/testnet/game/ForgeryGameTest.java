@@ -19,7 +19,30 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Plays seeded games in which forgers keep acting, and the defenders do only what the watcher and
- * {@code mallard recover} say.
+ * {@code mallard recover} say. The games run on real contracts on two anvil chains, without bridge
+ * nodes. The seed chooses whether a key or a council administers, and whether the defenders use
+ * {@code recover run} or type the commands that {@code recover status} prints.
+ *
+ * <p>The {@link Forgers} hold 75 % of the source's stake. They may move between any two commands,
+ * at most four times before time passes again, and renew their set for up to 35 days. The {@link
+ * Defenders} take each step early, or as late as an hour before its deadline. {@link HonestNodes}
+ * and a {@link Holder} use the bridge throughout. A seed fails unless all of this holds:
+ *
+ * <ul>
+ *   <li>The forgers' gain in each token stays within the rate limit's bound, and the reverse
+ *       stream's validator set never expires.
+ *   <li>No pause of payouts ends while the forgers can deliver.
+ *   <li>No command crashes, and each advised command succeeds. {@code recover status} never exits
+ *       with 0 while the Inbox has diverged.
+ *   <li>The watcher pauses on the first forged entry, and alerts three days before each deadline.
+ *   <li>The recovery ends within 220 days, and the signers of a provable forgery are slashed.
+ *   <li>No transfer of the holder is lost, all but the shortfall is redeemed, and {@code audit}
+ *       passes with that shortfall acknowledged.
+ * </ul>
+ *
+ * <p>The game uses the current contracts, two ERC-20 tokens and faultless RPCs. Its councils have a
+ * delay of 10 s, and new bonds have no cap. It has no cooldown at the start, and never runs {@code
+ * recover run --wait}, which {@code RecoverRunTest} and {@code RecoverCouncilTest} cover.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -42,7 +42,7 @@ public final class KubeApiServer implements AutoCloseable {
       throws IOException, GeneralSecurityException {
     assertTrue(
         CommandResult.run(List.of(PROGRAM, "--version")).isSuccess(),
-        "kube-apiserver is not on the PATH: see testnet/README.md, or run .ci/run, which installs"
+        "kube-apiserver is not on the PATH: see docs/internals/TESTING.md, or run .ci/run, which installs"
             + " it");
     this.folder = folder;
     this.port = port;

@@ -33,7 +33,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests a rolling upgrade, during writes, of a mirror that a released version has set up. */
+/**
+ * Tests a rolling upgrade, during writes, of a mirror that a released version has set up. Each
+ * write must be applied once. From 0.1.0, the ledgers must switch to digests only after the last
+ * node is upgraded. From later releases, old and new nodes must replicate payloads to each other,
+ * and one node is rolled back.
+ */
 @Tag("system")
 final class MirrorUpgradeTest {
   private static final String BLOCKS = "mallard/blocks/";

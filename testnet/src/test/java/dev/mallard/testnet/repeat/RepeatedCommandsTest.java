@@ -42,8 +42,9 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Kills every sending command at each of its transactions, and repeats it. The chains must include
- * the same transactions as in a clean run. A new sending command fails this test until it is part
- * of each family's {@link Story}.
+ * the same transactions as in a clean run. On EVM chains, the test also runs a sample of mixed
+ * interruptions, which the seed chooses. A new sending command fails this test until it is part of
+ * each family's {@link Story}.
  */
 final class RepeatedCommandsTest {
   private static final long SEED = Seeds.one(1);

@@ -37,8 +37,20 @@ import picocli.CommandLine;
 /**
  * Changes single responses of a chain under every command that reads one, the watcher and a node's
  * follower. Each sending command of a family's story is examined as a dry run, in the state in
- * which it has work to do. {@code -Dmallard.readers=PATTERN} examines only some readers, and {@code
- * -Dmallard.losses} sets the size of the sample for each.
+ * which it has work to do.
+ *
+ * <p>A {@link Variation} must not alter a reader's result. After a {@link Loss}, the output may
+ * instead name the endpoint, or have lines that were true at an earlier block. Figures that are
+ * computed from two responses, such as a cost, are then not compared. Two readers get no such
+ * allowance: the follower, unless its finalized block is stale, and {@code check} after a lost
+ * {@code eth_call}.
+ *
+ * <p>A command's result includes the routes and gas pools that it leaves in the chain files, and a
+ * dry run must change no file. {@code route list} and {@code gas-pool list} start from files that
+ * do not list their contracts.
+ *
+ * <p>{@code -Dmallard.readers=PATTERN} examines only some readers, and {@code -Dmallard.losses}
+ * sets the size of the sample for each.
  */
 final class WrongResponsesTest {
   private static final Pattern READERS = Pattern.compile(System.getProperty("mallard.readers", ""));

@@ -22,7 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs seeded {@link Scenario}s, several at a time. A seed fixes the faults and the client's random
- * choices, but not the timing. testnet/README.md lists the system properties.
+ * choices, but not the timing. These system properties begin with {@code mallard.robustness.}:
+ *
+ * <ul>
+ *   <li>{@code parallel} (3) is the number of seeds that run at once.
+ *   <li>{@code etcd} is the absolute path of an etcd to use in place of the demos' etcd 3.6.
+ *   <li>{@code processes=true} runs the nodes as processes, and stops them with {@code kill -9}. By
+ *       default they share the test's JVM, and lose their journal and peers before they stop.
+ *   <li>{@code timeoutSeconds} (180) limits each wait.
+ * </ul>
  */
 @Tag("system")
 @Tag("daily")

@@ -25,7 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compares the message index with that of release 0.2.0, which has rows for each message. */
+/**
+ * Compares the message index with that of release 0.2.0, which has rows for each message. Both must
+ * return the same pages and cursors under seeded updates with reorgs, rewinds, pruning and
+ * restarts. A rollback and a second upgrade must lose no message.
+ */
 @Tag("system")
 final class IndexUpgradeTest {
   private static final int FEW = 500;

@@ -43,7 +43,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Starts two chains with four validators each on a past release. It then upgrades the nodes to the
  * current build, one per chain at a time, while transfers continue. Before that, one node is
- * upgraded and rolled back to the past release.
+ * upgraded and rolled back to the past release. Every transfer must execute once, and no stream may
+ * pause for more than ten blocks of 1 s.
  */
 @Tag("system")
 @Tag("alone")
