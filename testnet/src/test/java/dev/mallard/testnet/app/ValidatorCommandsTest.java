@@ -153,6 +153,16 @@ final class ValidatorCommandsTest {
   }
 
   @Test
+  void statusExplainsThatNoValidatorRemains() throws IOException {
+    Path node = node(0);
+    run(node, "join", "--bond", "25");
+    activate(1);
+    run(node, "leave");
+    advanceTime(Duration.ofDays(8));
+    assertTrue(status().contains("the next validator set would be empty"), status());
+  }
+
+  @Test
   void rotatedKeyTakesOverInTheNextEpoch() throws IOException {
     Path old = node(0);
     run(old, "join", "--bond", "25");

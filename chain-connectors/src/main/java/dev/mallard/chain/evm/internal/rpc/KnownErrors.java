@@ -311,6 +311,7 @@ public final class KnownErrors {
         "the node of {0} has sent no recent heartbeat: start it, and try again");
     add(StakeRegistry.BONDNOTFREE_ERROR, "the bond is locked until {0 time}");
     add(StakeRegistry.UNKNOWNEPOCH_ERROR, "the first epoch has not begun");
+    add(StakeRegistry.NOSTAKE_ERROR, "the next validator set would be empty");
     add(StakeRegistry.EPOCHTOOYOUNG_ERROR, "the epoch reaches its minimum age only at {0 time}");
     add(
         StakeRegistry.NOTHINGCHANGED_ERROR,
@@ -387,7 +388,6 @@ public final class KnownErrors {
     add(StakeRegistry.BADLIMITS_ERROR);
     add(StakeRegistry.CLOSEDTOORECENTLY_ERROR);
     add(StakeRegistry.ENDPOINTTOOLONG_ERROR);
-    add(StakeRegistry.NOSTAKE_ERROR);
     add(StakeRegistry.NOTHINGLOST_ERROR);
     add(StakeRegistry.STAKETOOLARGE_ERROR);
     add(StakeRegistry.TOOMANYVALIDATORS_ERROR);
