@@ -65,11 +65,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Of the fixtures, only those that choose seeds and shares. Others need later modules. -->
+          <!-- Of the fixtures, only the JUnit extensions and the seeds. Others need later modules. -->
           <testIncludes>
             <include>dev/mallard/stake/**/*.java</include>
             <include>dev/mallard/fixture/*Seeds*.java</include>
             <include>dev/mallard/fixture/DailyShare.java</include>
+            <include>dev/mallard/fixture/TemporaryState.java</include>
           </testIncludes>
         </configuration>
       </plugin>

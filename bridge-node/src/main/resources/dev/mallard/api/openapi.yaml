@@ -1386,7 +1386,7 @@ components:
       type: object
       required: [id, rsm, index, key, stake, totalStake, epoch]
       properties:
-        id: { type: string, description: "The source chain's id and the message's index, such as `31337/2`." }
+        id: { type: string, description: "The node's chain id and its index in the validator set, such as `31337/2`." }
         rsm: { type: integer, description: "The chain's id." }
         index: { type: integer }
         key: { type: string, description: The address of the node's bridge key. }
