@@ -91,9 +91,9 @@ const TOKEN_ERRORS = parseAbi([
   'error IXERC20_NotHighEnoughLimits()',
 ]);
 
-/** Whether the error of that name can come from a token, rather than from the bridge's own checks. */
-export const isTokenError = (name: string): boolean =>
-  /ERC20|^Panic$/.test(name) || TOKEN_ERRORS.some((error) => error.name === name);
+/** Whether a token may report a missing allowance with the error of that name. */
+export const mayLackApproval = (name: string): boolean =>
+  /ERC20|^Panic$/.test(name) || (name !== 'EnforcedPause' && TOKEN_ERRORS.some((error) => error.name === name));
 
 /** Control characters, line separators, and those that reorder or hide text. */
 const UNPRINTABLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;

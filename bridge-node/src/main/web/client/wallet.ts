@@ -3,7 +3,7 @@ import { approveCall, type Call, type Log } from './calls.js';
 import { MallardError, unknownOutcome } from './errors.js';
 import { sleep } from './message.js';
 import { isContractCode, type Mined, PendingCall, type Rpc } from './pending.js';
-import { explain, isTokenError, isUnsupported } from './reasons.js';
+import { explain, isUnsupported, mayLackApproval } from './reasons.js';
 import type { Chain, NativeToken } from './types.js';
 
 /** Some wallets never respond to a method that they do not know. */
@@ -216,7 +216,7 @@ export class WalletChain implements Rpc {
   /** Before its approval a transfer fails in the token, so only the bridge's own refusals count then. */
   async #check(from: Address, call: Call, isApproved: boolean): Promise<void> {
     await this.tryOut(from, call).catch((error: MallardError) => {
-      if (isApproved || (error.contractError && !isTokenError(error.contractError))) throw error;
+      if (isApproved || (error.contractError && !mayLackApproval(error.contractError))) throw error;
     });
   }
 

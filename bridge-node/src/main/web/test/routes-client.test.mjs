@@ -73,6 +73,14 @@ test('a token that calls a missing allowance unauthorized still gets its approva
   );
 });
 
+test('a paused token gets no approval', async () => {
+  const paused = Object.assign(new Error('execution reverted'), { code: 3, data: '0xd93c0665' });
+  const simulate = (params, signer) =>
+    params[0].to === lock.address ? Promise.reject(paused) : signer.request({ method: 'eth_call', params });
+  const mallard = await connect({ eth_call: simulate, eth_sendTransaction: refuseSending });
+  await assert.rejects(mallard.transfer(over(lock, parseEther('1'))), { contractError: 'EnforcedPause' });
+});
+
 test('a burning route and the native token need no approval', async () => {
   const mallard = await connect();
   await mallard.transfer(over(mint, 1_500_001n));

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Turns the findings on which a quorum of audits agree into alerts. One thread polls it. */
@@ -86,10 +87,8 @@ final class AuditWatch {
       lastFinished = context.now();
     }
     context.report("audit-failures", unaudited().stream().toList());
-    long passed = reports.stream().filter(AuditReport::isOk).count();
-    long failed = reports.stream().filter(report -> !report.mismatches().isEmpty()).count();
     reportMismatches(context, reports);
-    if (Math.max(passed, failed) >= context.quorum()) {
+    if (hasVerdict(context, reports)) {
       lastComplete = context.now();
       context.report("audit-progress", List.of());
     } else if (context.hasPassed(context.settings().grace(), lastComplete)) {
@@ -153,6 +152,27 @@ final class AuditWatch {
     context.report("route-mismatch", routeAlerts(context, reports));
   }
 
+  /**
+   * Returns whether a quorum of audits has passed, or agrees on what has failed. A route's mismatch
+   * is no verdict while the TokenBridge has none.
+   */
+  static boolean hasVerdict(WatchContext context, List<AuditReport> reports) {
+    Predicate<Predicate<AuditReport>> quorumFinds =
+        finding -> reports.stream().filter(finding).count() >= context.quorum();
+    List<List<String>> failedRoutes = reports.stream().map(AuditWatch::failedRoutes).toList();
+    return quorumFinds.test(AuditReport::isOk)
+        || quorumFinds.test(report -> !tokenBridgeMismatches(report).isEmpty())
+        || (quorumFinds.test(AuditWatch::passesTokenBridge)
+            && !context.agreed(failedRoutes).isEmpty());
+  }
+
+  private static List<String> failedRoutes(AuditReport report) {
+    return report.routeVerdicts().stream()
+        .filter(route -> !route.mismatches().isEmpty())
+        .map(route -> routeAlert(route).key())
+        .toList();
+  }
+
   /** The remedy has their number, so that a lasting mismatch does not hide a new one. */
   static Alert mismatch(List<String> found) {
     return Alert.general(
@@ -180,15 +200,12 @@ final class AuditWatch {
   private static List<Alert> routeAlerts(WatchContext context, List<AuditReport> reports) {
     Map<String, Alert> alerts = new LinkedHashMap<>();
     List<Set<String>> notPassed = new ArrayList<>();
-    List<List<String>> failed = new ArrayList<>();
     Map<String, Alert> found = new LinkedHashMap<>();
     for (AuditReport report : reports) {
       notPassed.add(new HashSet<>());
-      failed.add(new ArrayList<>());
       for (RouteVerdict route : report.routeVerdicts()) {
         Alert alert = routeAlert(route);
         if (!route.mismatches().isEmpty()) {
-          failed.getLast().add(alert.key());
           found.putIfAbsent(alert.key(), alert);
         }
         if (!route.mismatches().isEmpty() || !route.isDecided()) {
@@ -202,7 +219,9 @@ final class AuditWatch {
         alerts.put(active.key(), active);
       }
     }
-    found.keySet().retainAll(context.agreed(failed));
+    found
+        .keySet()
+        .retainAll(context.agreed(reports.stream().map(AuditWatch::failedRoutes).toList()));
     alerts.putAll(found);
     return List.copyOf(alerts.values());
   }

@@ -3,8 +3,11 @@ package dev.mallard.watch;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteVerdict;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.Collections;
@@ -55,8 +58,39 @@ final class AuditWatchTest extends WatchTestBase {
     assertAlerts();
   }
 
+  @Test
+  void auditsThatFailOnDifferentThingsHaveNoVerdict() {
+    quorum = 2;
+    WatchContext context = context(Runnable::run);
+    AuditReport shortBridge = report(0, List.of("short"), List.of());
+    AuditReport forgedRoute = withForgedRoute(List.of());
+    assertFalse(AuditWatch.hasVerdict(context, List.of(shortBridge, forgedRoute)));
+    assertTrue(AuditWatch.hasVerdict(context, List.of(shortBridge, shortBridge)));
+    assertTrue(AuditWatch.hasVerdict(context, List.of(forgedRoute, forgedRoute)));
+  }
+
+  @Test
+  void aRoutesMismatchDoesNotHideThatTheTokenBridgeIsUnverified() {
+    AuditReport report = withForgedRoute(List.of("a gap"));
+    assertFalse(AuditWatch.hasVerdict(context(Runnable::run), List.of(report)));
+  }
+
+  private static AuditReport withForgedRoute(List<String> unverified) {
+    List<String> found = List.of("forged");
+    RouteVerdict route = new RouteVerdict(new RsmId(1), BridgeAddress.ZERO, found, List.of(), true);
+    return report(0, found, unverified, List.of(route));
+  }
+
   private static AuditReport report(
       int unknownBalances, List<String> mismatches, List<String> unverified) {
+    return report(unknownBalances, mismatches, unverified, List.of());
+  }
+
+  private static AuditReport report(
+      int unknownBalances,
+      List<String> mismatches,
+      List<String> unverified,
+      List<RouteVerdict> routes) {
     return new AuditReport(
         List.of(),
         List.of(),
@@ -67,6 +101,6 @@ final class AuditWatchTest extends WatchTestBase {
         unverified,
         List.of(),
         List.of(),
-        List.of());
+        routes);
   }
 }
