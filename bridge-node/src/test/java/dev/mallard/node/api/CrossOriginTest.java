@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +122,23 @@ final class CrossOriginTest {
           "an allowed origin can read the error");
       assertTrue(
           sendRequest(rest, "OPTIONS", "/v1/status", EVIL + PREFLIGHT).startsWith("HTTP/1.1 403"));
+    }
+  }
+
+  @Test
+  void aPublicNodeOpensExactlyTheOperationsThatItsDocumentTagsForUsers() throws Exception {
+    Path token = Files.writeString(folder.resolve("token"), "0123456789abcdef0123456789abcdef");
+    Pattern operation = Pattern.compile("(?ms)^  (/v1/\\S+):$.*?^      tags: \\[(\\w+)]");
+    try (RestFixture rest = start(Optional.of(token), true)) {
+      List<MatchResult> operations =
+          operation.matcher(rest.get("/openapi.yaml").body()).results().toList();
+      assertFalse(operations.isEmpty());
+      for (MatchResult one : operations) {
+        // The unknown parameter keeps an event stream from opening.
+        String path = one.group(1).replace("{id}", "1-2-3") + "?unknown=1";
+        boolean isForUsers = List.of("messages", "bridge").contains(one.group(2));
+        assertEquals(isForUsers, rest.get(path).statusCode() != 401, path);
+      }
     }
   }
 

@@ -26,7 +26,7 @@ final class RequestFilter {
    */
   private static final Pattern PUBLIC_PATHS =
       Pattern.compile(
-          "/openapi\\.yaml|/v1/(bundles|events|deployment|escrow|governance|quote|transfers|messages(/.*)?)");
+          "/openapi\\.yaml|/v1/(bundles|events|deployment|escrow|gas|governance|quote|transfers|messages(/.*)?)");
 
   private final NodeConfig.Api config;
   private final Optional<ApiToken> token;
