@@ -51,7 +51,7 @@ final class SafeExportTest extends OneChain {
 
   @Test
   void aMistypedFileIsNotSilentlyKept() throws Exception {
-    expect(75, keyed + "a", "no network costs");
+    expect(75, keyed + "a", "It pays 1 native token;");
     expect(75, keyed + "a --discard typo.json", "nothing was discarded");
   }
 
