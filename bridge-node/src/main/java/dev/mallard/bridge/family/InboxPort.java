@@ -69,6 +69,14 @@ public interface InboxPort {
    */
   boolean paysAfterExpiry() throws IOException;
 
+  /**
+   * Returns whether the recovery from a forgery keeps the source's payouts paused permanently,
+   * because the contracts can never void the forged entries that they have stored.
+   */
+  default boolean needsPermanentPause(RsmId source) throws IOException {
+    return false;
+  }
+
   /** Reads this chain's trust in the validator set of a connected chain. */
   SetTrust trust(RsmId remote) throws IOException;
 

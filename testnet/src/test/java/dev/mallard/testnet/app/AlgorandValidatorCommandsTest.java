@@ -187,8 +187,14 @@ final class AlgorandValidatorCommandsTest {
         .readTree(TestCli.output("validator", subcommand, "--json", config(node)));
   }
 
-  private boolean mayStop() {
-    return json("status", "node").requiredAt("/node/mayStop").asBoolean();
+  /** Returns whether the node may stop if it holds no bundles. */
+  private boolean mayStop() throws IOException {
+    try (StubNodeApi api = new StubNodeApi()) {
+      api.hold(json("status", "node").requiredAt("/node/bridgeKey").asString(), 0);
+      return JsonReport.of(0, "validator", "status", config("node"), "--set=api.port=" + api.port())
+          .requiredAt("/node/mayStop")
+          .asBoolean();
+    }
   }
 
   private Bond bond() throws IOException {

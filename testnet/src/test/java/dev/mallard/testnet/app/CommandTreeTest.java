@@ -275,7 +275,8 @@ final class CommandTreeTest {
     assertContains(
         TestCli.output("ledger", "status", "http://127.0.0.1:99999/a/"),
         "an etcd member's address");
-    TestCli.run("ledger", "members", ledger, "--id=9", member);
+    assertContains(TestCli.run("ledger", "members", ledger, "--id=9", member), "has 1 member in");
+    assertContains(TestCli.run("ledger", "status", ledger), "1 node in");
     assertHas(
         JsonReport.of(0, "ledger", "status", ledger),
         "/ok=true",

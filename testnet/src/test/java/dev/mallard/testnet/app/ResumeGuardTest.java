@@ -212,6 +212,24 @@ final class ResumeGuardTest {
     }
   }
 
+  @Test
+  void version1StaysPausedEvenWithTinyLimits() throws Exception {
+    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
+        RecoveryChain to = new RecoveryChain(old.a.file());
+        RecoveryChain from = new RecoveryChain(old.b.file())) {
+      old.transfer("--from 71 --amount 1");
+      Forger signers = new Forger(from, to, List.of(HolderBridge.VALIDATOR));
+      signers.deliver(List.of(signers.validatorSet(1, set(0))), 1);
+      chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
+      chains.a.asAdmin(to.bridge, to.bridge.setLimit(NATIVE, from.id, ONE, ONE));
+      String files = String.join(" ", old.files("--chain"));
+
+      assertContains(TestCli.runFailing(command(files)), "no rewind can void");
+      assertTrue(to.bridge.isPaused(from.id).send());
+      TestCli.run(command(files + " --despite-forgery"));
+    }
+  }
+
   private void passNotice() throws IOException {
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
     chains.a.asAdmin(origin.outbox, origin.outbox.announceReplacement(source.id));

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,12 +27,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Function;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests the commands with which validators join and leave a real chain. The tests advance the
@@ -42,6 +45,7 @@ final class ValidatorCommandsTest {
   private static final RsmId CHAIN = new RsmId(31411);
 
   @TempDir private Path folder = Path.of("");
+  @AutoClose private StubNodeApi api;
   private AnvilChain chain;
   private ChainClient client;
   private ChainFile contracts;
@@ -49,6 +53,7 @@ final class ValidatorCommandsTest {
 
   @BeforeEach
   void deploy() throws IOException {
+    api = new StubNodeApi();
     int port = FreePorts.pick(1).getFirst();
     chain = AnvilChain.start(CHAIN, port, 1, 6, folder);
     client = ChainClient.connect(chain.rpcUrl());
@@ -92,6 +97,7 @@ final class ValidatorCommandsTest {
     String old = status();
     assertTrue(old.contains("It can end now") && old.contains("leaves"), old);
     call(Wallet.open(client, 0), "endEpoch");
+    api.hold(keyOf(first.getFirst()), 0);
     String gone = ownStatus(first.getFirst());
     assertTrue(gone.contains("epoch 2") && gone.contains("may be stopped; its bond"), gone);
     String early = runFailing(first.getFirst(), "withdraw");
@@ -181,8 +187,58 @@ final class ValidatorCommandsTest {
     assertTrue(runFailing(old, "join").contains("another key has replaced"));
     advanceTime(Duration.ofHours(7));
     call(Wallet.open(client, 0), "endEpoch");
+    api.hold(keyOf(old), 0);
     assertTrue(ownStatus(old).contains("is not a validator, and may be stopped"), ownStatus(old));
     assertTrue(ownStatus(next).contains(" validates."), ownStatus(next));
+  }
+
+  @Test
+  void onlyItsOwnStatusShowsThatANodeMayStop() throws IOException {
+    Path old = node(0);
+    run(old, "join", "--bond", "25");
+    activate(1);
+    Path next = node(1);
+    run(old, "rotate-key", "--new-key", next.resolve("bridge-key.json").toString(), "--fund", "1");
+    advanceTime(Duration.ofHours(7));
+    call(Wallet.open(client, 0), "endEpoch");
+
+    assertMayStop(false, old);
+    api.startUp(keyOf(old));
+    assertMayStop(false, old);
+    api.hold(keyOf(next), 0);
+    assertMayStop(false, old);
+    api.hold(keyOf(old), 1);
+    assertMayStop(false, old);
+    assertContains(run(old, "leave"), "Keep it running: it holds 1 bundle that");
+    api.hold(keyOf(old), 0);
+    assertMayStop(true, old);
+  }
+
+  @Test
+  void replacingALostKeyAssumesNeitherItsNodeNorTheKey() throws IOException {
+    Path lost = node(0);
+    run(lost, "join", "--bond", "25");
+    activate(1);
+    Path next = node(1);
+    String key = next.resolve("bridge-key.json").toString();
+    String output =
+        run(next, "rotate-key", "--old-key", keyOf(lost), "--new-key", key, "--fund", "1");
+    assertFalse(output.contains("Keep it running") || output.contains("Keep the old key"), output);
+    assertContains(output, "If its node still runs", "can get the whole bond slashed until");
+  }
+
+  private static void assertMayStop(boolean expected, Path home) {
+    JsonNode node = ownNode(home);
+    assertEquals(expected, node.required("mayStop").asBoolean(), node.toString());
+    assertEquals(expected, node.toString().contains("may be stopped"), node.toString());
+  }
+
+  private static String keyOf(Path home) {
+    return ownNode(home).required("bridgeKey").asString();
+  }
+
+  private static JsonNode ownNode(Path home) {
+    return JsonReport.of(0, "validator", "status", "--config", config(home)).required("node");
   }
 
   private Path node(int number) throws IOException {
@@ -212,7 +268,7 @@ final class ValidatorCommandsTest {
         "--endpoint",
         "127.0.0.1:" + (700 + number),
         "--api-port",
-        "1",
+        String.valueOf(api.port()),
         "--dir",
         home.toString());
     return home;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Address;
 
 /**
  * Tests the output and the refusals of the {@code validator} commands for stake limits, admission
@@ -42,6 +44,7 @@ final class ValidatorRulesTest {
   private static final String REUSED = "has been registered in another StakeRegistry";
 
   @TempDir private static Path folder = Path.of("");
+  private static StubNodeApi api;
   private static AnvilChain chain;
   private static ChainClient client;
   private static String owner = "";
@@ -49,6 +52,7 @@ final class ValidatorRulesTest {
 
   @BeforeAll
   static void start() throws Exception {
+    api = new StubNodeApi();
     int port = FreePorts.pick(1).getFirst();
     chain = AnvilChain.start(CHAIN, port, 1, 2, folder);
     client = ChainClient.connect(chain.rpcUrl());
@@ -61,6 +65,7 @@ final class ValidatorRulesTest {
 
   @AfterAll
   static void stop() {
+    api.close();
     client.close();
     chain.close();
   }
@@ -84,7 +89,7 @@ final class ValidatorRulesTest {
   private static String[] arguments(Home node, String subcommand, String... options) {
     return Stream.concat(
             Stream.of("validator", subcommand, "--config", node.config(), "--key", owner, "--yes"),
-            Stream.of(options))
+            Stream.concat(Stream.of(options), Stream.of(apiOption())))
         .toArray(String[]::new);
   }
 
@@ -105,7 +110,11 @@ final class ValidatorRulesTest {
   }
 
   private static String status(Home node) {
-    return TestCli.run("validator", "status", "--config", node.config());
+    return TestCli.run("validator", "status", "--config", node.config(), apiOption());
+  }
+
+  private static String apiOption() {
+    return "--set=api.port=" + api.port();
   }
 
   /** Registers one validator for each bond, given in native tokens, and starts the first epoch. */
@@ -186,7 +195,8 @@ final class ValidatorRulesTest {
     run(first, "leave");
     run(first, "join");
     assertContains(
-        refused(first, "join", "--bond", "11"), "StakeRegistry.admit " + account + " true");
+        refused(first, "join", "--bond", "11"),
+        "`mallard council call StakeRegistry.admit " + account + " true`");
 
     Home late = node(contracts);
     assertContains(
@@ -194,6 +204,13 @@ final class ValidatorRulesTest {
     contracts.send(contracts.registry, contracts.registry.admit(account, true));
     run(late, "join", "--bond", "50");
     assertEquals(toWei(50), bond(contracts, late));
+
+    contracts.send(contracts.registry, contracts.registry.admit(account, false));
+    Address registry = new Address(contracts.registry.getContractAddress());
+    String council = client.deploy(Wallet.open(client, 0), Council.BINARY, List.of(registry));
+    contracts.send(contracts.outbox, contracts.outbox.setAdmin(council));
+    assertContains(
+        refused(late, "join", "--bond", "60"), "`mallard council propose StakeRegistry.admit");
   }
 
   @Test
@@ -266,6 +283,7 @@ final class ValidatorRulesTest {
     contracts.advanceTime(Duration.ofHours(7));
     contracts.send(contracts.registry, contracts.registry.endEpoch());
     contracts.advanceTime(Duration.ofDays(6));
+    api.hold(old.key(), 0);
     assertContains(status(old), "may be stopped", liability(contracts, old) + ": keep it secret");
     assertContains(status(next), liability(contracts, old));
     contracts.advanceTime(Duration.ofDays(2));

@@ -21,6 +21,7 @@ import dev.mallard.node.provider.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -110,8 +111,8 @@ public final class LedgerCommand extends CommandGroup {
           "Chain "
               + id
               + " has "
-              + nodes.size()
-              + " members in epoch "
+              + Plural.of(nodes.size(), "member")
+              + " in epoch "
               + client.table().table().epoch()
               + ".");
     } catch (IllegalArgumentException refused) {
@@ -161,8 +162,8 @@ public final class LedgerCommand extends CommandGroup {
               ? "Chain "
                   + client.rsm()
                   + " trusts the "
-                  + validators.table().size()
-                  + " validators of chain "
+                  + Plural.of(validators.table().size(), "validator")
+                  + " of chain "
                   + other
                   + " now. The other side has to connect too."
               : "Chain "

@@ -19,6 +19,7 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.LinkState;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
+import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
@@ -110,8 +111,8 @@ final class LedgerStatusCommand extends BaseCommand {
             + " at "
             + client.ledger().name()
             + ": "
-            + table.size()
-            + " nodes in epoch "
+            + Plural.of(table.size(), "node")
+            + " in epoch "
             + table.epoch());
     Optional<LedgerJson.Database> database = Optional.empty();
     if (client.ledger() instanceof EtcdLedger etcd) {
@@ -139,7 +140,7 @@ final class LedgerStatusCommand extends BaseCommand {
   private LedgerJson.Link show(LedgerDesk client, RsmId other, LinkState link) throws IOException {
     long sent = link.sent().count();
     long received = link.accepted().count();
-    row("with chain " + other, sent + " messages sent, " + received + " received");
+    row("with chain " + other, Plural.of(sent, "message") + " sent, " + received + " received");
     Optional<Long> digestsFrom = client.digestsFrom(other);
     digestsFrom.ifPresent(block -> row("ledger", "holds only digests since block " + block));
     LedgerDesk otherClient = clients.get(other); // Detecting lost blocks needs both ledgers.

@@ -192,8 +192,8 @@ public final class ValidatorCommand extends CommandGroup {
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If it has a different endpoint: mallard validator join --config NEW/node.toml",
-        "Keep the old key: fees that it has earned are paid to its account (`mallard validator"
-            + " fees`).");
+        (oldKey.isPresent() ? "If you have the old key, keep it" : "Keep the old key")
+            + ": fees that it has earned are paid to its account (`mallard validator fees`).");
   }
 
   @Command(

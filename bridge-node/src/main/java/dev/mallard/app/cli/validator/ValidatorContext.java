@@ -91,11 +91,14 @@ record ValidatorContext(
 
   /** Returns the membership's state, and what the node's operator should do. */
   List<String> advice(EpochOutlook outlook) throws IOException {
+    if (!subject.equals(key.address())) {
+      return new ValidatorText(outlook).adviceWithoutNode(subject);
+    }
     return planner.hasUnrecordedLoss()
         ? List.of(
             "The node of " + subject().toHex() + " will be left out: " + KeyStatus.LOST_STAKE + ".",
             "Keep it running until `mallard validator status` says that it may be stopped.")
-        : new ValidatorText(outlook).advice(subject(), 0);
+        : new ValidatorText(outlook).advice(subject, HeldBundles.count(node, subject, outlook));
   }
 
   String describeBalance() throws IOException {

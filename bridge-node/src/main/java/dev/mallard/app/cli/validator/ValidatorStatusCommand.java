@@ -5,8 +5,6 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ConfigOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
-import dev.mallard.app.client.NodeApi;
-import dev.mallard.app.client.NodeFigures;
 import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -20,6 +18,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -86,10 +85,11 @@ final class ValidatorStatusCommand extends BaseCommand {
     NodeChain chain = NodeChain.requireLocal(node.chain(), ConfiguredChains.read(node));
     EpochOutlook outlook = show(chain.open(openChains()), Optional.of(key));
     json.printText("");
-    long held = unexecutedBundles(node);
+    OptionalLong held = HeldBundles.count(node, key, outlook);
     List<String> advice = new ValidatorText(outlook).advice(key, held);
     advice.forEach(json::printText);
-    return new OwnNode(key, outlook.member(key).orElseThrow().hasLeft() && held == 0, advice);
+    boolean holdsNone = held.equals(OptionalLong.of(0));
+    return new OwnNode(key, outlook.member(key).orElseThrow().hasLeft() && holdsNone, advice);
   }
 
   /** Prints a chain's validator set. */
@@ -101,15 +101,5 @@ final class ValidatorStatusCommand extends BaseCommand {
     text.lines(chain.file()).forEach(json::printText);
     text.warnings(chain.file()).forEach(err()::println);
     return outlook;
-  }
-
-  /**
-   * Returns the number of bundles that the node holds and its chain has not executed; 0 if the
-   * node's API gives no status, as when the node is not running.
-   */
-  private static long unexecutedBundles(NodeConfig node) throws IOException {
-    List<NodeFigures.Destination> destinations =
-        NodeApi.of(node.api()).figures().map(NodeFigures::destinations).orElse(List.of());
-    return destinations.stream().mapToLong(d -> Math.max(0, d.held() - d.executed())).sum();
   }
 }

@@ -7,12 +7,14 @@ import dev.mallard.bridge.family.model.validator.EpochOutlook.Member;
 import dev.mallard.bridge.family.model.validator.KeyStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
+import dev.mallard.text.Plural;
 import dev.mallard.text.TextTable;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -191,14 +193,28 @@ final class ValidatorText {
   /**
    * Returns the lines that tell a node's operator its status and what to do next.
    *
-   * @param held the number of bundles that the node holds and its chain has not executed; other
-   *     nodes may need them
+   * @param held the number of bundles that the node holds and its chain has not executed, or empty
+   *     if that is unknown; other nodes may need them
    */
-  List<String> advice(BridgeAddress key, long held) {
+  List<String> advice(BridgeAddress key, OptionalLong held) {
     Member own = outlook.member(key).orElseThrow();
     List<String> lines = new ArrayList<>(membershipAdvice(own, held));
     liability(own).ifPresent(lines::add);
     shortening(own).ifPresent(lines::add);
+    return lines;
+  }
+
+  /** Returns the advice about a replaced key, whose node the operator may no longer have. */
+  List<String> adviceWithoutNode(BridgeAddress key) {
+    Member old = outlook.member(key).orElseThrow();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        ("Key "
+                + key.toHex()
+                + (old.isActive() ? " leaves at the end of this epoch." : " has left."))
+            + " If its node still runs, `mallard validator status` in that node's folder says when"
+            + " to stop it.");
+    liability(old).ifPresent(lines::add);
     return lines;
   }
 
@@ -244,7 +260,7 @@ final class ValidatorText {
                 + ": keep it secret.");
   }
 
-  private List<String> membershipAdvice(Member own, long held) {
+  private List<String> membershipAdvice(Member own, OptionalLong held) {
     String node = "The node of " + own.key().toHex();
     if (own.isSlashed() && outlook.hasStakingModule()) {
       return List.of(
@@ -284,16 +300,29 @@ final class ValidatorText {
           node + " has left. Keep it running until all connected chains know that:",
           "`mallard validator status` says when.");
     }
-    if (held > 0) {
+    return adviceAfterLeaving(node, own, held);
+  }
+
+  private List<String> adviceAfterLeaving(String node, Member own, OptionalLong held) {
+    if (held.orElse(0) > 0) {
       return List.of(
-          node + " has left. Keep it running: it holds " + held + " bundles that others may need.");
+          (node + " has left. Keep it running: it holds " + Plural.of(held.getAsLong(), "bundle"))
+              + " that others may need.");
     }
+    String permission = held.isPresent() ? ", and may be stopped" : "";
+    List<String> lines = new ArrayList<>();
     if (own.bonded().signum() == 0 || outlook.hasStakingModule()) {
-      return List.of(node + " is not a validator, and may be stopped.");
+      lines.add(node + " is not a validator" + permission + ".");
+    } else {
+      lines.add(node + " has left" + permission + "; " + bond(own) + ".");
+      lines.add("Then withdraw it:  mallard validator withdraw --key OWNER.json");
     }
-    return List.of(
-        node + " has left, and may be stopped; " + bond(own) + ".",
-        "Then withdraw it:  mallard validator withdraw --key OWNER.json");
+    if (held.isEmpty()) {
+      lines.add(
+          "The node has not reported whether it holds bundles that others need. If it is running,"
+              + " do not stop it yet: check it with `mallard status`.");
+    }
+    return lines;
   }
 
   private String staying(Member own) {

@@ -152,6 +152,11 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return guarded;
   }
 
+  /** Returns whether tokens can have crossed the connection with a remote chain. */
+  public boolean carriesTokens(BigInteger remote) throws IOException {
+    return !file.bridge().equals(BridgeAddress.ZERO) && !isMessagesOnly(remote);
+  }
+
   /** Returns the distinct administrators of the Outbox, the Inbox and the TokenBridge. */
   public Set<String> admins() throws IOException {
     Set<String> admins = new LinkedHashSet<>();
@@ -167,9 +172,19 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    */
   public Optional<Council> council(String admin) throws IOException {
     Council council = load(Council::load, BridgeAddress.fromHex(admin));
+    return isCouncilOf(file.registry(), council) ? Optional.of(council) : Optional.empty();
+  }
+
+  /** Returns whether the administrator of a StakeRegistry is the council of its validators. */
+  public static boolean hasCouncil(BridgeAddress registry, ChainClient chain) throws IOException {
+    String admin = callView(chain.load(Outbox::load, outboxOf(registry, chain).toHex()).admin());
+    return isCouncilOf(registry, chain.load(Council::load, admin));
+  }
+
+  private static boolean isCouncilOf(BridgeAddress registry, Council council) throws IOException {
     return callViewIfImplemented(council.registry())
-        .filter(named -> isSame(named, file.registry().toHex()))
-        .map(named -> council);
+        .filter(named -> isSame(named, registry.toHex()))
+        .isPresent();
   }
 
   /** Returns an account's balance of a token; address zero is the native token. */

@@ -132,6 +132,11 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
   }
 
   @Override
+  public boolean needsPermanentPause(RsmId source) throws IOException {
+    return !chain.version().has(ContractsFeature.REWIND) && chain.carriesTokens(number(source));
+  }
+
+  @Override
   public SetTrust trust(RsmId remote) throws IOException {
     return TrustReader.read(chain, remote);
   }

@@ -16,6 +16,7 @@ import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
@@ -243,7 +244,7 @@ public final class FalseCertificates {
             () -> slashable(forgery).stream().noneMatch(keys::contains),
             reporter.transaction(
                 registry, registry.report(forgery.attestation(), signatures.toArray())))
-        .permanent("the signers are slashed, even if their chain has only lost finalized blocks");
+        .permanent("the signers are slashed. " + StreamFault.REORG_CHECK);
   }
 
   /**

@@ -126,9 +126,7 @@ public record FactsReader(
   private RecoveryFacts.Contracts contracts(boolean isForged) throws IOException {
     DeployedChain destination = to.chain();
     ContractsVersion version = destination.version();
-    boolean hasTokens =
-        !destination.file().bridge().equals(BridgeAddress.ZERO)
-            && !destination.isMessagesOnly(from.chain().number());
+    boolean hasTokens = destination.carriesTokens(from.chain().number());
     boolean paysAfterExpiry = !version.has(EXPIRY_STOPS_RETRIES);
     boolean needsLimits = isForged && hasTokens && paysAfterExpiry && version.has(REWIND);
     return new RecoveryFacts.Contracts(

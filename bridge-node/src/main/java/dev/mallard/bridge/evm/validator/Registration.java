@@ -9,6 +9,7 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.ContractState;
+import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.stake.Source;
 import dev.mallard.bridge.evm.stake.StakeModule;
@@ -273,12 +274,17 @@ public final class Registration implements RegistryPlanner {
         && bringsStake
         && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
         && !callView(registry.isAdmitted(operator.address().toHex()))) {
+      boolean hasCouncil =
+          DeployedChain.hasCouncil(BridgeAddress.fromHex(registry.getContractAddress()), chain);
       throw new IOException(
           chainLabel(chain.chainId())
-              + " accepts only owners that its administrator has admitted: ask its validators for"
-              + " `mallard council propose StakeRegistry.admit "
+              + " accepts only owners that its administrator has admitted: ask "
+              + (hasCouncil
+                  ? "its validators for `mallard council propose"
+                  : "the administrator for `mallard council call")
+              + " StakeRegistry.admit "
               + operator.address().toHex()
-              + " true`, and repeat this command once that proposal is executed");
+              + " true`, and repeat this command once that call has executed");
     }
     long validatorsMax = callView(registry.validatorsMax()).longValueExact();
     return BondPlan.of(outlook, own, bond, bondMin(), validatorsMax, leftFrom);

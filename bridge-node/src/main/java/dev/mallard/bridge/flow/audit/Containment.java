@@ -108,6 +108,11 @@ public record Containment(
 
   /** Reads the expiry first, because the list of payouts is complete only after it. */
   private List<String> risks() throws IOException {
+    if (destination.inbox().needsPermanentPause(remote)) {
+      return List.of(
+          "no rewind can void the forgeries that these contracts have stored, so payouts must stay"
+              + " paused: see \"Move to new contracts\" in docs/operate/UPGRADING.md");
+    }
     SetTrust trust = destination.inbox().trust(remote);
     if (!trust.isExpired()) {
       return List.of(

@@ -2,6 +2,7 @@ package dev.mallard.bridge.flow.recover;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.KeptRefund;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
@@ -151,6 +152,9 @@ public final class RecoveryText {
   }
 
   private void addWarnings() {
+    if (!facts.validators().slashable().isEmpty()) {
+      add(StreamFault.REORG_CHECK);
+    }
     if (facts.validators().isEvidenceUnusable()) {
       add("no signer can be slashed: the source's Outbox does not know this Inbox");
     }

@@ -42,6 +42,24 @@ final class RunbookTest {
   }
 
   @Test
+  void theCheckForAReorgIsNamedBeforeTheSlashing() {
+    destination.pausedUntil = Optional.of(day(7));
+    incident.slashable = List.of(BridgeAddress.ZERO);
+    String text = statusText();
+    int check = text.indexOf("`mallard audit --node URL`");
+    assertTrue(check > 0 && check < text.indexOf("Next: slash the signers"), text);
+    assertTrue(text.contains("forged entry 2") && text.contains("signer with a bond"), text);
+
+    incident.slashable = List.of();
+    assertFalse(statusText().contains("reorg"), statusText());
+  }
+
+  private String statusText() {
+    return String.join(
+        "\n", RecoveryText.lines("2-1", incident.facts(), incident.steps(), (_, _, _) -> ""));
+  }
+
+  @Test
   void aFalseBundleNumberAloneDoesNotUseUpThePause() {
     incident.hasForgedEntry = false;
     assertDue("announce@1");

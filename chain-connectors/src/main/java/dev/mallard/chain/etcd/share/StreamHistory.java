@@ -50,7 +50,7 @@ public final class StreamHistory {
                 + symptom
                 + ". Nothing replicates between it and chain "
                 + other.rsm(),
-            "give chain "
+            "run `mallard ledger unshare` on both clusters, give chain "
                 + restored.rsm()
                 + " a new id and ledger prefix, and start again: see"
                 + " docs/operate/ETCD.md#replace-a-cluster"));

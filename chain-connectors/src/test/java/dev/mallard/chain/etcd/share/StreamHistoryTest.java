@@ -117,5 +117,7 @@ final class StreamHistoryTest {
     deliver(two, one);
     assertEquals("", diagnosis(one, two));
     assertTrue(diagnosis(one, restored).startsWith("chain 2 was restored from a backup"));
+    String advice = StreamHistory.rollback(one, restored).orElseThrow().toString();
+    assertTrue(advice.contains("`mallard ledger unshare` on both"), advice);
   }
 }
