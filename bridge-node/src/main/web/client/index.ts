@@ -515,9 +515,9 @@ export class Mallard {
     });
     if (name) return this.#follow(name, transaction, named);
     throw new MallardError(
-      'refused',
-      `Transaction ${transaction} succeeded, but sent no such message.`,
-      'Check that the wallet and the bridge node use the same chain.',
+      'unknown',
+      `Transaction ${transaction} succeeded, but its receipt shows no such message.`,
+      'Look it up before you repeat it, and check that the wallet and the bridge node use the same chain.',
     );
   }
 

@@ -63,9 +63,9 @@ function merge(known: Deployment, next: Deployment): Deployment {
 export function toError(error: unknown): MallardError {
   if (error instanceof MallardError) return error;
   return new MallardError(
-    'refused',
+    'unexpected',
     `Unexpected error: ${error}`,
-    'Reload the page. Transfers in flight are not affected.',
+    'Reload the page. If your wallet has sent a transaction, look it up before you repeat it.',
   );
 }
 

@@ -209,7 +209,7 @@ function Unconfirmed({ transfer, transaction }: { transfer: Message; transaction
 function Attempt({ state }: { state: 'confirm' | 'sent' | MallardError }): JSX.Element {
   if (state === 'confirm') return <Notice mood="waits" title="Confirm the gas purchase in your wallet." />;
   if (state === 'sent') return <Notice mood="waits" title="The gas purchase is waiting for confirmation." />;
-  const isUnknown = state.kind === 'unknown' || state.kind === 'replaced';
+  const isUnknown = ['unknown', 'replaced', 'unexpected'].includes(state.kind);
   return (
     <Notice mood="bad" title={isUnknown ? 'The outcome of the gas purchase is unknown.' : 'No gas was bought.'}>
       {state.kind === 'rejected' ? 'The purchase was rejected in the wallet.' : `${state.message} ${state.remedy}`} The

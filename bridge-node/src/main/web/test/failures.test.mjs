@@ -104,6 +104,42 @@ test('a transfer whose outcome cannot be found is not called unsent', async () =
   await close(page);
 });
 
+test('an exception in the page after the wallet has sent a transfer does not call it unsent', async () => {
+  const page = await open('#/transfer?amount=2');
+  await page.route(/\/v1\/messages\?/, (route) => route.fulfill({ json: { messages: [] } }));
+  await page.getByRole('button', { name: /^Send 2/ }).waitFor(PATIENCE);
+  await page.evaluate(() => {
+    // Safari throws if a page has replaced its address too often.
+    const { history } = globalThis;
+    const replace = history.replaceState.bind(history);
+    history.replaceState = (state, title, url) => {
+      if (url.startsWith('#/message/')) throw new Error('too many calls');
+      replace(state, title, url);
+    };
+  });
+  await page.getByRole('button', { name: /^Send 2/ }).click(PATIENCE);
+  await page.getByRole('alert').getByText('too many calls').waitFor(PATIENCE);
+  assert.equal(await page.getByRole('heading', { level: 1 }).innerText(), 'Outcome unknown');
+  await close(page);
+});
+
+test('a transfer that succeeded without a message in its receipt is not called unsent', async () => {
+  const signer = client.fromKey(KEY)(chains);
+  let receipt;
+  const request = (one) => {
+    if (one.method === 'eth_getTransactionReceipt') return receipt;
+    if (one.method !== 'eth_sendTransaction') return signer.request(one);
+    const [{ from, to }] = one.params;
+    receipt = { status: '0x1', transactionHash: zeroHash, from, to, logs: [] };
+    return zeroHash;
+  };
+  const page = await open('#/transfer?amount=2', { request });
+  await page.getByRole('button', { name: /^Send 2/ }).click(PATIENCE);
+  await page.getByRole('alert').getByText(/succeeded/).waitFor(PATIENCE);
+  assert.equal(await page.getByRole('heading', { level: 1 }).innerText(), 'Outcome unknown');
+  await close(page);
+});
+
 test('the network view shows an overdue message and each endpoint’s state', async () => {
   const page = await open('#/network');
   await page.getByRole('heading', { name: 'This node sees no problem' }).waitFor(PATIENCE);

@@ -86,9 +86,9 @@ public interface TokenBridgePort extends TokenCarrier {
 
   /**
    * Returns the waiting payouts of a selection. They may be forged, and a forged transfer has the
-   * index of a genuine one, so a caller must check the owner before it attributes a payout to a
-   * transfer. A chain that numbers its payouts also returns those of the reverse stream with that
-   * index.
+   * index of a genuine one, so a caller must check {@link TransferEntry#matches} before it
+   * attributes a payout to a transfer. A chain that numbers its payouts also returns those of the
+   * reverse stream with that index.
    */
   List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
 

@@ -125,14 +125,7 @@ final class RoutineChains implements AutoCloseable {
 
   private BigDecimal feed(BridgeAddress feed, Instant now) throws IOException {
     FeedAnswer answer = local.read(chain -> chain.feed(feed));
-    if (answer.value().signum() <= 0) {
-      throw new IOException("the feed " + feed.toHex() + " gives no positive price");
-    }
-    if (Duration.between(answer.updatedAt(), now).abs().compareTo(settings.feedAgeMax()) > 0) {
-      throw new IOException(
-          "the feed " + feed.toHex() + " was last updated at " + answer.updatedAt());
-    }
-    return answer.value();
+    return answer.usableValue(feed, now, settings.feedAgeMax());
   }
 
   /** One endpoint's state of a chain's side of a connection. */

@@ -33,7 +33,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
+import org.apache.tuweni.bytes.MutableBytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -298,7 +301,7 @@ final class ClaimCommandTest extends HolderTestBase {
   void reportsAndLeavesTheClaimOfAForgedTransfer() throws Exception {
     String id = v2.transfer("--amount 1");
     pause(v2.b, v2.a, true);
-    v2.node.bundleFilter = bundle -> Optional.of(forged(bundle));
+    v2.node.bundleFilter = bundle -> Optional.of(forged(bundle, sent -> sent));
     v2.deliver(id).expect(0);
     v2.node.bundleFilter = Optional::of;
     cancelLast(v2.b);
@@ -311,17 +314,49 @@ final class ClaimCommandTest extends HolderTestBase {
     assertEquals(tokens(1), escrow());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"amount", "token"})
+  void releasesNoForgedPayoutToTheRealRecipient(String field) throws Exception {
+    String otherToken = address(OTHER);
+    chains.b.asAdmin(
+        v2.b.bridge(),
+        v2.b.bridge().registerWrapped(chains.a.id, otherToken, "O", "O", BigInteger.valueOf(18)));
+    String id = v2.transfer("--amount 1");
+    pause(v2.b, v2.a, true);
+    boolean isAmount = field.equals("amount");
+    Bytes value =
+        isAmount ? Bytes32.fromHexString(word(tokens(2))) : Bytes.fromHexString(otherToken);
+    UnaryOperator<Bytes> change =
+        sent -> {
+          MutableBytes payload = sent.mutableCopy();
+          value.copyTo(payload, isAmount ? 28 : 8);
+          return payload;
+        };
+    v2.node.bundleFilter = bundle -> Optional.of(forged(bundle, change));
+    v2.deliver(id).expect(0);
+    v2.node.bundleFilter = Optional::of;
+    pause(v2.b, v2.a, false);
+    BigInteger nonce = chains.b.nonce(HOLDER);
+
+    v2.run("claim " + id).expect(0, "no open claim");
+    v2.run("release " + id).expect(1, "No payout is waiting for " + id);
+
+    assertEquals(nonce, chains.b.nonce(HOLDER));
+    v2.run("release --list").expect(0, "Payout 1 on chain 72", "  ready", "may be forged");
+  }
+
   /**
    * Returns a forged copy of a stream's first bundle, with a valid certificate. Its entry has a
-   * flag that the sender did not set.
+   * flag that the sender did not set, and the changed payload.
    */
-  private CertifiedBundle forged(CertifiedBundle bundle) {
+  private CertifiedBundle forged(CertifiedBundle bundle, UnaryOperator<Bytes> change) {
     BundleHeader real = bundle.header();
-    OutboxEntry entry =
+    OutboxEntry flagged =
         EntriesCodec.decode(bundle.body().encoded(), 1, 1)
             .orElseThrow()
             .getFirst()
             .at(1, OutboxEntry.KEEP);
+    OutboxEntry entry = flagged.withPayload(change.apply(flagged.payload()));
     Hash32 acc = new KeccakAccumulator().extend(real.stream(), Hash32.ZERO, entry);
     BundleHeader header =
         new BundleHeader(real.stream(), 1, real.epoch(), 1, Hash32.ZERO, 1, 1, Hash32.ZERO, acc);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -77,18 +78,42 @@ final class RemoteChecksTest {
     }
   }
 
+  @Test
+  void aPriceFeedThatTheNodeCouldNotUseIsAWarning() throws IOException {
+    String feed = "0x0000000000000000000000000000000000000f02";
+    Files.writeString(
+        config, text.replace("[[remote]]\n", "[[remote]]\nprice-feed = \"" + feed + "\"\n"));
+    String name = "price feed of chain 31434";
+    long now = local.client.blocks().latest().timestampSeconds();
+    // This code answers both calls of a feed: 8 decimals, and the given price and time.
+    String code = "0x600860005263%08x60205263%08x60605260a06000f3";
+
+    assertEquals(List.of("price-feed warning"), rows(name));
+    local.rpc.order("anvil_setCode", feed, String.format(Locale.ROOT, code, 2, now));
+    assertEquals(List.of("price-feed ok"), rows(name));
+    local.rpc.order("anvil_setCode", feed, String.format(Locale.ROOT, code, 0, now));
+    assertEquals(List.of("price-feed warning"), rows(name));
+    local.rpc.order("anvil_setCode", feed, String.format(Locale.ROOT, code, 2, now - 100_000));
+    assertEquals(List.of("price-feed warning"), rows(name));
+  }
+
   /** Returns the code and result of each row about the remote contracts, except warnings. */
   private List<String> check(URI... endpoints) throws IOException {
     String urls = Stream.of(endpoints).map(URI::toString).collect(Collectors.joining("\", \""));
     Files.writeString(config, text.replace(remote.rpcUrl().toString(), urls));
+    return rows("contracts of chain 31434").stream()
+        .filter(row -> !row.endsWith("warning"))
+        .toList();
+  }
+
+  private List<String> rows(String name) {
     String output = TestCli.output("check", "--live", "--json", "--config=" + config);
     return JsonMapper.shared()
         .readTree(output.substring(output.indexOf('{')))
         .path("checks")
         .valueStream()
-        .filter(row -> row.path("name").asString().equals("contracts of chain 31434"))
+        .filter(row -> row.path("name").asString().equals(name))
         .map(row -> row.path("code").asString() + " " + row.path("result").asString())
-        .filter(row -> !row.endsWith("warning"))
         .toList();
   }
 }

@@ -149,7 +149,9 @@ public final class DeployCommand extends BaseCommand {
       names = "--stake-floor",
       paramLabel = "AMOUNT",
       converter = Converters.NativeAmount.class,
-      description = "Minimum total stake of an epoch (default: half of the first epoch's).")
+      description =
+          "Initial minimum of an epoch's total stake (default, or 0: half of the first epoch's). It"
+              + " rises as the stake grows, and never falls.")
   private BigDecimal stakeFloor = BigDecimal.ZERO;
 
   @Option(
@@ -157,8 +159,9 @@ public final class DeployCommand extends BaseCommand {
       paramLabel = "DAYS",
       converter = Converters.Decimal.class,
       description =
-          "Period in which new bonds may increase the stake by at most 10 percent (default: 7). A"
-              + " shorter period, or 0 for no cap, is for test networks only.")
+          "Days in which the allowance for new bonds, 10 percent of the current stake, refills"
+              + " (default: 7). A shorter period, or 0 for no cap, is for test networks only. It"
+              + " does not apply to --stake chain.")
   private @Nullable BigDecimal growthDays;
 
   /** The policy for admitting new validators after the first epoch has begun. */

@@ -299,7 +299,10 @@ public final class GatewayCommand extends CommandGroup {
 
   @Command(
       name = "retry",
-      description = "Execute a failed message again. Any account may do this at any time.",
+      description = {
+        "Execute a failed message again, at any time.",
+        "Any account without code may do this: no Safe, and no EIP-7702 delegation."
+      },
       mixinStandardHelpOptions = true)
   int retry(
       @Parameters(paramLabel = "ID", description = "The message, as in 31337-31338-7.") String text,

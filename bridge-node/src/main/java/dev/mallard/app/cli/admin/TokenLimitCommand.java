@@ -60,7 +60,8 @@ final class TokenLimitCommand extends BaseCommand {
       paramLabel = "N",
       converter = Converters.Decimal.class,
       description =
-          "Whole tokens by which the capacity refills in a day (default: the full capacity).")
+          "Whole tokens by which the capacity refills in a day (default: the full capacity). The rate"
+              + " is rounded down to a whole number of the token's smallest units per second.")
   private @Nullable BigDecimal perDay;
 
   @Option(names = "--none", description = "Remove the limit.")

@@ -38,8 +38,8 @@ public final class CheckCommand extends BaseCommand {
   @Option(
       names = "--live",
       description =
-          "Also test the chains, contracts, keys and peers, and compare the contracts with those of"
-              + " the remote chains.")
+          "Also test the chains, contracts, keys, peers and price feeds, and compare the contracts"
+              + " with those of the remote chains.")
   private boolean isLive;
 
   @Mixin private JsonOption json = new JsonOption();

@@ -3,6 +3,7 @@ package dev.mallard.app.cli.check;
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.ConfiguredChains;
+import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -14,6 +15,7 @@ import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.config.RoutineSettings;
 import dev.mallard.picsou.internal.net.PeerProbe;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
@@ -21,6 +23,7 @@ import dev.mallard.stake.registry.Registry;
 import dev.mallard.text.Percent;
 import dev.mallard.text.Plural;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +105,7 @@ final class LiveCheck {
     rows.addAll(inbox(key.map(BridgeSigner::address), files, BigInteger.ZERO));
     rows.addAll(new RemoteChecks(config, files, stage, chains).run());
     rows.addAll(contractFacts(files));
+    rows.addAll(priceFeeds(files));
     if (local.isPresent() && key.isPresent() && config.net().protection().isEncrypted()) {
       // Peers are checked only if connections are encrypted, because PeerProbe supports only TLS.
 
@@ -145,6 +149,38 @@ final class LiveCheck {
 
   private static CheckRow row(Code code, String name, ContractFacts.Difference found) {
     return CheckRow.warning(code, name, found.detail(), found.remedy()).about(found.chain());
+  }
+
+  private List<CheckRow> priceFeeds(List<ChainDescriptor> files) {
+    List<CheckRow> results = new ArrayList<>();
+    config.routine().feed().ifPresent(feed -> results.add(priceFeed("price feed", feed, files)));
+    for (NodeConfig.Remote remote : config.remotes()) {
+      Optional.ofNullable(config.routine().prices().get(remote.id()))
+          .flatMap(RoutineSettings.RemotePrice::feed)
+          .ifPresent(
+              feed -> results.add(priceFeed("price feed of", feed, files).about(remote.id())));
+    }
+    return results;
+  }
+
+  /** An unusable feed is only a warning, because the node delivers messages without it. */
+  private CheckRow priceFeed(String name, BridgeAddress feed, List<ChainDescriptor> files) {
+    try {
+      Deployment chain = NodeChain.requireLocal(config.chain(), files).openUnchecked(chains);
+      BigDecimal price =
+          chain.feed(feed).usableValue(feed, chain.time(), config.routine().feedAgeMax());
+      return CheckRow.ok(
+          Code.PRICE_FEED,
+          name,
+          feed.toHex() + " gives " + price.stripTrailingZeros().toPlainString());
+    } catch (IOException unusable) {
+      return CheckRow.warning(
+          Code.PRICE_FEED,
+          name,
+          String.valueOf(unusable.getMessage()),
+          "correct price-feed or routine.feed-age-seconds-max; until then, the node has no exchange"
+              + " rate from this feed");
+    }
   }
 
   private Optional<BridgeSigner> bridgeKey() {

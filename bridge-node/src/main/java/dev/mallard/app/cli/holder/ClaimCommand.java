@@ -27,7 +27,8 @@ import picocli.CommandLine.Parameters;
       "Claim refunds for cancelled payouts, and release delayed payouts that are ready.",
       "For a token route, request the refund of a transfer that has failed or was cancelled.",
       "With the ID of a message that Algorand has cancelled, run its sender's callback.",
-      "Any account may pay the gas; tokens go only to the transfer's own accounts."
+      "Tokens go only to the transfer's own accounts. Any account may pay the gas, but on an EVM chain"
+          + " most steps need one without code: no Safe, and no EIP-7702 delegation."
     },
     footer = {
       "",

@@ -43,7 +43,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "List or pay the payouts that a pause, a rate limit or a route's verifier has delayed.",
       "On Algorand, a refund also waits while its account cannot receive it.",
-      "Any account may pay the gas; tokens go only to each payout's recipient."
+      "Tokens go only to each payout's recipient. Any other account may pay the gas, but on an EVM"
+          + " chain it must have no code: no Safe, and no EIP-7702 delegation.",
+      "A payout that is ready can still be forged: `mallard audit` checks for forgeries."
     },
     footer = {"", "Exits with 1 if the named payout cannot be released, or if a chain fails."})
 public final class ReleaseCommand extends BaseCommand {
@@ -127,6 +129,11 @@ public final class ReleaseCommand extends BaseCommand {
               : "No payout is waiting for "
                   + text
                   + ": it has not arrived, or was paid or cancelled.");
+    }
+    if (!listed.isEmpty()) {
+      json.printText(
+          "This list does not show whether a payout is genuine: even a ready one may be forged."
+              + " `mallard audit` checks for forgeries.");
     }
     json.print(new Report(errors.isEmpty(), listed, errors));
     boolean isMissing = text != null && !isAnyFound && !isListing;

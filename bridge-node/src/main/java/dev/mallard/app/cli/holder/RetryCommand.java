@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
     name = "retry",
     description = {
       "Retry a failed message, or a response that failed in the sender's contract.",
-      "Any account may pay the gas. A retry that would fail is not sent."
+      "Any account may pay the gas, but on an EVM chain it must have no code: no Safe, and no"
+          + " EIP-7702 delegation. A retry that would fail is not sent."
     },
     footer = {
       "",

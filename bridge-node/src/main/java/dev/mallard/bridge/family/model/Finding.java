@@ -67,6 +67,7 @@ public record Finding(
     BALANCE,
     INBOX,
     PEER,
+    PRICE_FEED,
     ROUTES,
     NODE;
 

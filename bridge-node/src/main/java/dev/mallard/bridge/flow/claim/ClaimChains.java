@@ -18,11 +18,11 @@ import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.stream.InboxStream;
+import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.traits.Capabilities;
 import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -121,17 +121,35 @@ public final class ClaimChains {
     return payout.route().isPresent() ? new Claimable.Refused(why) : new Claimable.Blocked(why);
   }
 
-  /** Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. */
+  /**
+   * Returns a transfer's waiting refunds if the chain is its source, and otherwise its arrival. A
+   * chain that numbers its payouts can have several with the transfer's index, so those that differ
+   * from a known payload are left out.
+   */
   public List<Payout> payouts(RsmId chain, TransferEntry transfer) throws IOException {
     List<Payout> found =
         get(chain).tokenBridge().payoutsOf(Payout.Selection.of(chain, transfer.id()));
-    Optional<BridgeAddress> owner =
-        chain.equals(transfer.id().stream().source())
-            ? Optional.of(transfer.refundTo())
-            : transfer.recipient();
-    return capabilities(chain).numbersPayouts() && owner.isPresent()
-        ? found.stream().filter(payout -> payout.recipient().equals(owner.get())).toList()
-        : found;
+    if (!capabilities(chain).numbersPayouts() || transfer.payload().isEmpty()) {
+      return found;
+    }
+    List<Payout> matching = new ArrayList<>();
+    for (Payout payout : found) {
+      if (matches(payout, transfer)) {
+        matching.add(payout);
+      }
+    }
+    return matching;
+  }
+
+  /** Returns whether a payout is known to have a transfer's token, amount and account. */
+  boolean matches(Payout payout, TransferEntry transfer) throws IOException {
+    Optional<TokenId> token = transfer.token();
+    return token.isPresent()
+        && get(payout.chain())
+            .tokenBridge()
+            .find(token.get())
+            .filter(form -> transfer.matches(payout, form))
+            .isPresent();
   }
 
   /**
@@ -140,7 +158,7 @@ public final class ClaimChains {
    */
   private TransferEntry transfer(MessageId id) throws IOException {
     TransferEntry transfer = findTransfer(id).orElseThrow(() -> noTransfer(id));
-    if (transfer.recipient().isEmpty() && !payouts(id.stream().destination(), transfer).isEmpty()) {
+    if (transfer.payload().isEmpty() && !payouts(id.stream().destination(), transfer).isEmpty()) {
       throw new IOException(
           ("the recipient of " + id + " cannot be confirmed, so name its payout on ")
               + (chainLabel(id.stream().destination()) + " as `mallard release --list` does"));

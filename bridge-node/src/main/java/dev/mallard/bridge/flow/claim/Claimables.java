@@ -10,6 +10,7 @@ import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.traits.Capabilities;
 import dev.mallard.bridge.flow.route.RoutedTransfer;
+import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -73,9 +74,9 @@ public record Claimables(ClaimChains chains) {
     for (StreamId outgoing : List.of(stream, stream.reverse())) {
       found.addAll(claims(outgoing, transfer));
       for (Payout payout : chains.payouts(outgoing.source(), transfer.get())) {
-        boolean isRefund = outgoing.equals(stream);
-        boolean paysRecipient = transfer.get().recipient().equals(Optional.of(payout.recipient()));
-        found.add(isRefund || paysRecipient ? chains.release(payout) : unconfirmed(payout, id));
+        // A refund has been matched already, or its chain's record names it by the transfer's ID.
+        boolean isConfirmed = outgoing.equals(stream) || chains.matches(payout, transfer.get());
+        found.add(isConfirmed ? chains.release(payout) : unconfirmed(payout, id));
       }
     }
     chains
@@ -135,15 +136,16 @@ public record Claimables(ClaimChains chains) {
   }
 
   /** A forged transfer has the index of a genuine one. */
-  private Claimable unconfirmed(Payout payout, MessageId id) {
+  private Claimable unconfirmed(Payout payout, MessageId id) throws IOException {
+    String amount = TokenText.amount(chains.get(payout.chain()), payout.token(), payout.amount());
     return new Claimable.Blocked(
         ("Payout "
                 + payout.name()
                 + " on "
                 + chains.file(payout.chain()).label()
                 + " may be forged: it pays ")
-            + (payout.owner() + ", which is not confirmed as the recipient of " + id)
-            + (". If that account is right:  mallard release " + payout.name())
+            + (amount + " to " + payout.owner() + ", which is not confirmed as the payout of " + id)
+            + (". If the amount, token and account are right:  mallard release " + payout.name())
             + (" --at " + payout.chain()));
   }
 
