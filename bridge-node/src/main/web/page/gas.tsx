@@ -49,7 +49,9 @@ export async function buyGasFor(transfer: TransferName, request: PurchaseRequest
     if (attempt.value?.transferId === transfer.id) attempt.value = undefined;
   } catch (thrown) {
     const error = toError(thrown);
-    const hasFailed = isSent ? ['refused', 'balance'].includes(error.kind) : error.kind !== 'unknown';
+    const hasFailed = isSent
+      ? ['refused', 'balance'].includes(error.kind)
+      : !['unknown', 'unexpected'].includes(error.kind);
     if (hasFailed) forgetUnconfirmed('purchase', transfer);
     report(error);
   }

@@ -53,6 +53,14 @@ public interface TokenBridgePort extends TokenCarrier {
   /** Returns a token's form on this chain, or empty if it is not registered here. */
   Optional<LocalToken> find(TokenId token) throws IOException;
 
+  /**
+   * Returns a token's form as {@link #find} does, but perhaps with unknown metadata. It runs none of
+   * the token's own code, because a faulty token must not block a payout.
+   */
+  default Optional<LocalToken> findForPayout(TokenId token) throws IOException {
+    return find(token);
+  }
+
   /** Returns whether an original token is registered for deposits towards a remote chain. */
   boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException;
 

@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
@@ -113,7 +114,7 @@ final class AlgorandTransferRestTest {
         "/outcome='failed'",
         "/transfer/hasCall=false",
         display("recipient", holder),
-        "/reason='the application failed with: the recipient has not opted in'");
+        "/reason='the contract reverted with: the recipient has not opted in'");
 
     for (NodeApi node : bridge.nodes) {
       for (String route : List.of("/v1/transfers", "/v1/messages/search")) {
@@ -221,14 +222,18 @@ final class AlgorandTransferRestTest {
    * Waits until both nodes show the values, which are written as for {@link JsonReport#assertHas}.
    */
   private JsonNode awaitAll(MessageId id, String... expected) {
+    Predicate<JsonNode> hasAll =
+        found ->
+            Stream.of(expected)
+                .map(pair -> pair.replace('\'', '"').split("=", 2))
+                .allMatch(pair -> found.at(pair[0]).toString().equals(pair[1]));
     for (NodeApi node : bridge.nodes) {
-      bridge.await(() ->
-          node.message(id.toString())
-              .filter(found ->
-                  Stream.of(expected)
-                      .map(pair -> pair.replace('\'', '"').split("=", 2))
-                      .allMatch(pair -> found.at(pair[0]).toString().equals(pair[1])))
-              .isPresent());
+      try {
+        bridge.await(() -> node.message(id.toString()).filter(hasAll).isPresent());
+      } catch (AssertionError timeout) {
+        throw new AssertionError(
+            "expected " + List.of(expected) + " in " + node.message(id.toString()), timeout);
+      }
     }
     return bridge.nodes.getLast().message(id.toString()).orElseThrow();
   }

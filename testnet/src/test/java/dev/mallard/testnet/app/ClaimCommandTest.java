@@ -338,8 +338,8 @@ final class ClaimCommandTest extends HolderTestBase {
     pause(v2.b, v2.a, false);
     BigInteger nonce = chains.b.nonce(HOLDER);
 
-    v2.run("claim " + id).expect(0, "no open claim");
-    v2.run("release " + id).expect(1, "No payout is waiting for " + id);
+    v2.run("claim " + id).expect(0, "no open claim", "is ignored");
+    v2.run("release " + id).expect(1, "No payout is waiting for " + id, "is ignored");
 
     assertEquals(nonce, chains.b.nonce(HOLDER));
     v2.run("release --list").expect(0, "Payout 1 on chain 72", "  ready", "may be forged");

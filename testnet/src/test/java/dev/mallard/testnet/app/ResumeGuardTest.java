@@ -135,6 +135,7 @@ final class ResumeGuardTest {
     chains.b.asAdmin(source.outbox, source.outbox.setPaused(origin.id, true));
     forger.deliver(forger.pending(), 4);
     assertRefused(resume(""), "bundle number");
+    assertRefused(command("--chain " + bridge.a.file()), UNCHECKED, "bundle number");
   }
 
   @Test

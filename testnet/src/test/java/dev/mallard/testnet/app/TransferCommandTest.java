@@ -174,11 +174,13 @@ final class TransferCommandTest extends HolderTestBase {
     v2.run("transfer --amount 1.5 --dry-run").expect(0, "send 1.5 native tokens to 0x");
   }
 
-  @Test
-  void aPayoutIsReleasedEvenIfItsTokensMetadataCannotBeRead() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"release", "release ID", "claim ID"})
+  void aPayoutIsReleasedEvenIfItsTokensMetadataCannotBeRead(String command) throws Exception {
     TokenBridge destination = v2.b.bridge();
     chains.b.asAdmin(destination, destination.setPaused(chains.a.id, true));
-    v2.deliver(v2.transfer("--amount 2")).expect(0);
+    String id = v2.transfer("--amount 2");
+    v2.deliver(id).expect(0);
     chains.b.asAdmin(destination, destination.setPaused(chains.a.id, false));
     ChainFile file = ChainFile.read(v2.b.file());
     String symbol = FunctionEncoder.encode(new Function("symbol", List.of(), List.of()));
@@ -188,7 +190,7 @@ final class TransferCommandTest extends HolderTestBase {
       Path proxied = chains.folder.resolve("proxied.toml");
       Files.writeString(proxied, file.withRpc(URI.create(proxy.url())).toToml());
       chains
-          .run("release", List.of("--chain=" + v2.a.file(), "--chain=" + proxied))
+          .run(command.replace("ID", id), List.of("--chain=" + v2.a.file(), "--chain=" + proxied))
           .expect(0, tokens(2) + " smallest units (token 0x");
     }
     assertEquals(tokens(2), wrappedBalance(v2));

@@ -46,6 +46,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     deliver(0, ether);
     deliver(0, algo);
     cli.expect(1, "release " + ether + asPayer, "the rate limit delays the payout until 20");
+    cli.expect(0, "claim " + ether + asPayer, "the rate limit delays the payout until 20");
     JsonNode listed =
         JsonMapper.shared().readTree(cli.expect(0, "release --list --json")).path("payouts");
     assertEquals(ether.toString(), listed.at("/0/name").asString());

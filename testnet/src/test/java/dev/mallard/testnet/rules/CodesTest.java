@@ -37,7 +37,7 @@ final class CodesTest {
         stake-module council connect-unfinished not-compared same-chain remote-address
         digest-version trusted-set trusting-period accumulator source-rules free-messages
         chain-setting bridge-key registry membership balance inbox peer node remote-missing
-        routes
+        routes price-feed
         """,
         Stream.of(Finding.Code.values()).map(Finding.Code::id),
         "Configuration checks");

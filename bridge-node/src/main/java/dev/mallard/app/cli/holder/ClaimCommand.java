@@ -60,6 +60,7 @@ public final class ClaimCommand extends BaseCommand {
     List<Claimable> found = id.isPresent() ? search.of(id.get()) : search.all();
     if (found.isEmpty()) {
       println("There is no open claim and no delayed payout.");
+      id.ifPresent(_ -> println(ClaimChains.IGNORED_PAYOUTS));
       for (MessageId last : search.inFlight()) {
         println("Entries in flight may still create one:  mallard deliver " + last);
       }

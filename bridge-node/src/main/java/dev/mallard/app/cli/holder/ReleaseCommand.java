@@ -129,6 +129,7 @@ public final class ReleaseCommand extends BaseCommand {
               : "No payout is waiting for "
                   + text
                   + ": it has not arrived, or was paid or cancelled.");
+      transfer.ifPresent(_ -> json.printText(ClaimChains.IGNORED_PAYOUTS));
     }
     if (!listed.isEmpty()) {
       json.printText(

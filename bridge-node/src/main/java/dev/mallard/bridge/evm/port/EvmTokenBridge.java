@@ -115,14 +115,24 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
 
   @Override
   public Optional<LocalToken> find(TokenId token) throws IOException {
-    Optional<BridgeAddress> address = chain.wrapped(number(token.chain()), token.address());
-    if (token.chain().equals(chain.id())
-        && callView(chain.bridge().isHome(token.address().toHex()))) {
-      address = Optional.of(token.address());
-    }
+    Optional<BridgeAddress> address = addressOf(token);
     return address.isEmpty()
         ? Optional.empty()
         : Optional.of(new LocalToken(token, address.get(), metadata(address.get()), 0));
+  }
+
+  @Override
+  public Optional<LocalToken> findForPayout(TokenId token) throws IOException {
+    return addressOf(token)
+        .map(address -> new LocalToken(token, address, TokenMetadata.UNKNOWN, 0));
+  }
+
+  private Optional<BridgeAddress> addressOf(TokenId token) throws IOException {
+    Optional<BridgeAddress> wrapped = chain.wrapped(number(token.chain()), token.address());
+    boolean isOriginal =
+        token.chain().equals(chain.id())
+            && callView(chain.bridge().isHome(token.address().toHex()));
+    return isOriginal ? Optional.of(token.address()) : wrapped;
   }
 
   /** One registration serves all remote chains, and only a registered token can have escrow. */

@@ -52,7 +52,11 @@ public record Containment(
     if (!inbox.trust().isRewinding()) {
       reasons.addAll(proofs);
       BundleEnd accepted = inbox.readAccepted();
-      source.flatMap(chain -> falseEntries(chain, accepted)).ifPresent(reasons::add);
+      if (accepted.sequence() > accepted.position().last()) {
+        reasons.add("the Inbox has accepted a bundle number above its number of entries");
+      } else {
+        source.flatMap(chain -> falseEntries(chain, accepted)).ifPresent(reasons::add);
+      }
     }
     source.flatMap(this::falseSet).ifPresent(reasons::add);
     List<String> risks = reasons.isEmpty() ? List.of() : risks();
@@ -80,9 +84,6 @@ public record Containment(
   }
 
   private Optional<String> falseEntries(Deployment chain, BundleEnd accepted) {
-    if (accepted.sequence() > accepted.position().last()) {
-      return Optional.of("the Inbox has accepted a bundle number above its number of entries");
-    }
     try {
       if (!new SourceCheck(chain, destination.id()).hasSent(accepted.position())) {
         return Optional.of(
@@ -111,7 +112,7 @@ public record Containment(
     if (destination.inbox().needsPermanentPause(remote)) {
       return List.of(
           "no rewind can void the forgeries that these contracts have stored, so payouts must stay"
-              + " paused: see \"Move to new contracts\" in docs/operate/UPGRADING.md");
+              + " paused: see the step \"migrate\" in docs/reference/RECOVERY_RULES.md");
     }
     SetTrust trust = destination.inbox().trust(remote);
     if (!trust.isExpired()) {

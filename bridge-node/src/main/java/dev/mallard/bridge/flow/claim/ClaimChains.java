@@ -37,6 +37,11 @@ import java.util.function.Predicate;
  * use.
  */
 public final class ClaimChains {
+  /** Explains why a search by a transfer's ID may have found no payout although one waits. */
+  public static final String IGNORED_PAYOUTS =
+      "A payout whose recipient, token or amount differs from the transfer's is ignored: see"
+          + " `mallard release --list` and `mallard audit`.";
+
   private final Chains chains;
   private final List<ChainDescriptor> files;
   private final Optional<AccountKey> payer;
@@ -147,7 +152,7 @@ public final class ClaimChains {
     return token.isPresent()
         && get(payout.chain())
             .tokenBridge()
-            .find(token.get())
+            .findForPayout(token.get())
             .filter(form -> transfer.matches(payout, form))
             .isPresent();
   }
