@@ -54,8 +54,8 @@ public interface TokenBridgePort extends TokenCarrier {
   Optional<LocalToken> find(TokenId token) throws IOException;
 
   /**
-   * Returns a token's form as {@link #find} does, but perhaps with unknown metadata. It runs none of
-   * the token's own code, because a faulty token must not block a payout.
+   * Returns a token's form as {@link #find} does, but perhaps with unknown metadata. It runs none
+   * of the token's own code, because a faulty token must not block a payout.
    */
   default Optional<LocalToken> findForPayout(TokenId token) throws IOException {
     return find(token);
