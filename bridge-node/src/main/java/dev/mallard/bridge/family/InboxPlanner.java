@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.function.Consumer;
 
 /** Plans one key's calls of the Inbox, and sends nothing. */
@@ -32,9 +33,10 @@ public interface InboxPlanner {
    * Plans the replacement of a trusted set after its notice ([EPOCH-8]), by the current set of the
    * remote chain. Fails with the reason if that is unsafe, or the chain would refuse it.
    *
+   * @param proofs the watchers' standing proofs about the stream from the remote chain
    * @param warnings receives the checks that could not be made
    */
-  Plan replaceSet(Chains chains, ChainDescriptor remote, Consumer<String> warnings)
+  Plan replaceSet(Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
       throws IOException;
 
   /**

@@ -34,8 +34,8 @@ final class WaitClock {
    *
    * @param known the number of the newest message
    * @param done the number up to which all messages have completed the processing stage that this
-   *     clock times @return the milliseconds that the oldest pending message has waited, or 0 if
-   *     none is pending
+   *     clock times
+   * @return the milliseconds that the oldest pending message has waited, or 0 if none is pending
    */
   synchronized long waited(long known, long done, long nowMillis) {
     while (!samples.isEmpty() && samples.getFirst().last() <= done) {

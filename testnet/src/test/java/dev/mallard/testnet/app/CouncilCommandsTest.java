@@ -51,6 +51,7 @@ final class CouncilCommandsTest {
       assertTrue(repeated.contains("State of proposal 1: waits until"), repeated);
       String absent = council(network, 3, "approve", "1", "--not");
       assertTrue(absent.contains("Nothing was sent: this key has no approval"), absent);
+      assertTrue(absent.contains("to withdraw on chain ") && absent.contains("--at"), absent);
       network.advanceTime(0, Duration.ofSeconds(11));
       String ready = council(network, 0, "show");
       assertTrue(ready.contains("Inbox.setGuardian " + GUARDIAN) && ready.contains("ready"), ready);

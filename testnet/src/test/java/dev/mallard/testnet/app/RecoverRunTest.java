@@ -387,6 +387,8 @@ final class RecoverRunTest {
       startEpoch(source, VALIDATOR);
       assertContains(TestCli.runFailing(words(reanchor)), "nothing to rewind", "--evidence");
       assertContains(TestCli.runFailing(words(reanchor + evidence)), "signed a forgery");
+      String renew = reanchor.replace("reanchor", "renewTable");
+      assertContains(TestCli.runFailing(words(renew + evidence)), "signed a forgery");
 
       replaceValidator();
       assertContains(

@@ -9,25 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.model.stream.StreamPosition;
-import dev.mallard.bridge.family.model.trust.InboxTrust;
-import dev.mallard.bridge.flow.audit.SourceCheck;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.watch.evidence.DataFolder;
-import dev.mallard.watch.evidence.Evidence;
-import dev.mallard.watch.evidence.Proof;
-import dev.mallard.watch.evidence.Sighting;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -246,21 +236,7 @@ final class ResumeGuardTest {
   }
 
   private void writeProof(Path root) throws IOException {
-    Instant time = Instant.EPOCH;
-    InboxTrust trust = new InboxTrust(time, 0, /* isRewinding= */ false);
-    Sighting seen = new Sighting(new StreamPosition(ONE, Hash32.ZERO), 1, time, trust, time);
-    var absent = new SourceCheck.Result(SourceCheck.Outcome.ABSENT, 1, time, StreamPosition.START);
-    var finding = new Proof.Finding("a", seen, List.of(new Proof.Response("b", absent)));
-    Evidence evidence = new Evidence("72-71", new Proof(time, 1, List.of(finding)), List.of());
-    Set<String> inboxes =
-        Set.of(
-            DataFolder.inboxOf(ChainFile.read(bridge.a.file())),
-            DataFolder.inboxOf(ChainFile.read(bridge.b.file())));
-    DataFolder folder = new DataFolder(root);
-    Files.writeString(folder.path(evidence.name()), DataFolder.JSON.writeValueAsString(evidence));
-    Files.writeString(
-        folder.path(DataFolder.IDENTITY),
-        DataFolder.JSON.writeValueAsString(new DataFolder.Identity(DataFolder.FORMAT, inboxes)));
+    WatcherProofs.write(root, ChainFile.read(bridge.b.file()), ChainFile.read(bridge.a.file()));
   }
 
   private void assertRefused(String[] command, String... reasons) throws Exception {

@@ -17,14 +17,17 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.testnet.app.WatchedChains;
+import dev.mallard.testnet.app.WatcherProofs;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces validator sets between Algorand and the EVM contracts with {@code mallard council}. */
 @Tag("clients")
@@ -65,6 +68,23 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     assertEquals(
         2,
         bridge.algorand.reader().stream(ManualBridge.EVM).orElseThrow().value().confirmedEpoch());
+  }
+
+  @Test
+  void aWatchersProofPreventsTheReplacementOnBothChains(@TempDir Path evidence) throws IOException {
+    bridge.advanceTime(Duration.ofDays(32));
+    asAdmin(0, ANNOUNCE + ON_ALGORAND);
+    asAdmin(0, ANNOUNCE + ON_EVM);
+    bridge.advanceTime(Duration.ofDays(1));
+    bridge.beginEpochs();
+    ChainFile evm = bridge.evm.chain().file();
+    String option = " --evidence " + evidence;
+
+    WatcherProofs.write(evidence, evm, bridge.algorand.file());
+    asAdmin(1, RENEW + ON_ALGORAND + option, "a watcher's proof");
+    asAdmin(0, RENEW + ON_EVM + option + " --dry-run");
+    WatcherProofs.write(evidence, bridge.algorand.file(), evm);
+    asAdmin(1, RENEW + ON_EVM + option, "a watcher's proof");
   }
 
   @Test

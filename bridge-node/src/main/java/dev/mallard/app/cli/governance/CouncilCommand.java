@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -255,7 +256,7 @@ public final class CouncilCommand extends CommandGroup {
     }
     CouncilCall call = named(what);
     if (REPLACEMENT_CALLS.contains(call.name())) {
-      return callReplacement(call.name(), what.getLast(), at, options);
+      return callReplacement(call.name(), what.getLast(), at, evidence, options);
     }
     ChainDescriptor file = at.descriptor();
     if (call.name().equals(CouncilCall.HOLD)
@@ -372,7 +373,7 @@ public final class CouncilCommand extends CommandGroup {
   }
 
   private int callReplacement(
-      String call, String remote, ChainSelection at, TransactionOptions options)
+      String call, String remote, ChainSelection at, EvidenceOptions evidence, TransactionOptions options)
       throws IOException {
     ChainDescriptor file = at.descriptor();
     RsmId id = remoteId(remote, file);
@@ -386,7 +387,11 @@ public final class CouncilCommand extends CommandGroup {
               caller.outbox().setAnnounced(id, /* announces= */ true);
           case CouncilCall.WITHDRAW_REPLACEMENT ->
               caller.outbox().setAnnounced(id, /* announces= */ false);
-          default -> caller.inbox().replaceSet(openChains(), at.other(id.toString()), this::warn);
+          default -> {
+            ChainDescriptor source = at.other(id.toString());
+            List<StandingProof> proofs = evidence.standing(source, local, at.bridge.findDescriptors());
+            yield caller.inbox().replaceSet(openChains(), source, proofs, this::warn);
+          }
         };
     return options.executeLast(plan).exitCode();
   }
@@ -469,7 +474,7 @@ public final class CouncilCommand extends CommandGroup {
           if (vote.remaining().descriptions().isEmpty()) {
             println(
                 "Nothing was sent: this key has "
-                    + (isRefused ? "no approval to withdraw." : "already approved the proposal."));
+                    + (isRefused ? "no approval to withdraw on " + chain.file().label() + ". --at selects the chain." : "already approved the proposal."));
           }
           return vote;
         });

@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an Algorand network. */
@@ -72,10 +73,10 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   }
 
   @Override
-  public Plan replaceSet(Chains chains, ChainDescriptor remote, Consumer<String> warnings)
+  public Plan replaceSet(Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
       throws IOException {
     return new AlgorandReplacement(deployment, deployment.chain(), wallet)
-        .planRenewal(chains, remote, warnings);
+        .planRenewal(chains, remote, proofs, warnings);
   }
 
   @Override

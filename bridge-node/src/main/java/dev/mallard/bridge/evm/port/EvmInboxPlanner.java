@@ -28,6 +28,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an EVM chain. */
@@ -48,10 +49,10 @@ record EvmInboxPlanner(WritableChain chain) implements InboxPlanner {
   }
 
   @Override
-  public Plan replaceSet(Chains chains, ChainDescriptor remote, Consumer<String> warnings)
+  public Plan replaceSet(Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
       throws IOException {
     CouncilCall call = CouncilCall.named(CouncilCall.RENEW_TABLE).orElseThrow();
-    AdminCalls calls = new AdminCalls(chain, chains, _ -> remote, warnings);
+    AdminCalls calls = new AdminCalls(chain, chains, _ -> remote, warnings).withProofs(_ -> proofs);
     return calls.planCall(
         chain.wallet(),
         call,

@@ -196,7 +196,7 @@ public final class DelayedPayouts {
           .map(why ->
               "it needs more than "
                   + UNSELECTED_GAS_MAX
-                  + " gas: select it by its number to pay for that");
+                  + " gas: select it by its number or its transfer's ID to pay for that");
     }
     return refusal;
   }

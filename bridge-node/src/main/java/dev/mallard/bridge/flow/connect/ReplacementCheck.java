@@ -9,6 +9,8 @@ import dev.mallard.chain.ledger.NamedTable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Optional;
+import dev.mallard.bridge.family.model.stream.StandingProof;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -16,8 +18,17 @@ import java.util.function.Consumer;
  * Inbox. No contract can do that.
  */
 public record ReplacementCheck(Deployment local, Deployment remote, Consumer<String> warnings) {
-  /** Returns the remote set of an epoch, and fails unless it is safe and repairs the stream. */
-  public NamedTable verify(BigInteger epoch) throws IOException {
+  /**
+   * Returns the remote set of an epoch, and fails unless it is safe and repairs the stream.
+   *
+   * @param proofs the watchers' standing proofs about the stream from the remote chain
+   */
+  public NamedTable verify(BigInteger epoch, List<StandingProof> proofs) throws IOException {
+    if (!proofs.isEmpty()) {
+      throw new IOException(
+          ("a watcher's proof of a forgery stands (" + proofs.getFirst().file() + "), and a new set")
+              + " may trust the forgers again: see docs/operate/ALGORAND.md#after-a-forgery");
+    }
     TrustedSet held =
         local
             .inbox()
