@@ -9,13 +9,13 @@ import dev.mallard.bridge.family.model.claim.Retry;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.connect.FirstSet;
 import dev.mallard.bridge.family.model.deliver.SelfDelivery;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.ledger.NamedTable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.function.Consumer;
 
 /** Plans one key's calls of the Inbox, and sends nothing. */
@@ -36,7 +36,8 @@ public interface InboxPlanner {
    * @param proofs the watchers' standing proofs about the stream from the remote chain
    * @param warnings receives the checks that could not be made
    */
-  Plan replaceSet(Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+  Plan replaceSet(
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
       throws IOException;
 
   /**

@@ -485,7 +485,8 @@ abstract class FamilyConformance {
       planWithoutSending(a, admin -> admin.outbox().setAnnounced(b.id(), announces)).execute();
       assertEquals(announces, a.chain.inbox().trust(b.id()).isAnnounced());
       assertThrows(
-          IOException.class, () -> a.admin().inbox().replaceSet(chains, b.chain.file(), List.of(), _ -> {}));
+          IOException.class,
+          () -> a.admin().inbox().replaceSet(chains, b.chain.file(), List.of(), _ -> {}));
     }
     assertEquals(Optional.of(BigInteger.ZERO), a.chain.inbox().setHistory(b.id()).replacements());
   }

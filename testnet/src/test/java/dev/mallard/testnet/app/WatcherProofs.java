@@ -26,15 +26,13 @@ public final class WatcherProofs {
       throws IOException {
     Instant time = Instant.EPOCH;
     InboxTrust trust = new InboxTrust(time, 0, /* isRewinding= */ false);
-    Sighting seen = new Sighting(new StreamPosition(BigInteger.ONE, Hash32.ZERO), 1, time, trust, time);
+    Sighting seen =
+        new Sighting(new StreamPosition(BigInteger.ONE, Hash32.ZERO), 1, time, trust, time);
     var absent = new SourceCheck.Result(SourceCheck.Outcome.ABSENT, 1, time, StreamPosition.START);
     var finding = new Proof.Finding("a", seen, List.of(new Proof.Response("b", absent)));
     String stream = source.id() + "-" + destination.id();
     Evidence evidence = new Evidence(stream, new Proof(time, 1, List.of(finding)), List.of());
-    Set<String> inboxes =
-        Set.of(
-            DataFolder.inboxOf(source),
-            DataFolder.inboxOf(destination));
+    Set<String> inboxes = Set.of(DataFolder.inboxOf(source), DataFolder.inboxOf(destination));
     DataFolder folder = new DataFolder(root);
     Files.writeString(folder.path(evidence.name()), DataFolder.JSON.writeValueAsString(evidence));
     Files.writeString(

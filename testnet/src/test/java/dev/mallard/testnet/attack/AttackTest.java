@@ -1,6 +1,7 @@
 package dev.mallard.testnet.attack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.attack.Attack.Attacker;
@@ -37,6 +38,19 @@ final class AttackTest {
       AttackResult result = run.run("all at once", attacks, TIME);
       assertEquals(List.of(), result.nodeFailures(), result::toString);
       assertTrue(run.restore(), "all nodes that were not slashed are ready");
+    }
+  }
+
+  @Test
+  void anAttackThatNoValidatorCanMakeIsRefused() throws IOException {
+    List<Attack> attacks =
+        Attack.all().stream().filter(attack -> attack.attacker() == Attacker.VALIDATOR).toList();
+    NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("network")), "1/1");
+    try (LocalNetwork network = NetworkStarter.start(plan, line -> {}, begun -> {});
+        AttackRun run = new AttackRun(network, line -> {}, RECOVERY_TIMEOUT)) {
+      IOException refused =
+          assertThrows(IOException.class, () -> run.run("all at once", attacks, Duration.ZERO));
+      assertTrue(refused.toString().contains("less than 1/3"), refused::toString);
     }
   }
 }

@@ -27,6 +27,7 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.role.Nominee;
 import dev.mallard.bridge.family.model.role.Role;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.keys.AccountKey;
@@ -44,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import dev.mallard.bridge.family.model.stream.StandingProof;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -373,7 +373,11 @@ public final class CouncilCommand extends CommandGroup {
   }
 
   private int callReplacement(
-      String call, String remote, ChainSelection at, EvidenceOptions evidence, TransactionOptions options)
+      String call,
+      String remote,
+      ChainSelection at,
+      EvidenceOptions evidence,
+      TransactionOptions options)
       throws IOException {
     ChainDescriptor file = at.descriptor();
     RsmId id = remoteId(remote, file);
@@ -389,7 +393,8 @@ public final class CouncilCommand extends CommandGroup {
               caller.outbox().setAnnounced(id, /* announces= */ false);
           default -> {
             ChainDescriptor source = at.other(id.toString());
-            List<StandingProof> proofs = evidence.standing(source, local, at.bridge.findDescriptors());
+            List<StandingProof> proofs =
+                evidence.standing(source, local, at.bridge.findDescriptors());
             yield caller.inbox().replaceSet(openChains(), source, proofs, this::warn);
           }
         };
@@ -474,7 +479,11 @@ public final class CouncilCommand extends CommandGroup {
           if (vote.remaining().descriptions().isEmpty()) {
             println(
                 "Nothing was sent: this key has "
-                    + (isRefused ? "no approval to withdraw on " + chain.file().label() + ". --at selects the chain." : "already approved the proposal."));
+                    + (isRefused
+                        ? "no approval to withdraw on "
+                            + chain.file().label()
+                            + ". --at selects the chain."
+                        : "already approved the proposal."));
           }
           return vote;
         });

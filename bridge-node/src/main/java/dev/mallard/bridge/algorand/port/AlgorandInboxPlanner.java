@@ -19,6 +19,7 @@ import dev.mallard.bridge.family.model.claim.Retry;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.connect.FirstSet;
 import dev.mallard.bridge.family.model.deliver.SelfDelivery;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.bridge.flow.register.PermanentEffects;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.Deposits;
@@ -29,7 +30,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an Algorand network. */
@@ -73,7 +73,8 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   }
 
   @Override
-  public Plan replaceSet(Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+  public Plan replaceSet(
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
       throws IOException {
     return new AlgorandReplacement(deployment, deployment.chain(), wallet)
         .planRenewal(chains, remote, proofs, warnings);

@@ -9,6 +9,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.bridge.flow.connect.ReplacementCheck;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
@@ -19,7 +20,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.function.Consumer;
 
 /** Plans one account's calls that replace a remote validator set after notice. */
@@ -57,7 +57,8 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
   }
 
   /** Plans the renewal, or fails with the reason why the chain would refuse it. */
-  public Plan planRenewal(Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+  public Plan planRenewal(
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
       throws IOException {
     OutboxNotice.read(chain, remote.id()).requirePassed();
     Deployment source = chains.openUnchecked(remote);

@@ -366,7 +366,9 @@ public final class AdminCalls {
     if (remote instanceof OpenedChain || invocation.call().name().equals(REANCHOR)) {
       verifyAgainstHistory(invocation, remote, subject);
     } else {
-      var _ = new ReplacementCheck(ports(), remote, warnings).verify(invocation.epoch(), proofs.apply(remote));
+      var _ =
+          new ReplacementCheck(ports(), remote, warnings)
+              .verify(invocation.epoch(), proofs.apply(remote));
     }
   }
 

@@ -21,6 +21,7 @@ import dev.mallard.bridge.family.model.claim.Retry;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.connect.FirstSet;
 import dev.mallard.bridge.family.model.deliver.SelfDelivery;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.ledger.NamedTable;
 import java.io.IOException;
@@ -28,7 +29,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an EVM chain. */
@@ -49,7 +49,8 @@ record EvmInboxPlanner(WritableChain chain) implements InboxPlanner {
   }
 
   @Override
-  public Plan replaceSet(Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+  public Plan replaceSet(
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
       throws IOException {
     CouncilCall call = CouncilCall.named(CouncilCall.RENEW_TABLE).orElseThrow();
     AdminCalls calls = new AdminCalls(chain, chains, _ -> remote, warnings).withProofs(_ -> proofs);

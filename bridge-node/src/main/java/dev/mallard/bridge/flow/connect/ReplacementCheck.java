@@ -4,13 +4,13 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.bridge.family.model.trust.TrustedSet;
 import dev.mallard.chain.ledger.NamedTable;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.Optional;
-import dev.mallard.bridge.family.model.stream.StandingProof;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +26,9 @@ public record ReplacementCheck(Deployment local, Deployment remote, Consumer<Str
   public NamedTable verify(BigInteger epoch, List<StandingProof> proofs) throws IOException {
     if (!proofs.isEmpty()) {
       throw new IOException(
-          ("a watcher's proof of a forgery stands (" + proofs.getFirst().file() + "), and a new set")
+          ("a watcher's proof of a forgery stands ("
+                  + proofs.getFirst().file()
+                  + "), and a new set")
               + " may trust the forgers again: see docs/operate/ALGORAND.md#after-a-forgery");
     }
     TrustedSet held =
