@@ -80,11 +80,6 @@ public final class AttackRun implements AutoCloseable {
     for (int side = 0; side < sides.size(); side++) {
       replaceValidator(side, sides.get(side));
     }
-    if (attackers.isEmpty()) {
-      throw new IOException(
-          "this attack takes over a validator with less than 1/3 of its chain's stake, and the"
-              + " network has none: name other attacks, or start it with the default stakes");
-    }
   }
 
   private void replaceValidator(int number, NetworkState.Side side) throws IOException {
@@ -103,6 +98,11 @@ public final class AttackRun implements AutoCloseable {
     boolean withByzantine = attacks.stream().anyMatch(a -> a.attacker() == Attacker.VALIDATOR);
     if (withByzantine && attackers.isEmpty()) {
       replaceValidators();
+    }
+    if (withByzantine && attackers.isEmpty()) {
+      throw new IOException(
+          "this attack takes over a validator with less than 1/3 of its chain's stake, and the"
+              + " network has none: name other attacks, or start it with the default stakes");
     }
     progress.onStep(
         name

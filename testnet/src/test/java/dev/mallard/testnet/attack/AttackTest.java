@@ -51,6 +51,7 @@ final class AttackTest {
       IOException refused =
           assertThrows(IOException.class, () -> run.run("all at once", attacks, Duration.ZERO));
       assertTrue(refused.toString().contains("less than 1/3"), refused::toString);
+      assertTrue(run.restore(), "the other attacks can still end");
     }
   }
 }

@@ -39,8 +39,8 @@ import java.util.function.Predicate;
 public final class ClaimChains {
   /** Explains why a search by a transfer's ID may have found no payout although one waits. */
   public static final String IGNORED_PAYOUTS =
-      "A payout whose recipient, token or amount differs from the transfer's is ignored: see"
-          + " `mallard release --list` and `mallard audit`.";
+      "On an EVM chain, a payout whose recipient, token or amount differs from the transfer's is"
+          + " ignored: see `mallard release --list` and `mallard audit`.";
 
   private final Chains chains;
   private final List<ChainDescriptor> files;

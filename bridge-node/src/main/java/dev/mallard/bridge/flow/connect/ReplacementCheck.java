@@ -26,10 +26,10 @@ public record ReplacementCheck(Deployment local, Deployment remote, Consumer<Str
   public NamedTable verify(BigInteger epoch, List<StandingProof> proofs) throws IOException {
     if (!proofs.isEmpty()) {
       throw new IOException(
-          ("a watcher's proof of a forgery stands ("
-                  + proofs.getFirst().file()
-                  + "), and a new set")
-              + " may trust the forgers again: see docs/operate/ALGORAND.md#after-a-forgery");
+          ("a watcher's proof of a forgery stands (" + proofs.getFirst().file() + "),")
+              + " and a new set may trust the forgers again: see"
+              + " docs/operate/ALGORAND.md#after-a-forgery. If a faulty RPC or clock caused the"
+              + " proof, end it with `mallard recover dismiss`");
     }
     TrustedSet held =
         local
