@@ -94,6 +94,14 @@ public interface TokenPlanner {
   Plan release(List<Payout> payouts, Optional<String> to) throws IOException;
 
   /**
+   * Like {@link #release}, for payouts that the user has not named. A step fails before it sends
+   * anything if its payout turns out to exceed the family's limit on the cost of such a release.
+   */
+  default Plan releaseUnselected(List<Payout> payouts) throws IOException {
+    return release(payouts, Optional.empty());
+  }
+
+  /**
    * Plans the rejection of a route's transfer to this chain, after which its source refunds it.
    *
    * @throws Refusal if this account cannot make the call

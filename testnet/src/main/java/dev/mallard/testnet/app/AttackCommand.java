@@ -84,7 +84,7 @@ final class AttackCommand extends DevCommand {
     println(
         hasWithstood
             ? "The nodes withstood all attacks."
-            : "The nodes did NOT withstand all attacks.");
+            : "The nodes did NOT withstand all attacks, or an attack could not be carried out.");
     return exitCode(hasWithstood);
   }
 

@@ -71,7 +71,8 @@ final class AccountAttacks {
   /** The number and the payload size of the messages that one transaction sends. */
   private record Burst(int messages, int payloadBytes) {}
 
-  private static void fillBlocks(AttackContext context, int transactions, Burst burst)
+  /** Floods take turns, because they share an account and the chain's block gas limit. */
+  private static synchronized void fillBlocks(AttackContext context, int transactions, Burst burst)
       throws IOException {
     NetworkState.Side side = context.network().state().sides().getFirst();
     BigInteger destination =
@@ -87,14 +88,19 @@ final class AccountAttacks {
       Wallet wallet = Wallet.open(chain, SPAMMER);
       BigInteger before = chain.balance(wallet.address());
       setBlockGas(node, LARGE_BLOCK_GAS);
-      String last = "";
-      for (int i = 0; i < transactions && !context.isOver(); i++) {
+      int sent = 0;
+      try {
+      String last;
+      do {
         last = send(chain, wallet, outbox, destination, burst);
-      }
+        sent++;
+      } while (sent < transactions && !context.isOver());
       chain.awaitReceipt(last);
+      } finally {
       setBlockGas(node, DEFAULT_BLOCK_GAS);
+      }
       context.report(
-          transactions * burst.messages()
+          sent * burst.messages()
               + " messages cost "
               + tokens(before.subtract(chain.balance(wallet.address())))
               + " native tokens");

@@ -18,6 +18,7 @@ import java.util.List;
  *     legitimately delay honest transfers
  * @param attackersCpuPercent the CPU usage of the attacking process in percent of one core,
  *     including the honest transfers that it sends
+ * @param errors why attacks could not be carried out; the measurements then prove nothing
  */
 public record AttackResult(
     String name,
@@ -26,7 +27,7 @@ public record AttackResult(
     Latencies during,
     long recoveredMillis,
     boolean paid,
-    double attackersCpuPercent) {
+    double attackersCpuPercent, List<String> errors) {
   /** The documented limit that a node's resident memory must stay below, in MiB. */
   public static final long RSS_MIB_MAX = 300;
 
@@ -46,6 +47,7 @@ public record AttackResult(
 
   public AttackResult {
     nodes = List.copyOf(nodes);
+    errors = List.copyOf(errors);
   }
 
   /**
@@ -83,17 +85,17 @@ public record AttackResult(
   }
 
   /**
-   * Returns a description of each problem that the attack caused: the {@link #nodeFailures},
-   * followed by the {@link #delays}.
+   * Returns a description of each problem: the {@link #nodeFailures}, the {@link #delays} and the {@link #errors}.
    */
   public List<String> findings() {
     List<String> all = new ArrayList<>(nodeFailures());
     all.addAll(delays());
+    all.addAll(errors);
     return all;
   }
 
   /**
-   * Returns whether the network withstood the attack: no node crashed or exceeded a resource limit,
+   * Returns whether the network withstood the attack: it was carried out, no node crashed or exceeded a resource limit,
    * the network recovered, and {@link #delays} reports no slowdown.
    */
   public boolean isHeld() {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
@@ -111,6 +112,7 @@ public final class AttackRun implements AutoCloseable {
                 ? attacks.getFirst().sentence()
                 : attacks.size() + " attacks, for " + time.toSeconds() + " s"));
     List<NodeMeter> meters = new ArrayList<>();
+    List<String> errors = new CopyOnWriteArrayList<>();
     long begin = System.currentTimeMillis();
     long beginNanos = System.nanoTime();
     double cpuBefore = ownCpuSeconds();
@@ -120,7 +122,7 @@ public final class AttackRun implements AutoCloseable {
         context.channels().open();
       }
       for (Attack attack : attacks) {
-        context.start(() -> attack(context, attack));
+        context.start(() -> attack(context, attack, errors));
       }
       while (System.nanoTime() - beginNanos < time.toNanos()) {
         poll(context, meters);
@@ -143,18 +145,19 @@ public final class AttackRun implements AutoCloseable {
             traffic.latencies(begin, end),
             recoveredMillis,
             paid,
-            cpuPercent);
+            cpuPercent,
+ errors);
     if (!recovered) {
       repair();
     }
     return result;
   }
 
-  private void attack(AttackContext context, Attack attack) {
+  private static void attack(AttackContext context, Attack attack, List<String> errors) {
     try {
       attack.action().run(context);
-    } catch (IOException failed) {
-      progress.onStep(attack.name() + " could not start: " + failed.getMessage());
+    } catch (IOException | RuntimeException failed) {
+      errors.add(attack.name() + " could not be carried out: " + failed.getMessage());
     }
   }
 

@@ -196,6 +196,25 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(tokens(2), chains.b.balance(token, OTHER));
   }
 
+  @Test
+  void anIdleChainDoesNotLiftTheGasLimitOfUnselectedPayouts() throws Exception {
+    String token = v2.b.wrapped(v2.a, NATIVE);
+    Instant now = Instant.now();
+    chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(10)).getEpochSecond());
+    chains.b.asAdmin(
+        v2.b.bridge(),
+        v2.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
+    String id = v2.transfer("--amount 2");
+    v2.deliver(id).expect(0);
+    // Every call to this code expands the memory to 768 KiB, which costs about 1,250,000 gas.
+    chains.b.rpc.order("anvil_setCode", token, "0x6001620c0000526020620c0000f3");
+    chains.b.rpc.order("evm_setTime", now.getEpochSecond());
+
+    v2.run("release").expect(1, "the chain is idle", "needs more than 1000000 gas");
+    v2.run("release").expect(0, "needs more than 1000000 gas");
+    v2.run("release " + id).expect(0, "release payout 1");
+  }
+
   /** Sends a message from the account {@code OTHER} to {@link #APP}, and returns its id. */
   private String send(HolderBridge bridge, int flags) throws Exception {
     Outbox outbox = bridge.a.outbox();

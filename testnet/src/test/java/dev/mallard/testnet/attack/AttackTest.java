@@ -37,12 +37,13 @@ final class AttackTest {
         AttackRun run = new AttackRun(network, line -> {}, RECOVERY_TIMEOUT)) {
       AttackResult result = run.run("all at once", attacks, TIME);
       assertEquals(List.of(), result.nodeFailures(), result::toString);
+      assertEquals(List.of(), result.errors());
       assertTrue(run.restore(), "all nodes that were not slashed are ready");
     }
   }
 
   @Test
-  void anAttackThatNoValidatorCanMakeIsRefused() throws IOException {
+  void anAttackThatCannotBeMadeIsNotReportedAsWithstood() throws IOException {
     List<Attack> attacks =
         Attack.all().stream().filter(attack -> attack.attacker() == Attacker.VALIDATOR).toList();
     NetworkPlan plan = NetworkPlan.of(new NetworkFolder(temp.resolve("network")), "1/1");
@@ -51,6 +52,17 @@ final class AttackTest {
       IOException refused =
           assertThrows(IOException.class, () -> run.run("all at once", attacks, Duration.ZERO));
       assertTrue(refused.toString().contains("less than 1/3"), refused::toString);
+
+      Attack broken =
+          new Attack(
+              "broken",
+              Attacker.STRANGER,
+              "does nothing",
+              _ -> {
+                throw new IOException("no funds");
+              });
+      List<String> findings = run.run("one", List.of(broken), Duration.ZERO).findings();
+      assertTrue(findings.contains("broken could not be carried out: no funds"), findings::toString);
       assertTrue(run.restore(), "the other attacks can still end");
     }
   }

@@ -329,15 +329,18 @@ public final class ChainClient implements AutoCloseable {
    * transaction is mined. The margin is reduced if the total would exceed the chain's transaction
    * gas limit.
    */
-  long gasFor(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
+  long withMargin(long gas) throws IOException {
+    return Math.max(gas, Math.min(gas / 4 * 5, transactions.gasMax()));
+  }
+
+  long gasNeeded(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
     Transaction call =
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
     EthEstimateGas response = new EvmTransactions(from, this).estimate(call);
     if (response.hasError()) {
       throw new IOException(Reverts.reason(response, currency));
     }
-    long needed = response.getAmountUsed().longValueExact();
-    return Math.max(needed, Math.min(needed / 4 * 5, transactions.gasMax()));
+    return response.getAmountUsed().longValueExact();
   }
 
   /**

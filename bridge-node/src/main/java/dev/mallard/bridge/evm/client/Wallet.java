@@ -183,6 +183,27 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
+   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task fails and sends nothing
+   * if the call's estimate exceeds {@code gasMax}.
+   */
+  public Step.Task boundedTransaction(Contract to, RemoteFunctionCall<?> call, long gasMax) {
+    TransactionPort.Builder<TransactionTemplate> bounded =
+        () -> {
+          String address = to.getContractAddress();
+          String data = call.encodeFunctionCall();
+          long needed = chain.gasNeeded(this, address, BigInteger.ZERO, data);
+          if (needed > gasMax) {
+            throw new IOException("it needs more than " + gasMax + " gas");
+          }
+          return new TransactionTemplate(address, BigInteger.ZERO, data, chain.withMargin(needed));
+        };
+    if (isSafe()) {
+      return () -> Runner.export(new EvmTransactions(this, chain), bounded.build());
+    }
+    return () -> transactUnless(() -> false, Contention.AWAIT_FINALITY, chain, /* isNonceFixed= */ false, bounded);
+  }
+
+  /**
    * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task succeeds only when the
    * chain's state shows the call's effect, whichever transaction has caused it.
    */
@@ -198,9 +219,8 @@ public final class Wallet implements TransactionPort.Payer {
                   isDone,
                   contention,
                   chain,
-                  to.getContractAddress(),
-                  BigInteger.ZERO,
-                  call.encodeFunctionCall());
+                  /* isNonceFixed= */ false,
+                  () -> template(chain, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall()));
           if (receipt.isPresent()) {
             awaitEffect(receipt.get().getTransactionHash(), isDone);
           }
@@ -229,7 +249,7 @@ public final class Wallet implements TransactionPort.Payer {
     if (to.isEmpty()) {
       requireCanDeploy();
     }
-    return new TransactionTemplate(to, wei, data, via.gasFor(this, to, wei, data));
+    return new TransactionTemplate(to, wei, data, via.withMargin(via.gasNeeded(this, to, wei, data)));
   }
 
   /**
@@ -405,26 +425,25 @@ public final class Wallet implements TransactionPort.Payer {
   Optional<TransactionReceipt> transactUnless(
       Step.Check isDone, ChainClient via, String to, BigInteger wei, String data)
       throws IOException {
-    return transactUnless(isDone, Contention.AWAIT_FINALITY, via, to, wei, data);
+    // A deployment cannot change its nonce, because the planned contract address depends on it.
+    boolean isNonceFixed = to.isEmpty();
+    return transactUnless(isDone, Contention.AWAIT_FINALITY, via, isNonceFixed, () -> template(via, to, wei, data));
   }
 
   private Optional<TransactionReceipt> transactUnless(
       Step.Check isDone,
       Contention contention,
       ChainClient via,
-      String to,
-      BigInteger wei,
-      String data)
+      boolean isNonceFixed,
+      TransactionPort.Builder<TransactionTemplate> template)
       throws IOException {
-    // A deployment cannot change its nonce, because the planned contract address depends on it.
-    boolean isNonceFixed = to.isEmpty();
     Optional<UrgentNonces> urgent = Runner.urgentNonces().filter(_ -> !isSafe() && !isNonceFixed);
     boolean readsNonce =
         !isNonceFixed && urgent.isEmpty() && (!isNoncePinned || Runner.isLabelled());
     isNoncePinned = false;
     TransactionPort.Builder<TransactionTemplate> builder =
         () -> {
-          TransactionTemplate call = template(via, to, wei, data);
+          TransactionTemplate call = template.build();
           if (readsNonce) {
             // A running node, or an equal payment, may have used the planned nonce.
             advanceTo(via.nonce(address()));

@@ -132,12 +132,21 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
 
   @Override
   public Plan release(List<Payout> payouts, Optional<String> to) throws IOException {
+    return planRelease(payouts, to, /* isSelected= */ true);
+  }
+
+  @Override
+  public Plan releaseUnselected(List<Payout> payouts) throws IOException {
+    return planRelease(payouts, Optional.empty(), /* isSelected= */ false);
+  }
+
+  private Plan planRelease(List<Payout> payouts, Optional<String> to, boolean isSelected) throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Optional<BridgeAddress> route : payouts.stream().map(Payout::route).distinct().toList()) {
       List<Payout> held = payouts.stream().filter(payout -> payout.route().equals(route)).toList();
       steps.addAll(
           new DelayedPayouts(chain, route)
-              .planRelease(held, chain.wallet(), to.map(BridgeAddress::fromHex))
+              .planRelease(held, chain.wallet(), to.map(BridgeAddress::fromHex), isSelected)
               .steps());
     }
     return chain.plan(steps);

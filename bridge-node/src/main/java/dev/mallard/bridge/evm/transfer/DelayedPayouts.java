@@ -240,8 +240,10 @@ public final class DelayedPayouts {
    * Returns a plan that releases each payout in its own transaction. If an idle chain's newest
    * block is older than the end of a payout's delay, the plan first makes the chain produce a
    * block.
+   *
+   * @param isSelected whether the user has named the payouts, which lifts the limit on their gas
    */
-  public Plan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to)
+  public Plan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to, boolean isSelected)
       throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Payout payout : payouts) {
@@ -250,6 +252,7 @@ public final class DelayedPayouts {
       }
     }
     for (Payout payout : payouts) {
+      Step.Task task = isSelected ? payer.transaction(bridge, call(payout, to)) : payer.boundedTransaction(bridge, call(payout, to), UNSELECTED_GAS_MAX.longValueExact());
       steps.add(
           new Step(
               "release payout "
@@ -260,9 +263,7 @@ public final class DelayedPayouts {
                   + Erc20Metadata.describe(deployment, payout.token(), payout.amount()),
               GAS,
               () -> isReleasedOrCancelled(payout),
-              payer
-                  .transaction(bridge, call(payout, to))
-                  .unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
+              task.unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
     }
     return payer.plan(steps);
   }
