@@ -90,14 +90,14 @@ final class AccountAttacks {
       setBlockGas(node, LARGE_BLOCK_GAS);
       int sent = 0;
       try {
-      String last;
-      do {
-        last = send(chain, wallet, outbox, destination, burst);
-        sent++;
-      } while (sent < transactions && !context.isOver());
-      chain.awaitReceipt(last);
+        String last;
+        do {
+          last = send(chain, wallet, outbox, destination, burst);
+          sent++;
+        } while (sent < transactions && !context.isOver());
+        chain.awaitReceipt(last);
       } finally {
-      setBlockGas(node, DEFAULT_BLOCK_GAS);
+        setBlockGas(node, DEFAULT_BLOCK_GAS);
       }
       context.report(
           sent * burst.messages()

@@ -27,7 +27,8 @@ public record AttackResult(
     Latencies during,
     long recoveredMillis,
     boolean paid,
-    double attackersCpuPercent, List<String> errors) {
+    double attackersCpuPercent,
+    List<String> errors) {
   /** The documented limit that a node's resident memory must stay below, in MiB. */
   public static final long RSS_MIB_MAX = 300;
 
@@ -85,7 +86,8 @@ public record AttackResult(
   }
 
   /**
-   * Returns a description of each problem: the {@link #nodeFailures}, the {@link #delays} and the {@link #errors}.
+   * Returns a description of each problem: the {@link #nodeFailures}, the {@link #delays} and the
+   * {@link #errors}.
    */
   public List<String> findings() {
     List<String> all = new ArrayList<>(nodeFailures());
@@ -95,8 +97,8 @@ public record AttackResult(
   }
 
   /**
-   * Returns whether the network withstood the attack: it was carried out, no node crashed or exceeded a resource limit,
-   * the network recovered, and {@link #delays} reports no slowdown.
+   * Returns whether the network withstood the attack: it was carried out, no node crashed or
+   * exceeded a resource limit, the network recovered, and {@link #delays} reports no slowdown.
    */
   public boolean isHeld() {
     return findings().isEmpty();

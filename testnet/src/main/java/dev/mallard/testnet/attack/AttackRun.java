@@ -146,7 +146,7 @@ public final class AttackRun implements AutoCloseable {
             recoveredMillis,
             paid,
             cpuPercent,
- errors);
+            errors);
     if (!recovered) {
       repair();
     }

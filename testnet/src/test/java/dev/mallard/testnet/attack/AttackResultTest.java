@@ -21,7 +21,8 @@ final class AttackResultTest {
         new Latencies(10, p50, p50, p50),
         recoveredMillis,
         false,
-        10, List.of());
+        10,
+        List.of());
   }
 
   @Test

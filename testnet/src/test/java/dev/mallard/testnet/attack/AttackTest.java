@@ -62,7 +62,8 @@ final class AttackTest {
                 throw new IOException("no funds");
               });
       List<String> findings = run.run("one", List.of(broken), Duration.ZERO).findings();
-      assertTrue(findings.contains("broken could not be carried out: no funds"), findings::toString);
+      assertTrue(
+          findings.contains("broken could not be carried out: no funds"), findings::toString);
       assertTrue(run.restore(), "the other attacks can still end");
     }
   }

@@ -265,7 +265,10 @@ public final class ReleaseCommand extends BaseCommand {
       }
     }
     if (!ready.isEmpty()) {
-      Plan plan = text == null ? payer.tokenBridge().releaseUnselected(ready) : payer.tokenBridge().release(ready, alternateRecipient);
+      Plan plan =
+          text == null
+              ? payer.tokenBridge().releaseUnselected(ready)
+              : payer.tokenBridge().release(ready, alternateRecipient);
       TransactionOptions.Result end =
           text == null || isRefused ? options.execute(plan) : options.executeLast(plan);
       isRefused |= end == TransactionOptions.Result.REFUSED;

@@ -200,7 +200,9 @@ public final class Wallet implements TransactionPort.Payer {
     if (isSafe()) {
       return () -> Runner.export(new EvmTransactions(this, chain), bounded.build());
     }
-    return () -> transactUnless(() -> false, Contention.AWAIT_FINALITY, chain, /* isNonceFixed= */ false, bounded);
+    return () ->
+        transactUnless(
+            () -> false, Contention.AWAIT_FINALITY, chain, /* isNonceFixed= */ false, bounded);
   }
 
   /**
@@ -220,7 +222,12 @@ public final class Wallet implements TransactionPort.Payer {
                   contention,
                   chain,
                   /* isNonceFixed= */ false,
-                  () -> template(chain, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall()));
+                  () ->
+                      template(
+                          chain,
+                          to.getContractAddress(),
+                          BigInteger.ZERO,
+                          call.encodeFunctionCall()));
           if (receipt.isPresent()) {
             awaitEffect(receipt.get().getTransactionHash(), isDone);
           }
@@ -249,7 +256,8 @@ public final class Wallet implements TransactionPort.Payer {
     if (to.isEmpty()) {
       requireCanDeploy();
     }
-    return new TransactionTemplate(to, wei, data, via.withMargin(via.gasNeeded(this, to, wei, data)));
+    return new TransactionTemplate(
+        to, wei, data, via.withMargin(via.gasNeeded(this, to, wei, data)));
   }
 
   /**
@@ -427,7 +435,8 @@ public final class Wallet implements TransactionPort.Payer {
       throws IOException {
     // A deployment cannot change its nonce, because the planned contract address depends on it.
     boolean isNonceFixed = to.isEmpty();
-    return transactUnless(isDone, Contention.AWAIT_FINALITY, via, isNonceFixed, () -> template(via, to, wei, data));
+    return transactUnless(
+        isDone, Contention.AWAIT_FINALITY, via, isNonceFixed, () -> template(via, to, wei, data));
   }
 
   private Optional<TransactionReceipt> transactUnless(

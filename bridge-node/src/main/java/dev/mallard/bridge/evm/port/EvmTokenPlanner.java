@@ -140,7 +140,8 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
     return planRelease(payouts, Optional.empty(), /* isSelected= */ false);
   }
 
-  private Plan planRelease(List<Payout> payouts, Optional<String> to, boolean isSelected) throws IOException {
+  private Plan planRelease(List<Payout> payouts, Optional<String> to, boolean isSelected)
+      throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Optional<BridgeAddress> route : payouts.stream().map(Payout::route).distinct().toList()) {
       List<Payout> held = payouts.stream().filter(payout -> payout.route().equals(route)).toList();

@@ -243,7 +243,8 @@ public final class DelayedPayouts {
    *
    * @param isSelected whether the user has named the payouts, which lifts the limit on their gas
    */
-  public Plan planRelease(List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to, boolean isSelected)
+  public Plan planRelease(
+      List<Payout> payouts, Wallet payer, Optional<BridgeAddress> to, boolean isSelected)
       throws IOException {
     List<Step> steps = new ArrayList<>();
     for (Payout payout : payouts) {
@@ -252,7 +253,11 @@ public final class DelayedPayouts {
       }
     }
     for (Payout payout : payouts) {
-      Step.Task task = isSelected ? payer.transaction(bridge, call(payout, to)) : payer.boundedTransaction(bridge, call(payout, to), UNSELECTED_GAS_MAX.longValueExact());
+      Step.Task task =
+          isSelected
+              ? payer.transaction(bridge, call(payout, to))
+              : payer.boundedTransaction(
+                  bridge, call(payout, to), UNSELECTED_GAS_MAX.longValueExact());
       steps.add(
           new Step(
               "release payout "
