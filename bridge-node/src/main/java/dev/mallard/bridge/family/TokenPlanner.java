@@ -94,6 +94,14 @@ public interface TokenPlanner {
   Plan release(List<Payout> payouts, Optional<String> to) throws IOException;
 
   /**
+   * Returns why a payout that the user has not named would cost this account too much. The payout
+   * must have no {@link #releaseObstacle}.
+   */
+  default Optional<String> costObstacle(Payout payout) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
    * Like {@link #release}, for payouts that the user has not named. A step fails before it sends
    * anything if its payout turns out to exceed the family's limit on the cost of such a release.
    */

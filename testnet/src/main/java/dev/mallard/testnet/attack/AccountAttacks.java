@@ -74,6 +74,9 @@ final class AccountAttacks {
   /** Floods take turns, because they share an account and the chain's block gas limit. */
   private static synchronized void fillBlocks(AttackContext context, int transactions, Burst burst)
       throws IOException {
+    if (context.isOver()) {
+      throw new IOException("another flood took all the time: raise --seconds");
+    }
     NetworkState.Side side = context.network().state().sides().getFirst();
     BigInteger destination =
         BigInteger.valueOf(context.network().state().others(side).getFirst().chainId());

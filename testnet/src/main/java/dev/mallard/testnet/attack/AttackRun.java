@@ -20,6 +20,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.web3j.tx.gas.DefaultGasProvider;
@@ -157,7 +158,8 @@ public final class AttackRun implements AutoCloseable {
     try {
       attack.action().run(context);
     } catch (IOException | RuntimeException failed) {
-      errors.add(attack.name() + " could not be carried out: " + failed.getMessage());
+      String reason = Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+      errors.add(attack.name() + " could not be carried out: " + reason);
     }
   }
 

@@ -196,8 +196,13 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(tokens(2), chains.b.balance(token, OTHER));
   }
 
-  @Test
-  void anIdleChainDoesNotLiftTheGasLimitOfUnselectedPayouts() throws Exception {
+  /**
+   * The token's code expands the memory to 768 KiB, which costs about 1,250,000 gas. The second
+   * version does so only if the transaction's origin is not the zero address.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"0x6001620c00005260206000f3", "0x3215600c576001620c0000525b60206000f3"})
+  void anIdleChainDoesNotLiftTheGasLimitOfUnselectedPayouts(String code) throws Exception {
     String token = v2.b.wrapped(v2.a, NATIVE);
     Instant now = Instant.now();
     chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(10)).getEpochSecond());
@@ -206,8 +211,7 @@ final class RemedyCommandsTest extends HolderTestBase {
         v2.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     String id = v2.transfer("--amount 2");
     v2.deliver(id).expect(0);
-    // Every call to this code expands the memory to 768 KiB, which costs about 1,250,000 gas.
-    chains.b.rpc.order("anvil_setCode", token, "0x6001620c0000526020620c0000f3");
+    chains.b.rpc.order("anvil_setCode", token, code);
     chains.b.rpc.order("evm_setTime", now.getEpochSecond());
 
     v2.run("release").expect(1, "the chain is idle", "needs more than 1000000 gas");

@@ -257,6 +257,9 @@ public final class ReleaseCommand extends BaseCommand {
       if (obstacle.isEmpty() && text == null) {
         obstacle = chain.tokenBridge().releaseObstacle(payout);
       }
+      if (obstacle.isEmpty() && text == null) {
+        obstacle = payer.tokenBridge().costObstacle(payout);
+      }
       if (obstacle.isEmpty()) {
         ready.add(payout);
       } else {

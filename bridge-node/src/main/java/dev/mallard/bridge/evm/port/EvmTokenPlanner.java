@@ -136,6 +136,11 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
   }
 
   @Override
+  public Optional<String> costObstacle(Payout payout) throws IOException {
+    return new DelayedPayouts(chain, payout.route()).costObstacle(payout, chain.wallet().address());
+  }
+
+  @Override
   public Plan releaseUnselected(List<Payout> payouts) throws IOException {
     return planRelease(payouts, Optional.empty(), /* isSelected= */ false);
   }

@@ -186,19 +186,27 @@ public final class DelayedPayouts {
    * or empty if it can.
    */
   public Optional<String> obstacle(Payout payout) throws IOException {
-    String data = call(payout, Optional.empty()).encodeFunctionCall();
     String zeroAddress = BridgeAddress.ZERO.toHex();
     Optional<String> refusal = obstacle(payout, zeroAddress, Optional.empty());
-    if (refusal.isEmpty() && !awaitsBlock(payout)) {
-      return deployment
-          .chain()
-          .revertReason(zeroAddress, bridge.getContractAddress(), data, UNSELECTED_GAS_MAX)
-          .map(why ->
-              "it needs more than "
-                  + UNSELECTED_GAS_MAX
-                  + " gas: select it by its number or its transfer's ID to pay for that");
+    return refusal.isEmpty() ? costObstacle(payout, zeroAddress) : refusal;
+  }
+
+  /**
+   * Returns a reason if an otherwise possible release would cost the payer more than {@link
+   * #UNSELECTED_GAS_MAX} gas. The recipient's code can make the cost depend on the payer.
+   */
+  public Optional<String> costObstacle(Payout payout, String payer) throws IOException {
+    if (awaitsBlock(payout)) {
+      return Optional.empty();
     }
-    return refusal;
+    String data = call(payout, Optional.empty()).encodeFunctionCall();
+    return deployment
+        .chain()
+        .revertReason(payer, bridge.getContractAddress(), data, UNSELECTED_GAS_MAX)
+        .map(why ->
+            "it needs more than "
+                + UNSELECTED_GAS_MAX
+                + " gas: select it by its number or its transfer's ID to pay for that");
   }
 
   /**
