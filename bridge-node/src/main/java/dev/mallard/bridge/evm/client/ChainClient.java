@@ -324,15 +324,6 @@ public final class ChainClient implements AutoCloseable {
     return new TimedWait(RECEIPT_TIMEOUT, progress, InstantSource.system());
   }
 
-  /**
-   * Returns the estimated gas plus a margin of 25 %, because the state may change before the
-   * transaction is mined. The margin is reduced if the total would exceed the chain's transaction
-   * gas limit.
-   */
-  long withMargin(long gas) throws IOException {
-    return Math.max(gas, Math.min(gas / 4 * 5, transactions.gasMax()));
-  }
-
   long gasNeeded(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
     Transaction call =
         new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);

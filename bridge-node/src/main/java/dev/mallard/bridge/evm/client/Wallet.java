@@ -195,7 +195,7 @@ public final class Wallet implements TransactionPort.Payer {
           if (needed > gasMax) {
             throw new IOException("it needs more than " + gasMax + " gas");
           }
-          return new TransactionTemplate(address, BigInteger.ZERO, data, chain.withMargin(needed));
+          return new TransactionTemplate(address, BigInteger.ZERO, data, withMargin(chain, needed));
         };
     if (isSafe()) {
       return () -> Runner.export(new EvmTransactions(this, chain), bounded.build());
@@ -257,7 +257,16 @@ public final class Wallet implements TransactionPort.Payer {
       requireCanDeploy();
     }
     return new TransactionTemplate(
-        to, wei, data, via.withMargin(via.gasNeeded(this, to, wei, data)));
+        to, wei, data, withMargin(via, via.gasNeeded(this, to, wei, data)));
+  }
+
+  /**
+   * Returns the estimated gas plus a margin of 25 %, because the state may change before the
+   * transaction is mined. The margin is reduced if the total would exceed the chain's transaction
+   * gas limit.
+   */
+  private static long withMargin(ChainClient via, long gas) throws IOException {
+    return Math.max(gas, Math.min(gas / 4 * 5, via.transactions().gasMax()));
   }
 
   /**
