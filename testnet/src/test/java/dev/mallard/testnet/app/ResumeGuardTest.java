@@ -191,10 +191,7 @@ final class ResumeGuardTest {
                 HolderBridge.GWEI);
         RecoveryChain to = new RecoveryChain(old.a.file());
         RecoveryChain from = new RecoveryChain(old.b.file())) {
-      old.transfer("--from 71 --amount 1");
-      Forger signers = new Forger(from, to, List.of(HolderBridge.VALIDATOR));
-      signers.deliver(List.of(signers.validatorSet(1, set(0))), 1);
-      chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
+      forgeAndPause(old, from, to);
       String[] resume = command(String.join(" ", old.files("--chain")));
 
       assertContains(TestCli.runFailing(resume), "pay stored forgeries");
@@ -208,10 +205,7 @@ final class ResumeGuardTest {
     try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
         RecoveryChain to = new RecoveryChain(old.a.file());
         RecoveryChain from = new RecoveryChain(old.b.file())) {
-      old.transfer("--from 71 --amount 1");
-      Forger signers = new Forger(from, to, List.of(HolderBridge.VALIDATOR));
-      signers.deliver(List.of(signers.validatorSet(1, set(0))), 1);
-      chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
+      forgeAndPause(old, from, to);
       chains.a.asAdmin(to.bridge, to.bridge.setLimit(NATIVE, from.id, ONE, ONE));
       String files = String.join(" ", old.files("--chain"));
 
@@ -219,6 +213,14 @@ final class ResumeGuardTest {
       assertTrue(to.bridge.isPaused(from.id).send());
       TestCli.run(command(files + " --despite-forgery"));
     }
+  }
+
+  private void forgeAndPause(HolderBridge old, RecoveryChain from, RecoveryChain to)
+      throws Exception {
+    old.transfer("--from 71 --amount 1");
+    Forger signers = new Forger(from, to, List.of(HolderBridge.VALIDATOR));
+    signers.deliver(List.of(signers.validatorSet(1, set(0))), 1);
+    chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
   }
 
   private void passNotice() throws IOException {
