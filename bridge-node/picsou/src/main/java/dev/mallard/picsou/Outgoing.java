@@ -2,11 +2,18 @@ package dev.mallard.picsou;
 
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.log.LogFormat;
+import dev.mallard.picsou.internal.log.MemoryJournal;
+import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.stake.Epoch;
+import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StakeTables;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -15,6 +22,9 @@ import java.util.function.Supplier;
 final class Outgoing {
   private final Settings settings;
   private final SourceStream source;
+  private final StakeTables receivers;
+  private final PeerTransport peers;
+  private final ReceiverLag lag;
   private final Lifecycle lifecycle;
   private final Signal progress;
   private final Consumer<Cluster> onMembers;
@@ -32,17 +42,24 @@ final class Outgoing {
   Outgoing(
       Settings settings,
       BridgeReplica replica,
+      PeerTransport peers,
       Lifecycle lifecycle,
       Signal progress,
       Consumer<Cluster> onMembers) {
     this.settings = settings;
     this.source = replica.source();
+    this.receivers = replica.topology().remotes();
+    this.peers = peers;
     this.lifecycle = lifecycle;
     this.progress = progress;
     this.onMembers = onMembers;
     this.format = LogFormat.of(settings.protection());
     this.transmitted = replica.recovered().lastSequence();
     this.epoch = replica.topology().locals().at(transmitted + 1).epoch();
+    // A sender with a disk serves the retained entries itself, whatever their size.
+    long retainedBytes =
+        settings.folder().isPresent() ? Long.MAX_VALUE : MemoryJournal.RETAINED_BYTES_MAX;
+    this.lag = new ReceiverLag(transmitted, retainedBytes);
   }
 
   void transmit(long index, int size, Consumer<ByteBuffer> writer) throws InterruptedException {
@@ -84,6 +101,7 @@ final class Outgoing {
         boolean _ = awaitCapacity(Signal.FOREVER);
         BuiltBundle bundle = builder.get();
         epoch = bundle.epochAfter();
+        lag.onTransmitted(bundle.body().sizeBytes());
         source.onBundle(bundle);
         transmitted = index;
       }
@@ -93,7 +111,22 @@ final class Outgoing {
   }
 
   boolean awaitCapacity(Duration timeout) throws InterruptedException {
-    return progress.await(lifecycle, source::isReadWanted, timeout);
+    return progress.await(lifecycle, () -> source.isReadWanted() && lagging().isEmpty(), timeout);
+  }
+
+  private List<ReplicaId> lagging() {
+    return lag.awaited(
+        receivers.newest(),
+        receiver -> peers.isDependable(receiver) ? source.lastAck(receiver) : OptionalLong.empty(),
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+  }
+
+  /** Names the receivers that hold up the next entry, or returns an empty string. */
+  String waitsOn() {
+    List<ReplicaId> lagging = lagging();
+    return lagging.isEmpty()
+        ? ""
+        : "entry " + (transmitted + 1) + " waits for the lagging " + peers.names(lagging);
   }
 
   boolean awaitQuacked(long index, Duration timeout) throws InterruptedException {

@@ -64,8 +64,8 @@ public final class Picsou implements AutoCloseable {
 
   /**
    * Transmits a committed entry, which the application writes straight into the library's memory.
-   * Blocks while too many entries lack a quack. An index below {@link #nextIndex} is ignored, so
-   * the application may replay its log.
+   * Blocks while too many entries lack a quack, or receivers lag too far. An index below {@link
+   * #nextIndex} is ignored, so the application may replay its log.
    *
    * @param writer must put exactly {@code size} bytes, and must not keep the buffer
    * @throws IllegalArgumentException if the index is above {@link #nextIndex}, the size is above

@@ -15,10 +15,12 @@ import dev.mallard.picsou.internal.log.LogFormat;
 import dev.mallard.picsou.internal.log.MemoryJournal;
 import dev.mallard.picsou.internal.net.PeerNetwork;
 import dev.mallard.picsou.internal.net.PeerNetworkOptions;
+import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.replica.port.DeliveryPort;
 import dev.mallard.picsou.internal.replica.port.StreamObserver;
+import dev.mallard.picsou.internal.replica.stream.AckRouteMonitor;
 import dev.mallard.picsou.internal.replica.stream.ReplicaValues;
 import dev.mallard.picsou.internal.replica.stream.StateMachines;
 import dev.mallard.picsou.internal.replica.stream.Topology;
@@ -27,6 +29,7 @@ import dev.mallard.stake.EpochStart;
 import dev.mallard.stake.EpochTables;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.registry.Registry;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -38,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +51,10 @@ final class RunningReplica {
   /** The heap that a replica assumes to be its own, because it shares the process. */
   private static final MemoryBudget MEMORY = MemoryBudget.ofHeap(256L << 20);
 
-  /** The journal does not signal that it has capacity again, or has stored a quacked entry. */
+  /**
+   * The journal does not signal that it has capacity again, or has stored a quacked entry. Nor does
+   * a lagging receiver's ack.
+   */
   private static final Duration CAPACITY_POLL = Duration.ofMillis(10);
 
   private static final int ABSENT_PEERS_MAX = 4;
@@ -105,7 +112,7 @@ final class RunningReplica {
     closers.push(() -> storeConfirmed(journal));
     closers.push(replica::close);
     incoming.bind(replica.destination());
-    outgoing = new Outgoing(settings, replica, lifecycle, progress, this::connect);
+    outgoing = new Outgoing(settings, replica, network, lifecycle, progress, this::connect);
 
     replica.start();
     host.router().add(replica);
@@ -170,7 +177,14 @@ final class RunningReplica {
         Routing.ALL_TO_ALL_MAX);
   }
 
-  private record LogMachines(BundleFormat format) implements StateMachines {}
+  private record LogMachines(BundleFormat format) implements StateMachines {
+    /** Uses no collectors for acks, because every sender needs every receiver's ([LOG-2]). */
+    @Override
+    public AckRouteMonitor ackRoutes(
+        Supplier<StakeTable> source, ReplicaValues values, PeerTransport peers) {
+      return new AckRouteMonitor(source, values.topology(), Integer.MAX_VALUE, peers);
+    }
+  }
 
   /** Dials a cluster's members, and asks them for the addresses of any others. */
   private void connect(Cluster cluster) {
@@ -210,6 +224,7 @@ final class RunningReplica {
     String waits =
         Stream.of(
                 labelled("outgoing ", replica.source().status().waitsOn()),
+                labelled("outgoing ", outgoing.waitsOn()),
                 labelled("incoming ", replica.destination().status().waitsOn()),
                 labelled("incoming ", incoming.waitsOn()))
             .flatMap(Optional::stream)

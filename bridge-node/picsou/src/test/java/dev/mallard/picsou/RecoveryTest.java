@@ -18,8 +18,6 @@ import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import java.io.File;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,22 +182,12 @@ final class RecoveryTest {
   void aHaltedStreamNamesItsCause() throws Exception {
     RuntimeException bug = new IllegalStateException("a bug");
     Instruments failing =
-        new Instruments() {
-          @Override
-          public PeerTransport transport(PeerTransport network) {
-            InvocationHandler handler =
-                (_, method, arguments) -> {
-                  if (method.getName().equals("send")
-                      && arguments[1] instanceof PeerMessage.BundleMessage) {
-                    throw bug;
-                  }
-                  return method.invoke(network, arguments);
-                };
-            return (PeerTransport)
-                Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {PeerTransport.class}, handler);
+        TestLink.dropping(message -> {
+          if (message instanceof PeerMessage.BundleMessage) {
+            throw bug;
           }
-        };
+          return false;
+        });
     try (TestLink pair = new TestLink(folder, 1, Cluster::crashOnly)) {
       pair.options = builder -> builder.instrument(failing);
       transmit(pair.start().senders, 1, 1);
@@ -244,18 +232,9 @@ final class RecoveryTest {
 
     @Override
     public PeerTransport transport(PeerTransport network) {
-      InvocationHandler handler =
-          (_, method, arguments) -> {
-            boolean isFetch =
-                method.getName().equals("send") && arguments[1] instanceof PeerMessage.FetchMessage;
-            if (isFetch && !mayFetch.get()) {
-              return true;
-            }
-            return method.invoke(network, arguments);
-          };
-      return (PeerTransport)
-          Proxy.newProxyInstance(
-              getClass().getClassLoader(), new Class<?>[] {PeerTransport.class}, handler);
+      return TestLink.dropping(
+              message -> message instanceof PeerMessage.FetchMessage && !mayFetch.get())
+          .transport(network);
     }
   }
 

@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.fixture.Waiter;
+import dev.mallard.picsou.internal.host.Instruments;
+import dev.mallard.picsou.internal.net.PeerTransport;
+import dev.mallard.picsou.internal.wire.PeerMessage;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -58,6 +64,23 @@ final class TestLink implements AutoCloseable {
         node.picsou.transmit(index, bytes("entry " + index));
       }
     }
+  }
+
+  /** Returns instruments that drop the selected outgoing messages, as a full send queue does. */
+  static Instruments dropping(Predicate<PeerMessage> isDropped) {
+    return new Instruments() {
+      @Override
+      public PeerTransport transport(PeerTransport network) {
+        InvocationHandler handler =
+            (_, method, arguments) ->
+                method.getName().equals("send") && isDropped.test((PeerMessage) arguments[1])
+                    ? false
+                    : method.invoke(network, arguments);
+        return (PeerTransport)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {PeerTransport.class}, handler);
+      }
+    };
   }
 
   Node node(boolean isSender) {

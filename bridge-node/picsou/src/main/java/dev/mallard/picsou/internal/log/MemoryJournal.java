@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryJournal implements Journal {
   /** Executed bundles are kept for lagging peers while all bundles together need less than this. */
-  private static final long RETAINED_BYTES_MAX = 64L << 20;
+  public static final long RETAINED_BYTES_MAX = 64L << 20;
 
   /** As many as a journal on disk keeps at most: a send window, and the quacked bundles. */
   private static final int ATTESTATIONS_MAX = 2 * C3bParameters.HELD_AHEAD_MAX;

@@ -1,6 +1,7 @@
 package dev.mallard.picsou.internal.replica.destination;
 
 import dev.mallard.chain.InboxState;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import java.util.function.LongConsumer;
 
 /** Tells an application which bundles it may read from the journal. */
@@ -36,6 +37,12 @@ final class ApplicationDeliveries implements Deliveries {
   @Override
   public long executed() {
     return executed;
+  }
+
+  /** Each replica applies every bundle itself, so a peer may need any that is still retained. */
+  @Override
+  public long obsoleteUpTo(long finallyExecuted) {
+    return finallyExecuted - C3bParameters.HELD_AHEAD_MAX;
   }
 
   @Override

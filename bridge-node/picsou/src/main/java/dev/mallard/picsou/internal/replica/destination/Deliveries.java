@@ -24,6 +24,14 @@ interface Deliveries {
   /** Returns the number of entries that the local state machine has accepted. */
   long executedCount();
 
+  /**
+   * Returns the last bundle that no local peer needs any more, given the last finally executed one.
+   * A chain executes a bundle once for all of its replicas.
+   */
+  default long obsoleteUpTo(long finallyExecuted) {
+    return finallyExecuted;
+  }
+
   /** Reports that an account's transaction has delivered the bundles up to {@code sequence}. */
   default void onDelivered(long sequence, BridgeAddress by) {}
 

@@ -118,7 +118,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     this.verifier = machines.verifier(values, ports.scheme());
     this.acks =
         new AckSigner(stream, topology.locals(), machines.ackDigest(stream.source()), ports.key());
-    this.routes = new AckRouteMonitor(topology::remoteTable, values, peers);
+    this.routes = machines.ackRoutes(topology::remoteTable, values, peers);
     AttestationDigest digests = machines.incomingDigest(values);
     SignerCheck signers = new SignerCheck(ports.scheme());
     this.renewal =
@@ -338,7 +338,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     }
     routes.poll().ifPresent(changed -> core.step(nowMillis, changed, this::execute));
     core.step(nowMillis, new Input.Tick(), this::execute);
-    broadcasts.onTick(core.executed());
+    broadcasts.onTick(delivery.obsoleteUpTo(core.executed()));
     if (failureDetector.poll(nowMillis)) {
       core.step(nowMillis, new Input.PeersChanged(failureDetector.down()), this::execute);
       delivery.onDown(failureDetector.down());

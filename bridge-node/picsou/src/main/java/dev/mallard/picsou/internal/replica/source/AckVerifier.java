@@ -9,6 +9,7 @@ import dev.mallard.picsou.internal.replica.port.Workers;
 import dev.mallard.picsou.internal.sign.SignerCheck;
 import dev.mallard.stake.ReplicaId;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -48,6 +49,11 @@ final class AckVerifier {
       return true;
     }
     return workers.offer(() -> verdict.accept(verify(peer, ack)), () -> verdict.accept(false));
+  }
+
+  OptionalLong lastAck(ReplicaId peer) {
+    SignedAck ack = verified.get(peer);
+    return ack == null ? OptionalLong.empty() : OptionalLong.of(ack.cumulative());
   }
 
   private boolean verify(ReplicaId peer, SignedAck ack) {

@@ -133,7 +133,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
             values, ports, machines, loop, recovered.quacked(), signers, this::onCertified);
     this.ackVerifier = new AckVerifier(signers, machines.ackDigest(stream.source()), ports);
     this.quacks = new QuackExchange(stream, topology, machines.ackDigest(stream.source()), ports);
-    this.routes = new AckRouteMonitor(topology::localTable, values, peers);
+    this.routes = machines.ackRoutes(topology::localTable, values, peers);
     this.disk = new StreamJournal(ports.journal(), loop);
     this.epochs = new EpochTransitions(stream, topology.locals(), ports);
     this.renewals = new RenewalServer(stream, machines.outgoingDigest(values), ports);
@@ -235,6 +235,11 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
   /** Returns the last bundle that is both quacked and durable here. */
   public long quackedAndDurable() {
     return Math.min(quacked, durable);
+  }
+
+  /** Returns the number in a remote replica's last verified ack. May be called on any thread. */
+  public OptionalLong lastAck(ReplicaId replica) {
+    return ackVerifier.lastAck(replica);
   }
 
   /** Skips to a verified checkpoint. The follower's later reads start at {@code cursor}. */

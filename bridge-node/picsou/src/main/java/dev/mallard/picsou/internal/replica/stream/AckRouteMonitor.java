@@ -25,11 +25,14 @@ public final class AckRouteMonitor {
   /**
    * Creates a monitor for one stream; {@code source} supplies the newest validator set of its
    * source.
+   *
+   * @param allToAllMax the size of the largest source that gets acks without collectors
    */
-  public AckRouteMonitor(Supplier<StakeTable> source, ReplicaValues values, PeerTransport peers) {
+  public AckRouteMonitor(
+      Supplier<StakeTable> source, Topology topology, int allToAllMax, PeerTransport peers) {
     this.source = source;
-    this.topology = values.topology();
-    this.allToAllMax = values.allToAllMax();
+    this.topology = topology;
+    this.allToAllMax = allToAllMax;
     this.peers = peers;
   }
 

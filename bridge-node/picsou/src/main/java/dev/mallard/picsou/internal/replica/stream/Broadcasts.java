@@ -99,11 +99,11 @@ public final class Broadcasts {
    * Tries again to send each local peer the bundles that did not fit into its send queue, if that
    * peer's back-off has expired.
    *
-   * @param executed the last bundle that the local chain has finally executed; bundles up to it are
-   *     no longer sent, which bounds each peer's backlog
+   * @param obsolete the last bundle that no peer needs any more; bundles up to it are no longer
+   *     sent, which bounds each peer's backlog
    */
-  public void onTick(long executed) {
-    backlogs.values().forEach(backlog -> backlog.sequences.headSet(executed, true).clear());
+  public void onTick(long obsolete) {
+    backlogs.values().forEach(backlog -> backlog.sequences.headSet(obsolete, true).clear());
     backlogs
         .entrySet()
         .removeIf(

@@ -19,7 +19,9 @@ import dev.mallard.picsou.internal.sign.SignerRecovery;
 import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Creates the state machines of a replica. A node runs the defaults. The simulator and benchmarks
@@ -115,6 +117,12 @@ public interface StateMachines {
           }
           return peers.isConnected(peer) ? Routing.Link.DIRECT : Routing.Link.DOWN;
         });
+  }
+
+  /** Creates the monitor that decides whether acks to a source go to collectors ([ACK-3]). */
+  default AckRouteMonitor ackRoutes(
+      Supplier<StakeTable> source, ReplicaValues values, PeerTransport peers) {
+    return new AckRouteMonitor(source, values.topology(), values.allToAllMax(), peers);
   }
 
   /** Creates the verifier for the local RSM's certificates ([CERT-2]). */
