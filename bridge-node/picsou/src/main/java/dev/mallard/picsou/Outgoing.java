@@ -32,6 +32,7 @@ final class Outgoing {
   private final ReentrantLock transmitting = new ReentrantLock();
   private Epoch epoch;
   private volatile long transmitted;
+  private volatile long permitted;
 
   /**
    * Continues after the replica's last stored bundle.
@@ -111,7 +112,17 @@ final class Outgoing {
   }
 
   boolean awaitCapacity(Duration timeout) throws InterruptedException {
-    return progress.await(lifecycle, () -> source.isReadWanted() && lagging().isEmpty(), timeout);
+    return progress.await(lifecycle, this::hasCapacity, timeout);
+  }
+
+  /** Once the next entry need not wait for receivers, a receiver's return does not change that. */
+  private boolean hasCapacity() {
+    long next = transmitted + 1;
+    if (!source.isReadWanted() || (permitted < next && !lagging().isEmpty())) {
+      return false;
+    }
+    permitted = next;
+    return true;
   }
 
   private List<ReplicaId> lagging() {

@@ -83,8 +83,9 @@ final class ReceiverLag {
   }
 
   /**
-   * Returns whether the entries after an ack fill 7/8 of what is retained. A receiver that is
-   * beyond all of it must catch up through its own cluster, so waiting would not help.
+   * Returns whether the entries after an ack fill 5/8 of what is retained. The rest exceeds a send
+   * window, which a sender may fill while it reaches no receiver. A receiver that is beyond all of
+   * it must catch up through its own cluster, so waiting would not help.
    */
   private boolean isNearLimit(long ack) {
     if (ack < Math.max(0, transmitted - RETAINED_ENTRIES) || ack >= transmitted) {
@@ -92,7 +93,7 @@ final class ReceiverLag {
     }
     long bytes = bytesUpTo[slot(transmitted)] - bytesUpTo[slot(ack)];
     return bytes <= retainedBytes
-        && (bytes >= retainedBytes / 8 * 7 || transmitted - ack >= RETAINED_ENTRIES / 8 * 7);
+        && (bytes >= retainedBytes / 8 * 5 || transmitted - ack >= RETAINED_ENTRIES / 8 * 5);
   }
 
   private int slot(long index) {

@@ -33,9 +33,20 @@ final class LaggingReceiverTest {
 
   @Test
   void theSendersWaitForIt() throws Exception {
-    long last = 72; // The slow receiver accepts 34 of the largest entries, and its peers retain 33.
+    // The slow receiver accepts 34 of the largest entries, and its peers retain 33.
+    transmitPastASlowReceiver(false, Picsou.ENTRY_BYTES_MAX, 72);
+  }
+
+  @Test
+  @Tag("long")
+  void sendersWithADiskWaitForIt() throws Exception {
+    transmitPastASlowReceiver(true, 1, 2L * ReceiverLag.RETAINED_ENTRIES + 100);
+  }
+
+  private void transmitPastASlowReceiver(boolean isOnDisk, int entryBytes, long last)
+      throws Exception {
     link = new TestLink(folder, 3, Cluster::crashOnly);
-    link.isOnDisk = false;
+    link.isOnDisk = isOnDisk;
     link.options = Picsou.Builder::withoutSignaturesOrTls;
     Node slow = link.receivers.getLast();
     AtomicBoolean isConfirming = new AtomicBoolean();
@@ -60,8 +71,10 @@ final class LaggingReceiverTest {
 
     for (long index = 1; index <= last; index++) {
       for (Node node : link.senders) {
-        Waiter.waitFor("capacity", TIMEOUT, () -> hasCapacity(node, slow, wakeUp));
-        node.picsou.transmit(index, ByteBuffer.allocate(Picsou.ENTRY_BYTES_MAX));
+        if (!hasCapacity(node, slow, wakeUp)) {
+          Waiter.waitFor("capacity", TIMEOUT, () -> hasCapacity(node, slow, wakeUp));
+        }
+        node.picsou.transmit(index, ByteBuffer.allocate(entryBytes));
       }
     }
     assertTrue(link.senders.getFirst().picsou.awaitQuacked(last, TIMEOUT));

@@ -43,8 +43,8 @@ final class ReceiverLagTest {
 
   @ParameterizedTest
   @CsvSource({
-    "10, 69, false", "10, 70, true", "10, 80, true", "10, 81, false",
-    "0, 3583, false", "0, 3584, true", "0, 4096, true", "0, 4097, false"
+    "10, 49, false", "10, 50, true", "10, 80, true", "10, 81, false",
+    "0, 2559, false", "0, 2560, true", "0, 4096, true", "0, 4097, false"
   })
   void onlyReceiversNearTheEndOfWhatIsRetainedAreAwaited(int bytes, int behind, boolean isAwaited) {
     transmit(10_000, bytes);

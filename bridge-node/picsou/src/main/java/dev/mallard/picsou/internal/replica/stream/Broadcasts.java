@@ -110,11 +110,15 @@ public final class Broadcasts {
             entry -> entry.getValue().sequences.isEmpty() || !peers.isConnected(entry.getKey()));
     backlogs.forEach((peer, waiting) -> {
       if (!waiting.isInFlight && --waiting.ticksLeft <= 0) {
-        List<Long> sequences = List.copyOf(waiting.sequences);
-        waiting.isInFlight =
-            workers.offer(() -> send(peer, sequences), () -> postSent(peer, List.of()));
+        drain(peer, waiting);
       }
     });
+  }
+
+  private void drain(ReplicaId peer, Backlog backlog) {
+    List<Long> sequences = List.copyOf(backlog.sequences);
+    backlog.isInFlight =
+        workers.offer(() -> send(peer, sequences), () -> postSent(peer, List.of(), false));
   }
 
   /** Sends stored bundles to a peer until its send queue is full. Runs on a worker. */
@@ -127,14 +131,23 @@ public final class Broadcasts {
     } catch (StoreException unreadable) {
       sent = sequences.size(); // Give up: the peer will fetch the bundles, possibly elsewhere.
     }
-    postSent(peer, sequences.subList(0, sent));
+    postSent(peer, sequences.subList(0, sent), sent == sequences.size());
   }
 
-  private void postSent(ReplicaId peer, List<Long> sequences) {
+  /**
+   * While the peer's queue accepts everything, continues at once with the bundles that were added
+   * meanwhile. Otherwise steady traffic would keep the backlog from ever ending.
+   */
+  private void postSent(ReplicaId peer, List<Long> sequences, boolean isComplete) {
     loop.post(() -> {
       Backlog backlog = backlogs.get(peer);
       if (backlog != null) {
         backlog.onSent(sequences);
+        if (backlog.sequences.isEmpty()) {
+          backlogs.remove(peer);
+        } else if (isComplete) {
+          drain(peer, backlog);
+        }
       }
     });
   }

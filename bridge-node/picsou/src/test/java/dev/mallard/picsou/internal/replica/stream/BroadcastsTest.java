@@ -90,6 +90,24 @@ final class BroadcastsTest {
   }
 
   @Test
+  void aBacklogEndsAlthoughBundlesKeepArriving() {
+    broadcastFive();
+    FakeStream stream = new FakeStream(7);
+    capacity = 9;
+    broadcasts.onTick(0);
+    journal.inbound.put(6L, stream.get(6));
+    broadcasts.send(stream.get(6), List.of(SLOW));
+    for (int i = 0; i < 2; i++) {
+      workers.runPending();
+      loop.runPending();
+    }
+
+    broadcasts.send(stream.get(7), List.of(SLOW));
+
+    assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L), sentToSlow);
+  }
+
+  @Test
   void aPeerThatAcceptsNothingIsRetriedWithBackoff() {
     broadcastFive();
     int capacityBefore = capacity;
