@@ -221,7 +221,10 @@ public final class Runbook {
       steps.add(pause(source));
       if (expectsRefunds && !source.payouts().canPause()) {
         pauseInbox(source);
-        steps.add(RecoveryStep.of(Action.DELAY_REFUNDS, source).by(facts.reverse().trustedUntil()));
+        // When the Inbox's pause ends, any account can deliver the refunds and have them paid.
+        Instant expiry = facts.reverse().trustedUntil().orElseThrow();
+        Instant deadline = source.inbox().pausedUntil().filter(expiry::isAfter).orElse(expiry);
+        steps.add(RecoveryStep.of(Action.DELAY_REFUNDS, source).by(Optional.of(deadline)));
       }
     }
   }

@@ -55,6 +55,7 @@ public final class Incident {
     final Set<BigInteger> genuine = new HashSet<>();
     final List<RecoverySide.Proposal> proposals = new ArrayList<>();
     Optional<Instant> cooldownEnd = Optional.empty();
+    Optional<Instant> inboxPausedUntil = Optional.empty();
     boolean hasCouncil;
     boolean hasRanges = true;
 
@@ -99,7 +100,7 @@ public final class Incident {
           NOW,
           new RecoverySide.Switch(
               pausedUntil, pausedUntil.isEmpty() && cooldownEnd.isEmpty(), cooldownEnd),
-          new RecoverySide.Switch(Optional.empty(), true, Optional.empty()),
+          new RecoverySide.Switch(inboxPausedUntil, inboxPausedUntil.isEmpty(), Optional.empty()),
           hasCouncil ? Set.of(RecoveryStep.Actor.ADMINISTRATOR) : Set.of(),
           proposals);
     }

@@ -186,6 +186,18 @@ final class RunbookTest {
   }
 
   @Test
+  void refundsMustBeDelayedBeforeTheInboxOpensAgain() {
+    holdDestination();
+    incident.refundsInFlight = List.of(9L);
+    source.cooldownEnd = Optional.of(day(50));
+    source.inboxPausedUntil = Optional.of(day(7));
+    assertEquals(Optional.of(day(7)), step(Action.DELAY_REFUNDS).deadline());
+
+    incident.reverseExpiry = Optional.of(day(5));
+    assertEquals(Optional.of(day(5)), step(Action.DELAY_REFUNDS).deadline());
+  }
+
+  @Test
   void aValidatorSetIsDeliveredWithoutTheRefundsBehindIt() {
     holdDestination();
     incident.update = OptionalLong.of(9);
