@@ -1,5 +1,6 @@
 package dev.mallard.picsou.internal.host;
 
+import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.replica.port.StreamLoop;
 import java.util.Objects;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -156,11 +157,15 @@ public final class ThreadLoop implements StreamLoop {
   @Override
   public void halt(Throwable cause) {
     if (!closed && haltCause.compareAndSet(null, cause)) {
-      LOG.error(
-          "stream loop {} halted; the node continues without it. Please report this bug with the"
-              + " log",
-          name,
-          cause);
+      if (cause instanceof StoreException) {
+        LOG.error("stream loop {} halted, because its store failed: {}", name, cause.getMessage());
+      } else {
+        LOG.error(
+            "stream loop {} halted; the node continues without it. Please report this bug with the"
+                + " log",
+            name,
+            cause);
+      }
       drainIfEnded();
       boolean isWoken = queue.offer(new Work(ThreadLoop::noOp, ThreadLoop::noOp));
       LOG.debug("stream loop {} ends, woken {}", name, isWoken);

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.picsou.internal.kv.StoreException;
+import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.picsou.internal.replica.port.StreamLoop;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -94,6 +96,17 @@ class ThreadLoopTest {
    * A halt in the loop's first task happens in practice when the disk fails while a stream restores
    * its stored state.
    */
+  @Test
+  void aStorageFailureIsNotReportedAsABug() {
+    try (LogLines log = new LogLines(ThreadLoop.class)) {
+      loop.halt(new StoreException("No space left on device"));
+
+      String line = log.written().getFirst();
+      assertTrue(line.contains("No space left on device"), line);
+      assertFalse(line.contains("bug"), line);
+    }
+  }
+
   @Test
   void aHaltInTheVeryFirstStepIsFollowedByNoTick() {
     loop.post(() -> loop.halt(new IllegalStateException("sick at once, says the test")));
