@@ -139,10 +139,8 @@ final class RoutineChains implements AutoCloseable {
     Optional<BigInteger> price = chain.inbox().medianGasPrice(PriceTarget.GAS_PERIOD);
     if (price.isEmpty()) {
       throw new IOException(
-          chain.label()
-              + " has no blocks for the last "
-              + PriceTarget.GAS_PERIOD.toHours()
-              + " hours");
+          ("the contracts on " + chain.label() + " are younger than the ")
+              + (PriceTarget.GAS_PERIOD.toHours() + " hours over which gas prices are measured"));
     }
     return new Side(price.get(), PriceTarget.isUnderNotice(chain, other));
   }
