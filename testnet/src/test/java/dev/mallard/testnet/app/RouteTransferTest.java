@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.ListedContracts.Pool;
@@ -21,6 +22,7 @@ import dev.mallard.testnet.signer.ExportLoop;
 import dev.mallard.testnet.signer.TestSafe;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -233,6 +235,31 @@ final class RouteTransferTest {
     assertContains(output("--only-gas 0"), "--only-gas 0 must be greater than 0");
     assertContains(output("--buy-gas much"), "--buy-gas 'much'");
     assertContains(output("--only-gas 1 --amount 1"), "--amount has no meaning");
+  }
+
+  @Test
+  void anUnreadableBalanceIsNotTakenForEnoughGas() throws Exception {
+    IssuerTokens.Token token = IssuerTokens.fiatToken(network.file(A));
+    TestRoute lock = listed.route(A, RouteMode.LOCK, token.address(), 0);
+    TestRoute mint = listed.route(B, RouteMode.ERC7802, NATIVE, 18);
+    link(lock, mint);
+    listed.pools(A, B);
+    token.mint(account(0), TEN.pow(6));
+    String key = " --dry-run --key " + TestCli.account(folder, "holder", 0);
+    try (Interrupter cli = new Interrupter(folder)) {
+      cli.observe(new ObservedChain.Evm(listed.file(B).rpc(), mint.chain().chain()));
+      cli.respondWith((chain, path, body) -> {
+        if (new String(body, StandardCharsets.UTF_8).contains("eth_getBalance")) {
+          throw new HttpStatusException(500, "", "failed");
+        }
+        return chain.request(path, body);
+      });
+      String order = " --token USDC --amount 1 --buy-gas --recipient 0x" + "e1".repeat(20);
+
+      Interrupter.Result result = cli.run(copiedFiles() + key + order).expect(1);
+
+      assertContains(result.err(), cli.url(cli.chains().getFirst()).getAuthority());
+    }
   }
 
   @Test

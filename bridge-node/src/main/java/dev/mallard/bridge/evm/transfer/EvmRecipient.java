@@ -105,21 +105,17 @@ public record EvmRecipient(
    * Returns the balance that sending the token back needs at current prices, if the recipient has
    * less. Returns empty if gas is free.
    */
-  private Optional<BigInteger> gasNeeded(BridgeAddress recipient) {
-    try {
-      if (destination.chain().feePerGas().signum() == 0) {
-        return Optional.empty();
-      }
-      long gas = TokenSender.SEND_GAS + (needsApproval ? TokenSender.APPROVE_GAS : 0);
-      BigInteger needed =
-          TokenSender.value(
-              fee(), destination.chain().feePerGasWithMinimum().multiply(BigInteger.valueOf(gas)));
-      return destination.balance(BridgeAddress.ZERO, recipient).compareTo(needed) < 0
-          ? Optional.of(needed)
-          : Optional.empty();
-    } catch (IOException unknown) {
-      return Optional.empty(); // The transfer does not depend on this check.
+  private Optional<BigInteger> gasNeeded(BridgeAddress recipient) throws IOException {
+    if (destination.chain().feePerGas().signum() == 0) {
+      return Optional.empty();
     }
+    long gas = TokenSender.SEND_GAS + (needsApproval ? TokenSender.APPROVE_GAS : 0);
+    BigInteger needed =
+        TokenSender.value(
+            fee(), destination.chain().feePerGasWithMinimum().multiply(BigInteger.valueOf(gas)));
+    return destination.balance(BridgeAddress.ZERO, recipient).compareTo(needed) < 0
+        ? Optional.of(needed)
+        : Optional.empty();
   }
 
   /** An Outbox without a price, or with a full backlog, names no fee. Only gas counts then. */
