@@ -259,7 +259,8 @@ final class RecordFolder implements AutoCloseable {
     } catch (IOException failure) {
       throw new IOException(
           ("the transaction record " + file + " cannot be read (" + failure.getMessage() + ").")
-              + " Its transactions may have been sent: check the account, then delete the file",
+              + " Its transactions may have been sent: check the account, then move the file"
+              + " out of the records' folder",
           failure);
     }
   }
