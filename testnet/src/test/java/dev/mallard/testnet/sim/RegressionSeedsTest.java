@@ -113,7 +113,12 @@ class RegressionSeedsTest {
    */
   @ParameterizedTest
   @ValueSource(
-      strings = {"leaver-unacknowledged.json", "only-a-leaver-holds.json", "left-uncertified.json"})
+      strings = {
+        "leaver-unacknowledged.json",
+        "only-a-leaver-holds.json",
+        "left-uncertified.json",
+        "left-behind.json"
+      })
   @Tag("EPOCH-4")
   void pendingBundlesArriveAfterAValidatorExits(String file) {
     SimPlan plan = PlanFileTest.plan(file);
