@@ -32,6 +32,19 @@
   {{- end }}
 {{- end }}
 
+{{/* Helm resets the values that an upgrade omits, which would move the pod from an existing claim to an empty volume. */}}
+{{- define "mallard.checkClaim" }}
+  {{- if not .Values.persistence.existingClaim }}
+    {{- $current := lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name }}
+    {{- range dig "spec" "template" "spec" "volumes" list $current }}
+      {{- $claim := dig "persistentVolumeClaim" "claimName" "" . }}
+      {{- if and $claim (ne $claim (printf "%s-data" $.Release.Name)) }}
+        {{- fail (printf "this release keeps its data on the claim %s, and would lose it: give --reset-then-reuse-values, or --set persistence.existingClaim=%s" $claim $claim) }}
+      {{- end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
 {{/* Identifies the bridge key in a Secret's data: by a remote signer's public key, or a keystore's address, or else its hash. */}}
 {{- define "mallard.bridgeKey" }}
   {{- $identity := (get . "node.toml" | b64dec | fromToml).identity | default dict }}

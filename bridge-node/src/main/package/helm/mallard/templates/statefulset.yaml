@@ -1,4 +1,5 @@
 {{- include "mallard.checkValues" . }}
+{{- include "mallard.checkClaim" . }}
 {{- /* A faulty Secret must not prevent a stop. */}}
 {{- if or .Release.IsInstall .Values.replicas }}
   {{- include "mallard.checkSecret" . }}

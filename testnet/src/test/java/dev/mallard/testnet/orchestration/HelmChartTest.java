@@ -147,6 +147,16 @@ final class HelmChartTest {
   }
 
   @Test
+  void anUpgradeThatOmitsTheClaimIsRefused() throws Exception {
+    cluster.install("mover").orThrow();
+    cluster.install("mover", "persistence.existingClaim=moved").orThrow();
+
+    assertRefused(cluster.install("mover", "image.tag=next"), "persistence.existingClaim=moved");
+    assertRefused(cluster.install("mover", "replicas=0"), "persistence.existingClaim=moved");
+    cluster.install("mover", "image.tag=next,persistence.existingClaim=moved").orThrow();
+  }
+
+  @Test
   void anIncompleteSecretIsRefusedButPreventsNoStop() throws Exception {
     createSecret("partial", "");
     assertRefused(cluster.install("partial", "role=watcher"), "lacks the file watch.args");
