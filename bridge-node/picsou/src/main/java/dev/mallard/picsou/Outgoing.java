@@ -135,7 +135,7 @@ final class Outgoing {
   /** Names the receivers that hold up the next entry, or returns an empty string. */
   String waitsOn() {
     List<ReplicaId> lagging = lagging();
-    return lagging.isEmpty()
+    return lagging.isEmpty() || permitted > transmitted
         ? ""
         : "entry " + (transmitted + 1) + " waits for the lagging " + peers.names(lagging);
   }

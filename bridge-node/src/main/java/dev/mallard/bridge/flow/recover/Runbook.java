@@ -221,9 +221,10 @@ public final class Runbook {
       steps.add(pause(source));
       if (expectsRefunds && !source.payouts().canPause()) {
         pauseInbox(source);
-        // When the Inbox's pause ends, any account can deliver the refunds and have them paid.
+        // While the Inbox is open, any account can deliver the refunds and have them paid.
         Instant expiry = facts.reverse().trustedUntil().orElseThrow();
-        Instant deadline = source.inbox().pausedUntil().filter(expiry::isAfter).orElse(expiry);
+        Instant opening = source.inbox().pausedUntil().orElse(source.now());
+        Instant deadline = opening.isBefore(expiry) ? opening : expiry;
         steps.add(RecoveryStep.of(Action.DELAY_REFUNDS, source).by(Optional.of(deadline)));
       }
     }

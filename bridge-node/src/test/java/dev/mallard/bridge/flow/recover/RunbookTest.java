@@ -190,6 +190,8 @@ final class RunbookTest {
     holdDestination();
     incident.refundsInFlight = List.of(9L);
     source.cooldownEnd = Optional.of(day(50));
+    assertEquals(Optional.of(NOW), step(Action.DELAY_REFUNDS).deadline());
+
     source.inboxPausedUntil = Optional.of(day(7));
     assertEquals(Optional.of(day(7)), step(Action.DELAY_REFUNDS).deadline());
 

@@ -158,7 +158,8 @@ public final class ThreadLoop implements StreamLoop {
   public void halt(Throwable cause) {
     if (!closed && haltCause.compareAndSet(null, cause)) {
       if (cause instanceof StoreException) {
-        LOG.error("stream loop {} halted, because its store failed: {}", name, cause.getMessage());
+        LOG.error(
+            "stream loop {} halted, because its store failed: {}", name, cause.getMessage(), cause);
       } else {
         LOG.error(
             "stream loop {} halted; the node continues without it. Please report this bug with the"

@@ -92,10 +92,6 @@ class ThreadLoopTest {
     assertTrue(loop.isHalted());
   }
 
-  /**
-   * A halt in the loop's first task happens in practice when the disk fails while a stream restores
-   * its stored state.
-   */
   @Test
   void aStorageFailureIsNotReportedAsABug() {
     try (LogLines log = new LogLines(ThreadLoop.class)) {
@@ -107,6 +103,10 @@ class ThreadLoopTest {
     }
   }
 
+  /**
+   * A halt in the loop's first task happens in practice when the disk fails while a stream restores
+   * its stored state.
+   */
   @Test
   void aHaltInTheVeryFirstStepIsFollowedByNoTick() {
     loop.post(() -> loop.halt(new IllegalStateException("sick at once, says the test")));

@@ -118,11 +118,12 @@ public final class Broadcasts {
   private void drain(ReplicaId peer, Backlog backlog) {
     List<Long> sequences = List.copyOf(backlog.sequences);
     backlog.isInFlight =
-        workers.offer(() -> send(peer, sequences), () -> postSent(peer, List.of(), false));
+        workers.offer(
+            () -> send(peer, backlog, sequences), () -> postSent(peer, backlog, List.of(), false));
   }
 
   /** Sends stored bundles to a peer until its send queue is full. Runs on a worker. */
-  private void send(ReplicaId peer, List<Long> sequences) {
+  private void send(ReplicaId peer, Backlog backlog, List<Long> sequences) {
     int sent = 0;
     try {
       while (sent < sequences.size() && trySend(peer, sequences.get(sent))) {
@@ -131,17 +132,17 @@ public final class Broadcasts {
     } catch (StoreException unreadable) {
       sent = sequences.size(); // Give up: the peer will fetch the bundles, possibly elsewhere.
     }
-    postSent(peer, sequences.subList(0, sent), sent == sequences.size());
+    postSent(peer, backlog, sequences.subList(0, sent), sent == sequences.size());
   }
 
   /**
    * While the peer's queue accepts everything, continues at once with the bundles that were added
    * meanwhile. Otherwise steady traffic would keep the backlog from ever ending.
    */
-  private void postSent(ReplicaId peer, List<Long> sequences, boolean isComplete) {
+  private void postSent(ReplicaId peer, Backlog backlog, List<Long> sequences, boolean isComplete) {
     loop.post(() -> {
-      Backlog backlog = backlogs.get(peer);
-      if (backlog != null) {
+      // A tick may have removed this backlog meanwhile, and the peer may have a new one.
+      if (backlog.equals(backlogs.get(peer))) {
         backlog.onSent(sequences);
         if (backlog.sequences.isEmpty()) {
           backlogs.remove(peer);
