@@ -53,7 +53,7 @@ final class SpecMapTest {
           Map.entry("DLV", 6),
           Map.entry("EPOCH", 10),
           Map.entry("AVM", 8),
-          Map.entry("LOG", 1),
+          Map.entry("LOG", 2),
           Map.entry("WIRE", 1));
 
   @Test
