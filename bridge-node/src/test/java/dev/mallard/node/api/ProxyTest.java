@@ -59,14 +59,21 @@ final class ProxyTest {
     assertEquals(429, status);
   }
 
+  /** An empty bucket may have regained a token or two, whereas a fresh one has 20. */
+  private void assertLimited(String path, String... headers) throws Exception {
+    int status = 0;
+    for (int i = 0; i < 10 && status != 429; i++) {
+      status = rest.get(path, headers).statusCode();
+    }
+    assertEquals(429, status);
+  }
+
   @Test
   void eachForwardedClientHasItsOwnRateLimit() throws Exception {
     flood(FORWARDED, "203.0.113.1");
     assertEquals(200, rest.get("/v1/messages", FORWARDED, "203.0.113.2").statusCode());
-    assertEquals(
-        429,
-        rest.get("/v1/messages", FORWARDED, "203.0.113.3, 203.0.113.1").statusCode(),
-        "addresses that the client added to the header are ignored");
+    // Addresses that the client added to the header are ignored.
+    assertLimited("/v1/messages", FORWARDED, "203.0.113.3, 203.0.113.1");
   }
 
   /**
@@ -76,9 +83,12 @@ final class ProxyTest {
   @Test
   void anonymousRequestsDoNotUseUpTheOperatorsRateLimit() throws Exception {
     flood();
-    assertEquals(429, rest.get("/metrics").statusCode());
-    assertEquals(200, rest.get("/metrics", "Authorization", "Bearer " + TOKEN).statusCode());
-    assertEquals(429, rest.get("/metrics", "Authorization", "Bearer x" + TOKEN).statusCode());
+    assertLimited("/metrics");
+    // More than the refill allows, so a token that the shared bucket regained cannot pass for it.
+    for (int i = 0; i < 5; i++) {
+      assertEquals(200, rest.get("/metrics", "Authorization", "Bearer " + TOKEN).statusCode());
+    }
+    assertLimited("/metrics", "Authorization", "Bearer x" + TOKEN);
   }
 
   @Test
