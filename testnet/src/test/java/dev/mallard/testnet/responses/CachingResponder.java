@@ -1,5 +1,6 @@
 package dev.mallard.testnet.responses;
 
+import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.testnet.app.DialectProxy;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -61,12 +62,14 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
       responses.clear();
     }
     proxies.respondWith(this);
+    System.setProperty(Audit.POLL_PROPERTY, "0");
     try {
       String text = reader.call();
       synchronized (this) {
         return new Run(text, new LinkedHashMap<>(responses));
       }
     } finally {
+      System.clearProperty(Audit.POLL_PROPERTY);
       proxies.respondWith(null);
     }
   }

@@ -23,6 +23,12 @@ import java.util.Optional;
  * Audits the connection between two chains. It sends no transaction, and trusts both RPC endpoints.
  */
 public final class Audit {
+  /**
+   * The system property for the milliseconds between two polls of an RPC that lacks a sent entry.
+   * It is for tests whose chains stand still, where waiting changes nothing.
+   */
+  public static final String POLL_PROPERTY = "mallard.audit.poll-millis";
+
   private static final int ATTEMPTS_MAX = 3;
 
   private final Findings findings = new Findings();

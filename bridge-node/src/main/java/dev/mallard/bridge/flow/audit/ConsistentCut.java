@@ -6,7 +6,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.math.BigInteger;
-import java.time.Duration;
 
 /**
  * One block of each chain, such that neither chain has executed an entry that the other has not yet
@@ -23,7 +22,7 @@ record ConsistentCut(Snapshot first, Snapshot second) {
    */
   private static final int POLLS_MAX = 20;
 
-  private static final Duration POLL = Duration.ofMillis(250);
+  private static final long POLL_MILLIS = 250;
 
   /**
    * Finds a consistent pair of blocks, starting from two that were just pinned. A chain is moved to
@@ -64,7 +63,7 @@ record ConsistentCut(Snapshot first, Snapshot second) {
     Snapshot newest = source.pin(remote, Snapshot.Scope.STREAMS);
     for (int poll = 0; poll < POLLS_MAX && isBehind(newest, needed); poll++) {
       try {
-        Thread.sleep(POLL);
+        Thread.sleep(Long.getLong(Audit.POLL_PROPERTY, POLL_MILLIS));
       } catch (InterruptedException stopped) {
         Thread.currentThread().interrupt();
         throw new InterruptedIOException("interrupted");
