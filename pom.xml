@@ -16,6 +16,11 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The Mallard maintainers</name>
+    </developer>
+  </developers>
 
   <!-- A module may import only the ones above it. -->
   <modules>

@@ -19,7 +19,7 @@ import java.util.function.Function;
  */
 final class ReceiverLag {
   /** How long a sender waits for a receiver whose ack does not advance. */
-  static final long PATIENCE_MILLIS = 10_000;
+  static final long STALL_TIMEOUT_MILLIS = 10_000;
 
   static final int RETAINED_ENTRIES = C3bParameters.HELD_AHEAD_MAX;
 
@@ -70,7 +70,7 @@ final class ReceiverLag {
           stall = new Stall(ack.getAsLong(), nowMillis);
         }
         current.put(receiver, stall);
-        if (nowMillis - stall.sinceMillis() < PATIENCE_MILLIS) {
+        if (nowMillis - stall.sinceMillis() < STALL_TIMEOUT_MILLIS) {
           awaited.add(receiver);
           stake.add(i);
         }

@@ -1,6 +1,6 @@
 package dev.mallard.picsou;
 
-import static dev.mallard.picsou.ReceiverLag.PATIENCE_MILLIS;
+import static dev.mallard.picsou.ReceiverLag.STALL_TIMEOUT_MILLIS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.picsou.internal.c3b.fixture.Tables;
@@ -65,19 +65,19 @@ final class ReceiverLagTest {
   void aReceiverIsAwaitedOnlyWhileItsAckAdvances() {
     transmit(75, 10);
     assertEquals(List.of(1, 2, 3), awaited(0, 75, 1, 1, 1));
-    assertEquals(List.of(1, 2, 3), awaited(PATIENCE_MILLIS - 1, 75, 2, 2, 0));
+    assertEquals(List.of(1, 2, 3), awaited(STALL_TIMEOUT_MILLIS - 1, 75, 2, 2, 0));
 
-    assertEquals(List.of(1, 2), awaited(PATIENCE_MILLIS, 75, 2, 2, 1));
-    assertEquals(List.of(), awaited(2 * PATIENCE_MILLIS, 75, 2, 2, 1));
+    assertEquals(List.of(1, 2), awaited(STALL_TIMEOUT_MILLIS, 75, 2, 2, 1));
+    assertEquals(List.of(), awaited(2 * STALL_TIMEOUT_MILLIS, 75, 2, 2, 1));
   }
 
   @Test
-  void timeWithoutALagDoesNotUseUpThePatience() {
+  void timeWithoutALagDoesNotCountTowardsTheTimeout() {
     transmit(1, 10);
     assertEquals(List.of(), awaited(0, 1, 1, 1, 1));
     transmit(70, 10);
 
-    assertEquals(List.of(2, 3), awaited(5 * PATIENCE_MILLIS, 71, 71, 1, 1));
+    assertEquals(List.of(2, 3), awaited(5 * STALL_TIMEOUT_MILLIS, 71, 71, 1, 1));
   }
 
   @Test

@@ -245,8 +245,7 @@ final class RoutePauseTest {
     own.requireReady();
     assertKeepsReserve();
 
-    setFundsFor(10_000_000);
-    own.pause(Part.TOKEN_BRIDGE, 0);
+    own.pause(Part.TOKEN_BRIDGE, 0); // With the funds that the route's pause was refused.
     assertKeepsReserve();
 
     setFundsFor(10_000_000);
