@@ -102,8 +102,8 @@ public interface TokenPlanner {
   }
 
   /**
-   * Like {@link #release}, for payouts that the user has not named. A step fails before it sends
-   * anything if its payout turns out to exceed the family's limit on the cost of such a release.
+   * Like {@link #release}, for payouts that the user has not named. A step is skipped if its payout
+   * turns out to exceed the family's limit on the cost of such a release.
    */
   default Plan releaseUnselected(List<Payout> payouts) throws IOException {
     return release(payouts, Optional.empty());

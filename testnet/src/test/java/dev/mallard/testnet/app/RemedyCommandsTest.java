@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -203,20 +204,41 @@ final class RemedyCommandsTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(strings = {"0x6001620c00005260206000f3", "0x3215600c576001620c0000525b60206000f3"})
   void anIdleChainDoesNotLiftTheGasLimitOfUnselectedPayouts(String code) throws Exception {
+    String id = delayOnAnIdleChain(code, "2").getFirst();
+
+    v2.run("release").expect(1, "the chain is idle", "needs more than 1000000 gas");
+    v2.run("release").expect(0, "needs more than 1000000 gas");
+    v2.run("release " + id).expect(0, "release payout 1");
+  }
+
+  @Test
+  void aCostlyPayoutDoesNotStopTheLaterOnes() throws Exception {
+    // This code expands the memory only if the amount is 2 tokens.
+    String code = "0x602435671bc16d674ec8000014156018576001620c0000525b60206000f3";
+    List<String> ids = delayOnAnIdleChain(code, "2", "1.5");
+
+    v2.run("release").expect(1, "done: release payout 2", "needs more than 1000000 gas");
+
+    v2.run("release " + ids.getLast()).expect(1, "No payout is waiting");
+    v2.run("release " + ids.getFirst()).expect(0, "release payout 1");
+  }
+
+  /** Delays payouts of a token with the given code until after the newest block. */
+  private List<String> delayOnAnIdleChain(String code, String... amounts) throws Exception {
     String token = v2.b.wrapped(v2.a, NATIVE);
     Instant now = Instant.now();
     chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(10)).getEpochSecond());
     chains.b.asAdmin(
         v2.b.bridge(),
         v2.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
-    String id = v2.transfer("--amount 2");
-    v2.deliver(id).expect(0);
+    List<String> ids = new ArrayList<>();
+    for (String amount : amounts) {
+      ids.add(v2.transfer("--amount " + amount));
+      v2.deliver(ids.getLast()).expect(0);
+    }
     chains.b.rpc.order("anvil_setCode", token, code);
     chains.b.rpc.order("evm_setTime", now.getEpochSecond());
-
-    v2.run("release").expect(1, "the chain is idle", "needs more than 1000000 gas");
-    v2.run("release").expect(0, "needs more than 1000000 gas");
-    v2.run("release " + id).expect(0, "release payout 1");
+    return ids;
   }
 
   /** Sends a message from the account {@code OTHER} to {@link #APP}, and returns its id. */

@@ -183,8 +183,8 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task fails and sends nothing
-   * if the call's estimate exceeds {@code gasMax}.
+   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task sends nothing and throws
+   * {@link Step.SkippedException} if the call's estimate exceeds {@code gasMax}.
    */
   public Step.Task boundedTransaction(Contract to, RemoteFunctionCall<?> call, long gasMax) {
     TransactionPort.Builder<TransactionTemplate> bounded =
@@ -193,7 +193,7 @@ public final class Wallet implements TransactionPort.Payer {
           String data = call.encodeFunctionCall();
           long needed = chain.gasNeeded(this, address, BigInteger.ZERO, data);
           if (needed > gasMax) {
-            throw new IOException("it needs more than " + gasMax + " gas");
+            throw new Step.SkippedException("it needs more than " + gasMax + " gas");
           }
           return new TransactionTemplate(address, BigInteger.ZERO, data, withMargin(chain, needed));
         };

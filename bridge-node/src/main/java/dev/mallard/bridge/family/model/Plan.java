@@ -124,22 +124,30 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
    * Executes the steps in order.
    *
    * @param progress receives a line for each completed step, and during long waits
-   * @throws IOException if a step fails; the steps before it need not be repeated
+   * @throws IOException if a step fails; the steps before it need not be repeated. After a {@link
+   *     Step.SkippedException}, the later steps run first
    */
   public void run(Consumer<String> progress) throws IOException {
     payer.reportTo(progress);
-    guard.run(
-        this,
-        () -> {
-          for (Step step : steps) {
-            try {
-              step.task().execute();
-            } catch (IOException failure) {
-              throw payer.explain(step, failure);
-            }
-            progress.accept("done: " + step.description());
-          }
-        });
+    guard.run(this, () -> runSteps(progress));
+  }
+
+  private void runSteps(Consumer<String> progress) throws IOException {
+    List<IOException> skipped = new ArrayList<>();
+    for (Step step : steps) {
+      try {
+        step.task().execute();
+        progress.accept("done: " + step.description());
+      } catch (Step.SkippedException skip) {
+        progress.accept("skipped: " + step.description());
+        skipped.add(payer.explain(step, skip));
+      } catch (IOException failure) {
+        throw payer.explain(step, failure);
+      }
+    }
+    if (!skipped.isEmpty()) {
+      throw skipped.getFirst();
+    }
   }
 
   /**

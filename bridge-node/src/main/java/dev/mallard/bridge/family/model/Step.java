@@ -68,6 +68,15 @@ public record Step(
     return new Step(description, cost, isDone, task, sent, permanentEffects, identity);
   }
 
+  /** Thrown by a task that has sent nothing, and on which no later step of its plan depends. */
+  public static final class SkippedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public SkippedException(String reason) {
+      super(reason);
+    }
+  }
+
   /** Checks on chain whether a step is complete. */
   @FunctionalInterface
   public interface Check {
