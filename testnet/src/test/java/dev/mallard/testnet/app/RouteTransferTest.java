@@ -238,7 +238,7 @@ final class RouteTransferTest {
   }
 
   @Test
-  void anUnreadableBalanceIsNotTakenForEnoughGas() throws Exception {
+  void anUnreadableGasBalanceStopsOnlyATransferThatBuysGas() throws Exception {
     IssuerTokens.Token token = IssuerTokens.fiatToken(network.file(A));
     TestRoute lock = listed.route(A, RouteMode.LOCK, token.address(), 0);
     TestRoute mint = listed.route(B, RouteMode.ERC7802, NATIVE, 18);
@@ -254,11 +254,14 @@ final class RouteTransferTest {
         }
         return chain.request(path, body);
       });
-      String order = " --token USDC --amount 1 --buy-gas --recipient 0x" + "e1".repeat(20);
+      String line =
+          copiedFiles() + key + " --token USDC --amount 1 --recipient 0x" + "e1".repeat(20);
 
-      Interrupter.Result result = cli.run(copiedFiles() + key + order).expect(1);
+      Interrupter.Result result = cli.run(line + " --buy-gas").expect(1);
 
       assertContains(result.err(), cli.url(cli.chains().getFirst()).getAuthority());
+      // A route's transfer needs all other checks of the destination.
+      cli.run(line).expect(0);
     }
   }
 

@@ -53,7 +53,9 @@ record TransferCheck(
     Optional<String> failure = Optional.empty();
     Quote quote;
     try {
-      quote = TransferQuote.read(request, source, chains.open(destination), this::open);
+      quote =
+          TransferQuote.read(
+              request, source, chains.open(destination), this::open, order.isPresent());
     } catch (MismatchException unusable) {
       throw unusable; // Only an outage excuses the destination's checks.
     } catch (IOException unreachable) {

@@ -48,17 +48,22 @@ public record EvmRecipient(
     QuoteWarnings warnings = new QuoteWarnings(request.stream());
     warnings.found().addAll(known);
     Optional<BigInteger> gasNeeded = Optional.empty();
+    Optional<IOException> gasFailure = Optional.empty();
     if (recipient.isPresent() && !request.isCall()) {
       // A recipient that gets the native token has gas.
       if (isUsableEoa(recipient.get(), request.from(), sent, refusal, warnings)
           && !token.equals(BridgeAddress.ZERO)) {
-        gasNeeded = gasNeeded(recipient.get());
+        try {
+          gasNeeded = gasNeeded(recipient.get());
+        } catch (IOException unknown) {
+          gasFailure = Optional.of(unknown);
+        }
       }
     } else if (recipient.isPresent() && !destination.chain().hasCode(recipient.get().toHex())) {
       // An EOA with delegated code (EIP-7702) counts as a contract only if the transfer calls it.
       warnings.noContract(recipient.get());
     }
-    return new Payment(balance.get(), warnings.found(), gasNeeded);
+    return new Payment(balance.get(), warnings.found(), gasNeeded, gasFailure);
   }
 
   /** Returns true if the recipient is an EOA that can be paid, and otherwise adds a warning. */

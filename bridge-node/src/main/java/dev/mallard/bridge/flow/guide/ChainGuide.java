@@ -108,7 +108,8 @@ public final class ChainGuide implements BridgeGuide {
           case QuoteRequest.OfPurchase purchase ->
               GasQuote.read(source, destination, purchase.amount()).toQuote();
           case TransferRequest transfer ->
-              TransferQuote.read(transfer, source, destination, this::find);
+              TransferQuote.read(
+                  transfer, source, destination, this::find, /* isForGasOrder= */ false);
         };
     return overdue.await(search).map(quote::plus).orElse(quote);
   }

@@ -3,6 +3,7 @@ package dev.mallard.bridge.family.model.transfer;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.trust.SetTrust;
 import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +37,15 @@ public record Inbound(
    *
    * @param gasNeeded the native tokens with which the recipient could send the tokens back, if it
    *     has fewer
+   * @param gasFailure why the need for gas is unknown, if it is
    */
   public record Payment(
-      Optional<BigInteger> balance, List<Quote.Warning> warnings, Optional<BigInteger> gasNeeded) {
+      Optional<BigInteger> balance,
+      List<Quote.Warning> warnings,
+      Optional<BigInteger> gasNeeded,
+      Optional<IOException> gasFailure) {
     public Payment(Optional<BigInteger> balance, List<Quote.Warning> warnings) {
-      this(balance, warnings, Optional.empty());
+      this(balance, warnings, Optional.empty(), Optional.empty());
     }
   }
 }
