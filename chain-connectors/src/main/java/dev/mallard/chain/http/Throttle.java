@@ -12,7 +12,7 @@ import org.slf4j.event.Level;
 
 /** Delays all requests to an endpoint that has signalled a rate limit. Thread-safe. */
 public final class Throttle {
-  /** How long a command's request waits for a chain node. A node tries its next URL sooner. */
+  /** How long a command waits for a rate limit to end. A node tries its next URL sooner. */
   public static final Duration COMMAND_WAIT_MAX = Duration.ofMinutes(2);
 
   private static final long BACKOFF_MILLIS_MIN = 250;
