@@ -23,7 +23,8 @@ final class ReaderTrials {
 
   /** Times and ages, some of which follow the wall clock. */
   private static final Pattern TIME =
-      Pattern.compile("[-\\d]{10}[T ][:\\d]+Z?|\\b\\d+ (ms|s|min|h|days?)\\b( \\d+ (s|min|h)\\b)?");
+      Pattern.compile(
+          "[-\\d]{10}[T ][:\\d]+Z?|\\b\\d+ (ms|s|min|minutes|h|hours|days?)\\b( \\d+ (s|min|h)\\b)?");
 
   /** The lines that follow an error: advice, and that the command or a quorum has failed. */
   private static final Pattern AFTER_ERROR =
@@ -48,8 +49,8 @@ final class ReaderTrials {
   private final Map<ObservedChain, Long> earlierHeads;
   private final Callable<String> reader;
   private final Predicate<Trial> isRecoverable;
-  private final Run clean;
   private final Map<ObservedChain, String> earlierOutputs = new HashMap<>();
+  private Run clean;
 
   /** One change of the response to one call. */
   record Trial(RpcCall call, ResponseChange change) {}
@@ -92,15 +93,32 @@ final class ReaderTrials {
     difference(chains.run(reader, all).text())
         .ifPresent(lines -> problems.add("all variations at once:\n" + lines));
     for (Trial trial : chosen) {
-      Run run =
-          chains.run(
-              reader,
-              of(trial.change()).onlyFor(trial.call()),
-              call -> trial.change().isStale() && call.equals(trial.call()));
-      problem(trial, run)
-          .ifPresent(lines -> problems.add(trial.change() + " of " + trial.call() + ":\n" + lines));
+      Optional<String> found = problem(trial, run(trial));
+      if (found.isPresent() && updateClean()) {
+        found = problem(trial, run(trial));
+      }
+      found.ifPresent(
+          lines -> problems.add(trial.change() + " of " + trial.call() + ":\n" + lines));
     }
     return problems;
+  }
+
+  private Run run(Trial trial) throws Exception {
+    return chains.run(
+        reader,
+        of(trial.change()).onlyFor(trial.call()),
+        call -> trial.change().isStale() && call.equals(trial.call()));
+  }
+
+  /**
+   * Repeats the run without a change, and returns whether its output is new. The chains stand still
+   * but the wall clock does not, so a message can become overdue during a reader's trials.
+   */
+  private boolean updateClean() throws Exception {
+    String before = clean.text();
+    clean = chains.run(reader, Change.NONE);
+    earlierOutputs.clear();
+    return !clean.text().equals(before);
   }
 
   /** Returns each change of each response of the clean run that makes a difference to it. */
