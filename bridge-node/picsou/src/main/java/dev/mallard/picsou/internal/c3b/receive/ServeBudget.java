@@ -67,7 +67,8 @@ public final class ServeBudget {
     if (earned > 0) {
       tokens[peer] = (int) Math.min(BURST_REQUESTS, tokens[peer] + earned);
       bundles[peer] = Math.min(bundlesMax, bundles[peer] + earned);
-      refilledAt[peer] = now;
+      // The remainder counts, or jitter would exhaust the budget of a peer that keeps to the rate.
+      refilledAt[peer] += earned * refillMillis;
     }
     if (tokens[peer] == 0) {
       return false;
