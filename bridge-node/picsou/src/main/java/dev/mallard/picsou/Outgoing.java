@@ -2,7 +2,6 @@ package dev.mallard.picsou;
 
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.log.LogFormat;
-import dev.mallard.picsou.internal.log.MemoryJournal;
 import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.replica.source.SourceStream;
@@ -58,9 +57,7 @@ final class Outgoing {
     this.transmitted = replica.recovered().lastSequence();
     this.epoch = replica.topology().locals().at(transmitted + 1).epoch();
     // A sender with a disk serves the retained entries itself, whatever their size.
-    long retainedBytes =
-        settings.folder().isPresent() ? Long.MAX_VALUE : MemoryJournal.RETAINED_BYTES_MAX;
-    this.lag = new ReceiverLag(transmitted, retainedBytes);
+    this.lag = new ReceiverLag(transmitted, settings.keptBytesMax());
   }
 
   void transmit(long index, int size, Consumer<ByteBuffer> writer) throws InterruptedException {

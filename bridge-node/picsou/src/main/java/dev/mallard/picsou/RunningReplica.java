@@ -105,7 +105,7 @@ final class RunningReplica {
                 values.c3b(),
                 journal,
                 StreamObserver.NONE,
-                new DeliveryPort.ToApplication(incoming::onHeld),
+                new DeliveryPort.ToApplication(incoming::onHeld, settings.keptBytesMax()),
                 progress::wake),
             new LogMachines(LogFormat.of(settings.protection())));
     streams = replica;

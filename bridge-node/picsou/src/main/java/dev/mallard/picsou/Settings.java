@@ -2,6 +2,7 @@ package dev.mallard.picsou;
 
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.picsou.internal.host.Instruments;
+import dev.mallard.picsou.internal.log.MemoryJournal;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
@@ -61,6 +62,11 @@ record Settings(
               + cluster.id()
               + " may have Byzantine members, so it needs signatures and TLS");
     }
+  }
+
+  /** Returns the limit on the size of the retained entries, and on that of the unconfirmed ones. */
+  long keptBytesMax() {
+    return folder.isPresent() ? Long.MAX_VALUE : MemoryJournal.RETAINED_BYTES_MAX;
   }
 
   StreamId outgoing() {

@@ -33,7 +33,7 @@ final class LaggingReceiverTest {
 
   @Test
   void theSendersWaitForIt() throws Exception {
-    // The slow receiver accepts 34 of the largest entries, and its peers retain 33.
+    // The slow receiver acknowledges 34 of the largest entries, and its peers retain 33.
     transmitPastASlowReceiver(false, Picsou.ENTRY_BYTES_MAX, 72);
   }
 
@@ -65,6 +65,12 @@ final class LaggingReceiverTest {
     startSenders();
     Runnable wakeUp =
         () -> {
+          // A dropped entry would have to be resent or fetched, which stalls the link for seconds.
+          long sent = link.senders.getLast().picsou.status().transmitted();
+          Waiter.waitForProcess(
+              () -> "the unconfirmed entries; " + slow.picsou.status(),
+              TIMEOUT,
+              () -> received.get() >= sent);
           isConfirming.set(true);
           slow.picsou.confirm(received.get());
         };

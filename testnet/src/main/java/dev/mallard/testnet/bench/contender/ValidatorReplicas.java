@@ -145,7 +145,7 @@ record ValidatorReplicas(List<Node> nodes) implements Contender.Running {
                   instruments.transport(replica.network()),
                   sinkJournal,
                   new IndexObserver(store.messages()),
-                  new DeliveryPort.ToApplication(_ -> {}),
+                  new DeliveryPort.ToApplication(_ -> {}, Long.MAX_VALUE),
                   replica.key(),
                   SignatureSchemes.fastest(),
                   mayRead::release,

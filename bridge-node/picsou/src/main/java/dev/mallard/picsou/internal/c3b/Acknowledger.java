@@ -8,6 +8,7 @@ import dev.mallard.picsou.internal.c3b.ack.PhiBuilder;
 import dev.mallard.picsou.internal.c3b.ack.PhiList;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.c3b.base.StepClock;
+import dev.mallard.picsou.internal.c3b.receive.AckLimit;
 import dev.mallard.picsou.internal.c3b.receive.HeldBundles;
 import dev.mallard.picsou.internal.c3b.receive.OfferCheck;
 import dev.mallard.picsou.internal.c3b.receive.SourceProgress;
@@ -41,6 +42,7 @@ final class Acknowledger {
 
   private final C3bParameters parameters;
   private final HeldBundles held;
+  private final AckLimit limit;
   private final StepClock clock;
   private final FormerValidatorAcks formerAcks;
   private Input.RoutesChanged routes = Input.RoutesChanged.ALL_TO_ALL;
@@ -63,9 +65,15 @@ final class Acknowledger {
   private long[] highestReceived;
 
   Acknowledger(
-      C3bParameters parameters, HeldBundles held, StepClock clock, Source source, int self) {
+      C3bParameters parameters,
+      HeldBundles held,
+      AckLimit limit,
+      StepClock clock,
+      Source source,
+      int self) {
     this.parameters = parameters;
     this.held = held;
+    this.limit = limit;
     this.clock = clock;
     this.formerAcks = new FormerValidatorAcks(2L * parameters.ackIntervalMillis());
     reset(source, self);
@@ -174,7 +182,7 @@ final class Acknowledger {
     boolean needsAck =
         announced.top() > held.cumulative() || announced.quacked() < held.cumulative();
     if (needsAck && formerAcks.tryAcquire(announced.replica(), clock.now())) {
-      out.accept(new Effect.SendAck(announced.replica(), held.cumulative(), phi(), lastCrossing));
+      out.accept(new Effect.SendAck(announced.replica(), limit.cumulative(), phi(), lastCrossing));
     }
   }
 
@@ -231,7 +239,7 @@ final class Acknowledger {
       phiOfStep = phi;
     }
     out.accept(
-        new Effect.SendAck(source.table().replica(sender), held.cumulative(), phi, crossing));
+        new Effect.SendAck(source.table().replica(sender), limit.cumulative(), phi, crossing));
   }
 
   /**
@@ -241,6 +249,9 @@ final class Acknowledger {
    * missing would cause useless resends ([G-4]).
    */
   private PhiList phi() {
+    if (limit.cumulative() < held.cumulative()) {
+      return PhiList.EMPTY; // The bundles after a limited ack are not missing.
+    }
     PhiBuilder phi =
         new PhiBuilder(
             held.cumulative(), lastKnown(source.progress().topClaimed()), parameters.phiBits());

@@ -3,6 +3,7 @@ package dev.mallard.picsou.internal.c3b;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.c3b.base.PeerFault;
 import dev.mallard.picsou.internal.c3b.base.StepClock;
+import dev.mallard.picsou.internal.c3b.receive.AckLimit;
 import dev.mallard.picsou.internal.c3b.receive.BroadcastBudget;
 import dev.mallard.picsou.internal.c3b.receive.FetchDelay;
 import dev.mallard.picsou.internal.c3b.receive.FetchPlan;
@@ -65,6 +66,7 @@ public final class StreamReceiver {
   private final StakeTables sources;
   private final StakeTables destinations;
   private final HeldBundles held;
+  private final AckLimit ackLimit;
   private final PendingBundles pending;
   private final SettledValue settledQuack;
   private final RebroadcastThrottle relays;
@@ -115,6 +117,7 @@ public final class StreamReceiver {
     this.sources = sources;
     this.destinations = destinations;
     this.held = new HeldBundles(executedSequence, executedCount, held);
+    this.ackLimit = new AckLimit(parameters, this.held);
     this.pending = new PendingBundles(UNVERIFIED_WINDOWS * parameters.windowBytes());
     this.settledQuack = new SettledValue(parameters.announceMillis(), executedSequence);
     this.relays =
@@ -128,7 +131,12 @@ public final class StreamReceiver {
             parameters.lossTimeoutMillisMin(),
             parameters.lossTimeoutMillisMax());
     initialize(executedSequence);
-    this.acks = new Acknowledger(parameters, this.held, clock, ackedSource(), this.self);
+    this.acks = new Acknowledger(parameters, this.held, ackLimit, clock, ackedSource(), this.self);
+  }
+
+  /** Enables the {@link AckLimit}. Call it before the first input. */
+  public void limitAcks(long unexecutedBytesMax) {
+    ackLimit.enable(unexecutedBytesMax);
   }
 
   /**
@@ -144,7 +152,7 @@ public final class StreamReceiver {
     progress = new SourceProgress(source, quacked);
     schedules.clear();
     broadcastBudget = new BroadcastBudget(source.size() + 1);
-    check = new OfferCheck(stream, sources, source, parameters, held, progress);
+    check = new OfferCheck(stream, sources, source, parameters, held, ackLimit, progress);
     fetches.onPeers(destination, destinations.former(), source.replicas());
     serves =
         new ServeBudget(
@@ -302,6 +310,7 @@ public final class StreamReceiver {
       if (journaled != null && journaled.stage() == Stage.JOURNALING) {
         pending.remove(bundle.sequence());
         held.hold(bundle.header());
+        ackLimit.onDurable(bundle.sequence(), bundle.body().sizeBytes());
         acks.onDurable(bundle, isByFirstPair(journaled.from(), bundle.header()));
         serves.onHeld(1);
         fetches.onStored(journaled.from(), bundle.sequence(), clock.now());
@@ -376,6 +385,7 @@ public final class StreamReceiver {
 
   private void onInbox(long sequence, long count, Consumer<Effect.Receiver> out) {
     long before = held.cumulative();
+    long ackedBefore = ackLimit.cumulative();
     if (!held.execute(sequence, count)) {
       return;
     }
@@ -384,6 +394,8 @@ public final class StreamReceiver {
     out.accept(new Effect.InboundExecuted(sequence));
     if (held.cumulative() > before) {
       onHeldAdvanced(out);
+    } else if (ackLimit.cumulative() > ackedBefore) {
+      acks.onProgress();
     }
   }
 

@@ -29,6 +29,9 @@ public final class MemoryJournal implements Journal {
   /** Executed bundles are kept for lagging peers while all bundles together need less than this. */
   public static final long RETAINED_BYTES_MAX = 64L << 20;
 
+  /** Covers the acknowledged bundles, and those that the senders add before they wait ([LOG-2]). */
+  private static final long UNEXECUTED_BYTES_MAX = RETAINED_BYTES_MAX / 4 * 7;
+
   /** As many as a journal on disk keeps at most: a send window, and the quacked bundles. */
   private static final int ATTESTATIONS_MAX = 2 * C3bParameters.HELD_AHEAD_MAX;
 
@@ -94,18 +97,19 @@ public final class MemoryJournal implements Journal {
 
   /**
    * Counts only the bundles before this one, so that later ones cannot keep a gap from being
-   * filled. The next bundle to execute is always admitted, and no other beyond twice the limit.
+   * filled. The next bundle to execute is always admitted, and no other beyond twice the retained
+   * size.
    */
   @Override
   public synchronized boolean admitsInbound(long sequence) {
-    if (inboundBytes < RETAINED_BYTES_MAX || sequence <= executed + 1) {
+    if (inboundBytes < UNEXECUTED_BYTES_MAX || sequence <= executed + 1) {
       return true;
     }
     long before =
         inbound.subMap(executed, false, sequence, false).values().stream()
             .mapToLong(bundle -> bundle.body().sizeBytes())
             .sum();
-    return before < RETAINED_BYTES_MAX && inboundBytes < 2 * RETAINED_BYTES_MAX;
+    return before < UNEXECUTED_BYTES_MAX && inboundBytes < 2 * RETAINED_BYTES_MAX;
   }
 
   @Override

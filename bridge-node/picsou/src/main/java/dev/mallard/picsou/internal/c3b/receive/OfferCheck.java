@@ -20,6 +20,7 @@ public final class OfferCheck {
   private final StakeTable newest;
   private final C3bParameters parameters;
   private final HeldBundles held;
+  private final AckLimit limit;
   private final SourceProgress progress;
 
   /**
@@ -33,24 +34,26 @@ public final class OfferCheck {
       StakeTable newest,
       C3bParameters parameters,
       HeldBundles held,
+      AckLimit limit,
       SourceProgress progress) {
     this.stream = stream;
     this.sources = sources;
     this.newest = newest;
     this.parameters = parameters;
     this.held = held;
+    this.limit = limit;
     this.progress = progress;
   }
 
   /**
    * Returns the highest bundle that this replica accepts now. It is at most {@code windowBundles}
-   * beyond the cumulative ack number, and does not take this replica more than {@code
-   * heldAheadBundles} beyond the last executed bundle ([G-4]). A bundle that the Inbox has accepted
-   * is exempt from the second limit, because nodes must execute its entries. The Inbox bounds the
-   * number of such bundles ([AVM-3]).
+   * beyond the cumulative ack number, and does not take this replica more than {@link
+   * AckLimit#heldAhead} beyond the last executed bundle ([G-4]). A bundle that the Inbox has
+   * accepted is exempt from the second limit, because nodes must execute its entries. The Inbox
+   * bounds the number of such bundles ([AVM-3]).
    */
   public long last() {
-    long ahead = Math.max(held.accepted(), held.executed() + parameters.heldAheadBundles());
+    long ahead = Math.max(held.accepted(), held.executed() + limit.heldAhead());
     return Math.min(
         held.cumulative() + parameters.windowBundles(), Math.max(held.cumulative(), ahead));
   }

@@ -135,9 +135,11 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
                   submitter,
                   journal,
                   chainWorkers);
-          case DeliveryPort.ToApplication(var onHeld) ->
-              new ApplicationDeliveries(
-                  onHeld, new UnquackedFetch(values, peers, () -> status().announced()));
+          case DeliveryPort.ToApplication(var onHeld, long bytesMax) -> {
+            core.limitAcks(bytesMax);
+            yield new ApplicationDeliveries(
+                onHeld, new UnquackedFetch(values, peers, () -> status().announced()));
+          }
         };
     this.disk = new StreamJournal(journal, loop);
     this.broadcasts = new Broadcasts(stream, peers, journal, workers, loop);

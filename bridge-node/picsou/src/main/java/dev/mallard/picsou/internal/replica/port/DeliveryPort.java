@@ -17,6 +17,7 @@ public sealed interface DeliveryPort {
    *
    * @param onHeld receives the number up to which all bundles are durable or executed. It runs on
    *     the stream's event loop, and must not block
+   * @param unconfirmedBytesMax the size of unconfirmed bundles at which the replica's ack stops
    */
-  record ToApplication(LongConsumer onHeld) implements DeliveryPort {}
+  record ToApplication(LongConsumer onHeld, long unconfirmedBytesMax) implements DeliveryPort {}
 }
