@@ -67,12 +67,13 @@ final class AckLimitTest {
     start(1, 0);
     harness.execute(100);
 
-    for (long confirmed = 100; confirmed < 300; confirmed += 50) {
-      deliver(confirmed + 1, confirmed + 50);
+    // Every seventh bundle is empty, and the steps keep those out of the first two places.
+    for (long confirmed = 100; confirmed < 300; confirmed += 49) {
+      deliver(confirmed + 1, confirmed + 49);
       assertEquals(confirmed + 1, ack().cumulative());
       harness.execute(confirmed + 1);
       assertEquals(confirmed + 2, ack().cumulative());
-      harness.execute(confirmed + 50);
+      harness.execute(confirmed + 49);
     }
   }
 }

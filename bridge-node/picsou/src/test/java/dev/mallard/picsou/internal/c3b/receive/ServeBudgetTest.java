@@ -16,7 +16,7 @@ final class ServeBudgetTest {
 
   @Test
   void jitterDoesNotExhaustTheBudgetOfAPeerThatKeepsToTheRate() {
-    assertEquals(100, granted(LongStream.range(0, 100).map(i -> 1_000 + 100 * i - i % 2)));
+    assertEquals(100, granted(LongStream.range(0, 100).map(i -> 1_000 + 100 * i + 37 * i % 90)));
   }
 
   @Test
