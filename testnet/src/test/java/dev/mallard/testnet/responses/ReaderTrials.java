@@ -111,14 +111,22 @@ final class ReaderTrials {
   }
 
   /**
-   * Repeats the run without a change, and returns whether its output is new. The chains stand still
-   * but the wall clock does not, so a message can become overdue during a reader's trials.
+   * Repeats the run without a change, and returns whether a message has become overdue since. The
+   * chains stand still, but the wall clock does not. No other difference replaces the expected
+   * output.
    */
   private boolean updateClean() throws Exception {
-    String before = clean.text();
-    clean = chains.run(reader, Change.NONE);
-    earlierOutputs.clear();
-    return !clean.text().equals(before);
+    Run again = chains.run(reader, Change.NONE);
+    List<String> added = newLines(again.text()).toList();
+    boolean isOverdue =
+        !added.isEmpty()
+            && added.stream().allMatch(line -> line.contains(" is overdue after "))
+            && missing(clean.text(), again.text()).findAny().isEmpty();
+    if (isOverdue) {
+      clean = again;
+      earlierOutputs.clear();
+    }
+    return isOverdue;
   }
 
   /** Returns each change of each response of the clean run that makes a difference to it. */
