@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +81,19 @@ final class ProbeCommandsTest {
             "can be bridged")) {
       assertTrue(output.contains(row), row + " in " + output);
     }
+  }
+
+  @Test
+  void oneFailedBatchDoesNotLowerTheLimit() throws Exception {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    bridge.startChains(
+        List.of(),
+        List.of(http(call -> call.batchSize() == 64 && isFirst.getAndSet(false), 400, "no")));
+
+    String output = TestCli.run(probe()).replaceAll(" +", " ");
+
+    assertFalse(isFirst.get());
+    assertTrue(output.contains("batch-calls-max 64 "), output);
   }
 
   @Test

@@ -24,7 +24,6 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -366,11 +365,9 @@ public final class ChainProbe {
 
   private void detectRpcLimits(long latest) {
     try {
-      List<RpcResponse> _ =
-          endpoint.send(Collections.nCopies(RpcEndpoint.BATCH_CALLS_MAX, RpcCall.chainId()));
       detect(
           ProfileKey.BATCH_CALLS_MAX,
-          endpoint.batchCallsMax(),
+          endpoint.detectBatchCallsMax(),
           "the largest batch that was served");
       // The range goes into the chain's profile, so one error must not lower it.
       LogReader.Query confirmed =

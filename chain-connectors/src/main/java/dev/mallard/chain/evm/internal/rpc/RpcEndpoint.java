@@ -12,6 +12,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -135,9 +136,19 @@ public final class RpcEndpoint {
     return logs;
   }
 
-  /** Returns the current limit on the number of calls in a batch. */
-  public int batchCallsMax() {
-    return batchCalls.value();
+  /** Finds the limit on the calls in a batch. Only a size that is refused twice lowers it. */
+  public int detectBatchCallsMax() throws EndpointFaultException {
+    int configured = batchCalls.value();
+    List<RpcResponse> _ = send(Collections.nCopies(BATCH_CALLS_MAX, RpcCall.chainId()));
+    int served = batchCalls.value();
+    while (served < configured) {
+      int larger = Math.min(configured, 2 * served);
+      if (trySendBatch(Collections.nCopies(larger, RpcCall.chainId())).isEmpty()) {
+        break;
+      }
+      served = larger;
+    }
+    return served;
   }
 
   /** Sends one call. */
