@@ -35,6 +35,7 @@ import dev.mallard.node.follow.OutboxRecovery;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.watch.SteppedWatcher;
@@ -115,6 +116,9 @@ record Readers(Interrupter proxies, Path folder) {
             text.append("\n").append(isVerdict ? VERDICT : "").append(kind + ": " + detail);
           });
       return text.toString();
+    } finally {
+      // Every later command's run would read the folder.
+      NetworkFolder.deleteTree(data);
     }
   }
 
