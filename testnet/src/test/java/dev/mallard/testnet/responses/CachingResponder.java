@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Serves chains that stand still, with changed responses. It refuses every transaction. */
 final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream {
@@ -25,6 +26,7 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
   private final Map<RpcCall, Integer> counts = new HashMap<>();
   private final Map<RpcCall, JsonObject> responses = new LinkedHashMap<>();
   private final Map<ObservedChain, Long> earlierHeads;
+  private List<RpcCall> currentBatch = List.of();
   private Change change = Change.NONE;
   private Predicate<RpcCall> stale = _ -> false;
 
@@ -36,8 +38,8 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
   interface Change extends BiFunction<RpcCall, JsonObject, JsonObject> {
     Change NONE = (_, response) -> response;
 
-    default Change onlyFor(RpcCall target) {
-      return (call, response) -> call.equals(target) ? apply(call, response) : response;
+    default Change onlyFor(Predicate<RpcCall> isTarget) {
+      return (call, response) -> isTarget.test(call) ? apply(call, response) : response;
     }
   }
 
@@ -105,28 +107,40 @@ final class CachingResponder implements Interrupter.Responder, RpcCall.Upstream 
     Object request = Json.decodeValue(Buffer.buffer(body));
     isStateStale = false;
     if (request instanceof JsonArray batch) {
-      List<JsonObject> responses =
-          batch.stream().map(one -> respond(chain, (JsonObject) one)).toList();
+      List<JsonObject> responses = respond(chain, batch);
       if (batch.size() == 2 && isStateStale && isHeight(batch.getJsonObject(0))) {
         // One backend serves a batch, so a stale state comes with that backend's height.
         responses.getFirst().put("result", "0x" + Long.toHexString(earlierHeads.get(chain)));
       }
       return new JsonArray(responses.reversed()).toBuffer().getBytes();
     }
-    return respond(chain, (JsonObject) request).toBuffer().getBytes();
+    return respond(chain, JsonArray.of(request)).getFirst().toBuffer().getBytes();
   }
 
-  private JsonObject respond(ObservedChain chain, JsonObject request) {
-    String method = request.getString("method");
-    JsonArray params = request.getJsonArray("params");
-    RpcCall call = count(chain, method, params);
+  private List<JsonObject> respond(ObservedChain chain, JsonArray batch) {
+    List<JsonObject> requests = batch.stream().map(JsonObject.class::cast).toList();
+    currentBatch =
+        requests.stream()
+            .map(one -> count(chain, one.getString("method"), one.getJsonArray("params")))
+            .toList();
+    return IntStream.range(0, requests.size())
+        .mapToObj(i -> respond(currentBatch.get(i), requests.get(i)))
+        .toList();
+  }
+
+  private JsonObject respond(RpcCall call, JsonObject request) {
     JsonObject response =
         changed(
             call,
             call.sends()
                 ? DialectProxy.error(-32000, "insufficient funds")
-                : ask(chain, method, params));
+                : ask(call.chain(), call.method(), call.params()));
     return response.put("jsonrpc", "2.0").put("id", request.getValue("id"));
+  }
+
+  /** Returns whether the batch that is being served has a call. */
+  synchronized boolean isServing(RpcCall call) {
+    return currentBatch.contains(call);
   }
 
   /** A simulation is not cached, because its request may hold a random lease. */

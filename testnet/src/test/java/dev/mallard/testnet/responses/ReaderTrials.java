@@ -103,10 +103,16 @@ final class ReaderTrials {
     return problems;
   }
 
+  /** One backend serves a batch, so all logs of a batch are numbered in the same way. */
   private Run run(Trial trial) throws Exception {
+    boolean isNumbering =
+        trial.change() == Variation.HUGE_LOG_INDEX
+            || trial.change() == Variation.SHIFTED_TRANSACTION_INDEX;
     return chains.run(
         reader,
-        of(trial.change()).onlyFor(trial.call()),
+        of(trial.change())
+            .onlyFor(
+                call -> isNumbering ? chains.isServing(trial.call()) : call.equals(trial.call())),
         call -> trial.change().isStale() && call.equals(trial.call()));
   }
 
