@@ -24,7 +24,7 @@ final class ReaderTrials {
   /** Times and ages, some of which follow the wall clock. */
   private static final Pattern TIME =
       Pattern.compile(
-          "[-\\d]{10}[T ][:\\d]+Z?|\\b\\d+ (ms|s|min|minutes|h|hours|days?)\\b( \\d+ (s|min|h)\\b)?");
+          "[-\\d]{10}[T ][:\\d]+Z?|\\b\\d+ (ms|s|seconds|min|minutes|h|hours|days?)\\b( \\d+ (s|min|h)\\b)?");
 
   /** The lines that follow an error: advice, and that the command or a quorum has failed. */
   private static final Pattern AFTER_ERROR =
@@ -107,6 +107,7 @@ final class ReaderTrials {
   private Run run(Trial trial) throws Exception {
     boolean isNumbering =
         trial.change() == Variation.HUGE_LOG_INDEX
+            || trial.change() == Variation.LOG_INDEX_PER_TRANSACTION
             || trial.change() == Variation.SHIFTED_TRANSACTION_INDEX;
     return chains.run(
         reader,
