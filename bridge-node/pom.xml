@@ -15,6 +15,9 @@
 
   <properties>
     <web>${project.basedir}/src/main/web</web>
+    <!-- The build alone needs no browser. See the profiles "system" and "clients". -->
+    <web-npm.option>--omit=dev</web-npm.option>
+    <web-npm.marker>.package-lock.json</web-npm.marker>
   </properties>
 
   <dependencies>
@@ -141,7 +144,7 @@
                 <outputDirectory>${web}/node_modules</outputDirectory>
                 <mapper>
                   <type>merge</type>
-                  <to>.package-lock.json</to>
+                  <to>${web-npm.marker}</to>
                 </mapper>
               </fileSet>
             </configuration>
@@ -192,8 +195,7 @@
               <executable>node</executable>
               <arguments>
                 <argument>${maven.multiModuleProjectDirectory}/.mvn/npm-ci.mjs</argument>
-                <!-- The browser is only for tests, which get it themselves. -->
-                <argument>--omit=dev</argument>
+                <argument>${web-npm.option}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -217,6 +219,21 @@
   </build>
 
   <profiles>
+    <!-- These two install the browser before any test starts, because `npm ci` first deletes packages that tests use. -->
+    <profile>
+      <id>system</id>
+      <properties>
+        <web-npm.option>--include=dev</web-npm.option>
+        <web-npm.marker>playwright-core/package.json</web-npm.marker>
+      </properties>
+    </profile>
+    <profile>
+      <id>clients</id>
+      <properties>
+        <web-npm.option>--include=dev</web-npm.option>
+        <web-npm.marker>playwright-core/package.json</web-npm.marker>
+      </properties>
+    </profile>
     <profile>
       <id>lint</id>
       <build>

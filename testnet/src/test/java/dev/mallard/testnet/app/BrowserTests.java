@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.toolchain.Downloads;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -21,19 +20,16 @@ final class BrowserTests {
   private final Path web = Checkout.find("bridge-node/src/main/web").orElseThrow();
   private final Path log;
 
-  /** Installs the browser if necessary, and checks that it starts. */
+  /** Checks that the browser starts. The profiles "system" and "clients" install it. */
   BrowserTests(Path temp) throws IOException, InterruptedException {
     log = temp.resolve("log");
-    // Tests in other JVMs share the installation.
+    // The first start unpacks the browser, which tests in other JVMs share.
     try (FileChannel file =
             FileChannel.open(
                 Path.of("target/browser.lock"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.WRITE);
         FileLock _ = file.lock()) {
-      if (!Files.exists(web.resolve("node_modules/playwright-core"))) {
-        run(Map.of(), Downloads.npmCi().toArray(String[]::new));
-      }
       run(Map.of(), "node", "test/browser.mjs");
     }
   }
