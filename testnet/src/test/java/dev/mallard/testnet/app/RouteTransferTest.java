@@ -7,13 +7,19 @@ import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.ListedContracts.Pool;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
@@ -27,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -238,7 +245,7 @@ final class RouteTransferTest {
   }
 
   @Test
-  void anUnreadableGasBalanceStopsOnlyATransferThatBuysGas() throws Exception {
+  void anUnreadableGasBalanceStopsOnlyWhatMayLeadToAPurchase() throws Exception {
     IssuerTokens.Token token = IssuerTokens.fiatToken(network.file(A));
     TestRoute lock = listed.route(A, RouteMode.LOCK, token.address(), 0);
     TestRoute mint = listed.route(B, RouteMode.ERC7802, NATIVE, 18);
@@ -262,6 +269,16 @@ final class RouteTransferTest {
       assertContains(result.err(), cli.url(cli.chains().getFirst()).getAuthority());
       // A route's transfer needs all other checks of the destination.
       cli.run(line).expect(0);
+
+      // A dapp would take a quote without an offer to mean that the recipient has gas.
+      TransferRequest request =
+          TransferRequest.of(new RsmId(A), new RsmId(B), token.address(), TEN.pow(6))
+              .withRoute(Optional.of(lock.contract().address()))
+              .withRecipient(AccountAddress.of(BOB));
+      ChainFile failing = listed.file(B).withRpc(cli.url(cli.chains().getFirst()));
+      try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), failing))) {
+        assertThrows(IOException.class, () -> guide.quote(request));
+      }
     }
   }
 

@@ -108,8 +108,7 @@ public final class ChainGuide implements BridgeGuide {
           case QuoteRequest.OfPurchase purchase ->
               GasQuote.read(source, destination, purchase.amount()).toQuote();
           case TransferRequest transfer ->
-              TransferQuote.read(
-                  transfer, source, destination, this::find, /* isForGasOrder= */ false);
+              TransferQuote.read(transfer, source, destination, this::find, /* mayBuyGas= */ true);
         };
     return overdue.await(search).map(quote::plus).orElse(quote);
   }

@@ -36,7 +36,7 @@ public final class TransferQuote {
   private final Deployment destination;
   private final Optional<RoutePair> route;
   private final IoFunction<RsmId, Optional<Deployment>> chains;
-  private final boolean isForGasOrder;
+  private final boolean mayBuyGas;
   private final List<Warning> warnings = new ArrayList<>();
 
   private TransferQuote(
@@ -45,7 +45,7 @@ public final class TransferQuote {
       Deployment destination,
       Optional<RoutePair> route,
       IoFunction<RsmId, Optional<Deployment>> chains,
-      boolean isForGasOrder) {
+      boolean mayBuyGas) {
     // The sender's address means nothing on a chain of another family.
     boolean isToSender =
         request.recipient().isEmpty()
@@ -56,7 +56,7 @@ public final class TransferQuote {
     this.destination = destination;
     this.route = route;
     this.chains = chains;
-    this.isForGasOrder = isForGasOrder;
+    this.mayBuyGas = mayBuyGas;
   }
 
   /** Reads both chains, and returns the quote. */
@@ -67,22 +67,22 @@ public final class TransferQuote {
         source,
         destination,
         id -> Stream.of(source, destination).filter(chain -> chain.id().equals(id)).findFirst(),
-        /* isForGasOrder= */ false);
+        /* mayBuyGas= */ false);
   }
 
   /**
    * Returns the quote of a transfer that may use a token route.
    *
    * @param chains opens any chain of the route, or returns empty if it has no file
-   * @param isForGasOrder whether to fail, instead of omitting a warning, if the recipient's need
-   *     for gas is unknown
+   * @param mayBuyGas whether to fail, instead of omitting a warning, if the recipient's need for
+   *     gas is unknown
    */
   public static Quote read(
       TransferRequest request,
       Deployment source,
       Deployment destination,
       IoFunction<RsmId, Optional<Deployment>> chains,
-      boolean isForGasOrder)
+      boolean mayBuyGas)
       throws IOException {
     Optional<RoutePair> route = Optional.empty();
     if (request.route().isPresent()) {
@@ -91,7 +91,7 @@ public final class TransferQuote {
         return Quote.refused(RouteQuote.unknown(request, route));
       }
     }
-    return new TransferQuote(request, source, destination, route, chains, isForGasOrder).quote();
+    return new TransferQuote(request, source, destination, route, chains, mayBuyGas).quote();
   }
 
   /**
@@ -244,7 +244,7 @@ public final class TransferQuote {
     }
     Outbound.Cost cost = outbound.cost().get();
     Inbound.Payment payment = inbound.payment();
-    if (isForGasOrder && payment.gasFailure().isPresent()) {
+    if (mayBuyGas && payment.gasFailure().isPresent()) {
       throw payment.gasFailure().get();
     }
     StreamWarning stream = new StreamWarning(request.stream());
