@@ -116,7 +116,7 @@ public final class Picsou implements AutoCloseable {
   /**
    * Confirms that the delivered entries up to an index are applied. A crash may lose the newest
    * confirmations, and those entries are then delivered again. While 4,096 entries are unconfirmed,
-   * this replica acknowledges no more, which makes the senders wait. Never blocks.
+   * this replica acknowledges no more, which normally makes the senders wait. Never blocks.
    *
    * @throws IllegalArgumentException if this replica has not delivered that entry
    */

@@ -4,7 +4,7 @@ import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 
 /**
  * Keeps a replica's ack close to what its application has confirmed ([LOG-2]). The replica accepts
- * bundles beyond that ack, so the senders see it lag, and wait, before it must drop any. Until
+ * bundles beyond that ack, so the senders see it lag, and can wait, before it must drop any. Until
  * {@link #enable} is called, the replica acknowledges all bundles that it holds.
  */
 public final class AckLimit {
