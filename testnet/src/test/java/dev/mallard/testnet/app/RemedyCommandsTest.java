@@ -217,7 +217,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     String code = "0x602435671bc16d674ec8000014156018576001620c0000525b60206000f3";
     List<String> ids = delayOnAnIdleChain(code, "2", "1.5");
 
-    v2.run("release").expect(1, "done: release payout 2", "needs more than 1000000 gas");
+    v2.run("release").expect(1, "done: release payout 2", " (it needs more than 1000000 gas)");
 
     v2.run("release " + ids.getLast()).expect(1, "No payout is waiting");
     v2.run("release " + ids.getFirst()).expect(0, "release payout 1");

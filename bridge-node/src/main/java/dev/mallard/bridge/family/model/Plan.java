@@ -139,7 +139,7 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
         step.task().execute();
         progress.accept("done: " + step.description());
       } catch (Step.SkippedException skip) {
-        progress.accept("skipped: " + step.description());
+        progress.accept("skipped: " + step.description() + " (" + skip.getMessage() + ")");
         skipped.add(payer.explain(step, skip));
       } catch (IOException failure) {
         throw payer.explain(step, failure);
