@@ -97,6 +97,23 @@ final class ProbeCommandsTest {
   }
 
   @Test
+  void oneGatewayErrorDoesNotLowerTheSizeLimit() throws Exception {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    bridge.startChains(
+        List.of(),
+        List.of(
+            http(call -> call.is("web3_clientVersion") && isFirst.getAndSet(false), 502, "no"),
+            NO_FINALIZED_TAG,
+            BFT_HEADERS));
+
+    String output = TestCli.run(probe()).replaceAll(" +", " ");
+
+    assertFalse(isFirst.get());
+    assertTrue(output.contains("finality instant"), output);
+    assertTrue(output.contains("transaction-bytes-max 131072 "), output);
+  }
+
+  @Test
   void finalityIsNeverGuessed() throws Exception {
     bridge.startChains(
         List.of(), List.of(NO_FINALIZED_TAG, result("web3_clientVersion", "besu/v25.1.0")));

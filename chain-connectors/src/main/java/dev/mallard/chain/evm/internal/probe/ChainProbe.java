@@ -369,7 +369,7 @@ public final class ChainProbe {
           ProfileKey.BATCH_CALLS_MAX,
           endpoint.detectBatchCallsMax(),
           "the largest batch that was served");
-      // The range goes into the chain's profile, so one error must not lower it.
+      // Operators copy the range into the chain's profile, so one error must not lower it.
       LogReader.Query confirmed =
           (from, to) -> {
             try {
@@ -410,12 +410,14 @@ public final class ChainProbe {
   }
 
   /**
-   * Returns the result of a call, or empty if it fails. The endpoint may lack the method, or its
-   * gateway may forbid it.
+   * Returns the result of a call, or empty if it keeps failing. The endpoint may lack the method,
+   * or its gateway may forbid it.
    */
   private Optional<JsonNode> trySend(RpcCall call) {
     try {
-      return Optional.of(RpcRetry.sendOptional(endpoint, call).value());
+      return Optional.of(
+          RpcRetry.run(() -> OptionalMethod.send(() -> RpcRetry.sendOptional(endpoint, call)))
+              .value());
     } catch (EndpointFaultException unavailable) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package dev.mallard.chain.evm.internal.probe;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
+import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import dev.mallard.stake.BridgeAddress;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class Rollups {
   private static boolean hasCode(RpcEndpoint endpoint, BridgeAddress contract) {
     try {
       RpcCall call = RpcCall.code(contract, "latest");
-      return RpcRetry.sendOptional(endpoint, call).object("the code").asData().length > 0;
+      return send(endpoint, call).object("the code").asData().length > 0;
     } catch (EndpointFaultException refused) {
       return false;
     }
@@ -57,9 +58,14 @@ final class Rollups {
     try {
       RpcCall call =
           new RpcCall("eth_estimateGas", List.of(Map.of("from", ACCOUNT, "to", ACCOUNT)));
-      return RpcRetry.sendOptional(endpoint, call).object("the gas estimate").asNumber();
+      return send(endpoint, call).object("the gas estimate").asNumber();
     } catch (EndpointFaultException refused) {
       return 0;
     }
+  }
+
+  private static RpcResponse send(RpcEndpoint endpoint, RpcCall call)
+      throws EndpointFaultException {
+    return RpcRetry.run(() -> RpcRetry.sendOptional(endpoint, call));
   }
 }
