@@ -224,14 +224,14 @@
       <id>system</id>
       <properties>
         <web-npm.option>--include=dev</web-npm.option>
-        <web-npm.marker>playwright-core/package.json</web-npm.marker>
+        <web-npm.marker>.dev-installed</web-npm.marker>
       </properties>
     </profile>
     <profile>
       <id>clients</id>
       <properties>
         <web-npm.option>--include=dev</web-npm.option>
-        <web-npm.marker>playwright-core/package.json</web-npm.marker>
+        <web-npm.marker>.dev-installed</web-npm.marker>
       </properties>
     </profile>
     <profile>

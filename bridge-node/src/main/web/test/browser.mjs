@@ -8,8 +8,12 @@ const web = path.resolve(import.meta.dirname, '../../../../target/web');
 
 /** The client as it is published; a dapp installs viem beside it. */
 export async function importClient(entry = 'index.js') {
-  const modules = path.join(web, 'node_modules');
-  if (!fs.existsSync(modules)) fs.symlinkSync(path.resolve(import.meta.dirname, '../node_modules'), modules);
+  try {
+    fs.symlinkSync(path.resolve(import.meta.dirname, '../node_modules'), path.join(web, 'node_modules'));
+  } catch (error) {
+    // An earlier test, or one that runs at the same time, has made the link.
+    if (error.code !== 'EEXIST') throw error;
+  }
   return import(path.join(web, 'client', entry));
 }
 

@@ -1,4 +1,4 @@
-// Takes the screenshots of docs/page, with sample data from the fake node: `npm run pictures`, after a build.
+// Takes the screenshots of docs/page, with sample data from the fake node: `npm run pictures`, after a build with -Psystem.
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
