@@ -278,6 +278,8 @@ final class RouteTransferTest {
       ChainFile failing = listed.file(B).withRpc(cli.url(cli.chains().getFirst()));
       try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), failing))) {
         assertThrows(IOException.class, () -> guide.quote(request));
+        cli.respondWith(null);
+        assertTrue(guide.quote(request).gas().isPresent());
       }
     }
   }
