@@ -550,6 +550,6 @@ public final class StreamReceiver {
 
   private void checkInvariants() {
     held.checkInvariants();
-    pending.checkInvariants(2 * parameters.windowBundles());
+    pending.checkInvariants(ackLimit.receiveWindow() + parameters.windowBundles());
   }
 }

@@ -52,6 +52,16 @@ final class AckLimitTest {
   }
 
   @Test
+  void aReplicaThatLagsKeepsItsShareBeyondTheSendWindow() {
+    start(Long.MAX_VALUE, 0);
+
+    deliver(2, 33);
+    deliver(1, 1);
+
+    assertEquals(32, harness.receiver.held());
+  }
+
+  @Test
   void aConfirmationRaisesTheAckAtOnce() {
     start(Long.MAX_VALUE, 50);
     assertEquals(32, ack().cumulative());

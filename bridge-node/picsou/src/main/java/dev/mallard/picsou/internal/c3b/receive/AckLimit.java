@@ -9,6 +9,7 @@ import dev.mallard.picsou.internal.c3b.base.C3bParameters;
  */
 public final class AckLimit {
   private final HeldBundles held;
+  private final int windowBundles;
   private final long bundlesMax;
   private long bytesMax;
 
@@ -23,6 +24,7 @@ public final class AckLimit {
 
   public AckLimit(C3bParameters parameters, HeldBundles held) {
     this.held = held;
+    this.windowBundles = parameters.windowBundles();
     this.bundlesMax = parameters.heldAheadBundles();
   }
 
@@ -35,6 +37,15 @@ public final class AckLimit {
   /** Returns how many bundles the replica may hold beyond the last executed one. */
   public long heldAhead() {
     return Math.max(bundlesMax, sizes.length);
+  }
+
+  /**
+   * Returns how many bundles the replica accepts beyond its first gap. A send window starts at the
+   * quack, so it ends too late for a replica that lags. If enabled, this covers the lag that the
+   * senders allow.
+   */
+  public long receiveWindow() {
+    return isEnabled() ? Math.max(windowBundles, bundlesMax) : windowBundles;
   }
 
   /** Records the size of a bundle that has become durable. */

@@ -46,16 +46,15 @@ public final class OfferCheck {
   }
 
   /**
-   * Returns the highest bundle that this replica accepts now. It is at most {@code windowBundles}
-   * beyond the cumulative ack number, and does not take this replica more than {@link
-   * AckLimit#heldAhead} beyond the last executed bundle ([G-4]). A bundle that the Inbox has
-   * accepted is exempt from the second limit, because nodes must execute its entries. The Inbox
-   * bounds the number of such bundles ([AVM-3]).
+   * Returns the highest bundle that this replica accepts now. It is at most {@link
+   * AckLimit#receiveWindow} beyond the cumulative ack number, and does not take this replica more
+   * than {@link AckLimit#heldAhead} beyond the last executed bundle ([G-4]). A bundle that the
+   * Inbox has accepted is exempt from the second limit, because nodes must execute its entries. The
+   * Inbox bounds the number of such bundles ([AVM-3]).
    */
   public long last() {
     long ahead = Math.max(held.accepted(), held.executed() + limit.heldAhead());
-    return Math.min(
-        held.cumulative() + parameters.windowBundles(), Math.max(held.cumulative(), ahead));
+    return Math.min(held.cumulative() + limit.receiveWindow(), Math.max(held.cumulative(), ahead));
   }
 
   /**

@@ -138,7 +138,7 @@ public final class PendingBundles {
    * Checks that at most {@code bundlesMax} bundles are pending, and that the recorded size of the
    * unverified copies is not negative, and is zero if no bundle is pending.
    */
-  public void checkInvariants(int bundlesMax) {
+  public void checkInvariants(long bundlesMax) {
     Invariant.check(
         pending.size() <= bundlesMax, () -> pending.size() + " bundles pending of " + bundlesMax);
     Invariant.check(
