@@ -8,6 +8,7 @@ import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.OutboxEntry;
@@ -220,7 +221,12 @@ final class RemedyCommandsTest extends HolderTestBase {
     v2.run("release").expect(1, "done: release payout 2", " (it needs more than 1000000 gas)");
 
     v2.run("release " + ids.getLast()).expect(1, "No payout is waiting");
-    v2.run("release " + ids.getFirst()).expect(0, "release payout 1");
+    String cost =
+        v2.run("release " + ids.getFirst())
+            .expect(0, "release payout 1")
+            .find("pays about ([.0-9]+)");
+    // The release takes over a million gas, at a price of at least 1 gwei.
+    assertTrue(Double.parseDouble(cost) > 0.001, cost);
   }
 
   /** Delays payouts of a token with the given code until after the newest block. */

@@ -182,6 +182,12 @@ public final class Wallet implements TransactionPort.Payer {
             template(chain, to.getContractAddress(), wei, call.encodeFunctionCall()));
   }
 
+  /** Returns the chain's estimate of the gas that this account's call needs now. */
+  public long gasNeeded(Contract to, RemoteFunctionCall<?> call) throws IOException {
+    return chain.gasNeeded(
+        this, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+  }
+
   /**
    * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task sends nothing and throws
    * {@link Step.SkippedException} if the call's estimate exceeds {@code gasMax}.
@@ -191,7 +197,7 @@ public final class Wallet implements TransactionPort.Payer {
         () -> {
           String address = to.getContractAddress();
           String data = call.encodeFunctionCall();
-          long needed = chain.gasNeeded(this, address, BigInteger.ZERO, data);
+          long needed = gasNeeded(to, call);
           if (needed > gasMax) {
             throw new Step.SkippedException("it needs more than " + gasMax + " gas");
           }

@@ -274,11 +274,29 @@ public final class DelayedPayouts {
                   + to.map(BridgeAddress::toHex).orElse(payout.owner())
                   + ": "
                   + Erc20Metadata.describe(deployment, payout.token(), payout.amount()),
-              GAS,
+              isSelected ? plannedGas(payout, payer, to) : GAS,
               () -> isReleasedOrCancelled(payout),
               task.unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
     }
     return payer.plan(steps);
+  }
+
+  /** Returns the usual estimate, unless a simulation shows that the release needs more gas. */
+  private long plannedGas(Payout payout, Wallet payer, Optional<BridgeAddress> to)
+      throws IOException {
+    RemoteFunctionCall<?> call = call(payout, to);
+    boolean isCostly =
+        !awaitsBlock(payout)
+            && deployment
+                .chain()
+                .revertReason(
+                    payer.address(),
+                    bridge.getContractAddress(),
+                    call.encodeFunctionCall(),
+                    BigInteger.valueOf(GAS))
+                .isPresent()
+            && obstacle(payout, payer.address(), to).isEmpty();
+    return isCostly ? Math.max(GAS, payer.gasNeeded(bridge, call)) : GAS;
   }
 
   private boolean wasReleased(Payout payout) throws IOException {
