@@ -10,7 +10,9 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.http.ApiLimits;
+import dev.mallard.node.api.http.InternalErrorLog;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -177,9 +179,16 @@ final class QuoteRoutesTest {
   @Test
   void anUnreachableChainIsReportedWithoutItsUrl() throws Exception {
     guide.becomeUnreachable();
-    HttpResponse<String> response = rest.get(NATIVE_QUOTE);
-    assertEquals(503, response.statusCode());
-    assertFalse(response.body().contains("secret"), response.body());
+    try (LogLines log = new LogLines(InternalErrorLog.class)) {
+      HttpResponse<String> response = rest.get(NATIVE_QUOTE);
+      assertEquals(503, response.statusCode());
+      assertFalse(response.body().contains("secret"), response.body());
+
+      // Only the operator learns the cause, and repeated requests do not flood the log.
+      assertEquals(503, rest.get(NATIVE_QUOTE).statusCode());
+      assertEquals(1, log.written().size(), log.written().toString());
+      assertTrue(log.written().getFirst().contains("http://secret:8545 is away"));
+    }
   }
 
   @Test

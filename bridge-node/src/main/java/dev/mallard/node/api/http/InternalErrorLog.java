@@ -1,17 +1,26 @@
 package dev.mallard.node.api.http;
 
 import dev.mallard.picsou.internal.limit.LogThrottle;
+import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs internal errors that REST requests run into. The log is throttled, so that clients cannot
- * flood it.
+ * Logs the errors that REST requests run into and that their responses must not reveal. The log is
+ * throttled, so that clients cannot flood it.
  */
 public final class InternalErrorLog {
   private static final Logger LOG = LoggerFactory.getLogger(InternalErrorLog.class);
 
   private final LogThrottle<String> throttle = new LogThrottle<>();
+
+  /** Logs a failure of another program, unless the same message was logged recently. */
+  public void warn(String message, IOException failure) {
+    long times = throttle.recordEvent(message, System.nanoTime() / 1_000_000);
+    if (times > 0) {
+      LOG.warn("{}: {} ({} similar lines suppressed)", message, failure.getMessage(), times - 1);
+    }
+  }
 
   /** Logs an error, unless the same message was logged recently. */
   public void log(String message, Throwable fault) {

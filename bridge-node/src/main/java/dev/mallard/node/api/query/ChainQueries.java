@@ -135,7 +135,8 @@ public final class ChainQueries implements AutoCloseable {
   }
 
   private Problem problem(Exception cause) {
-    if (cause instanceof IOException) {
+    if (cause instanceof IOException failure) {
+      errorLog.warn("A REST request could not read a chain in api.chain-files", failure);
       return Problem.CHAIN_UNREACHABLE;
     }
     errorLog.log("Querying the chains in api.chain-files failed; please report this", cause);
