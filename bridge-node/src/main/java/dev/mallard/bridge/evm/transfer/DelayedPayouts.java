@@ -281,22 +281,14 @@ public final class DelayedPayouts {
     return payer.plan(steps);
   }
 
-  /** Returns the usual estimate, unless a simulation shows that the release needs more gas. */
-  private long plannedGas(Payout payout, Wallet payer, Optional<BridgeAddress> to)
-      throws IOException {
-    RemoteFunctionCall<?> call = call(payout, to);
-    boolean isCostly =
-        !awaitsBlock(payout)
-            && deployment
-                .chain()
-                .revertReason(
-                    payer.address(),
-                    bridge.getContractAddress(),
-                    call.encodeFunctionCall(),
-                    BigInteger.valueOf(GAS))
-                .isPresent()
-            && obstacle(payout, payer.address(), to).isEmpty();
-    return isCostly ? Math.max(GAS, payer.gasNeeded(bridge, call)) : GAS;
+  /** Returns the usual estimate, unless the chain estimates that the release needs more gas. */
+  private long plannedGas(Payout payout, Wallet payer, Optional<BridgeAddress> to) {
+    try {
+      return awaitsBlock(payout) ? GAS : Math.max(GAS, payer.gasNeeded(bridge, call(payout, to)));
+    } catch (IOException unknown) {
+      // The release may be pending already. Otherwise its step estimates again, and reports why.
+      return GAS;
+    }
   }
 
   private boolean wasReleased(Payout payout) throws IOException {
