@@ -4,7 +4,7 @@ package dev.mallard.picsou.internal.c3b.base;
  * The limits and timeouts of one stream. Replicas may use different values, except where noted.
  *
  * @param windowBundles W, the maximum number of bundles that the source has in flight beyond the
- *     last cumulatively quacked bundle, and that a receiver accepts beyond its cumulative ack
+ *     last cumulatively quacked bundle, and that a node accepts beyond its cumulative ack
  *     ([SEND-2]); must be the same at all replicas
  * @param windowBytes B, the maximum payload bytes in flight ([SEND-2])
  * @param phiBits φ, the number of bundles beyond the cumulative ack that a phi-list can cover
@@ -143,7 +143,8 @@ public record C3bParameters(
 
   /**
    * Returns the maximum number of bundles held beyond the last one that the local chain has
-   * executed. A receiver neither accepts later bundles nor reports them as missing ([G-4]).
+   * executed. A receiver neither accepts later bundles nor reports them as missing ([G-4]). A
+   * library replica accepts twice as many ([LOG-2]).
    */
   public long heldAheadBundles() {
     return Math.min(HELD_AHEAD_MAX, 8L * windowBundles);
