@@ -261,8 +261,9 @@ final class RouteTransferTest {
         }
         return chain.request(path, body);
       });
+      BridgeAddress unfunded = BridgeAddress.fromHex("0x" + "e1".repeat(20));
       String line =
-          copiedFiles() + key + " --token USDC --amount 1 --recipient 0x" + "e1".repeat(20);
+          copiedFiles() + key + " --token USDC --amount 1 --recipient " + unfunded.toHex();
 
       Interrupter.Result result = cli.run(line + " --buy-gas").expect(1);
 
@@ -274,7 +275,7 @@ final class RouteTransferTest {
       TransferRequest request =
           TransferRequest.of(new RsmId(A), new RsmId(B), token.address(), TEN.pow(6))
               .withRoute(Optional.of(lock.contract().address()))
-              .withRecipient(AccountAddress.of(BOB));
+              .withRecipient(AccountAddress.of(unfunded));
       ChainFile failing = listed.file(B).withRpc(cli.url(cli.chains().getFirst()));
       try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), failing))) {
         assertThrows(IOException.class, () -> guide.quote(request));
