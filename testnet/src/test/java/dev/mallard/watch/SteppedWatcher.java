@@ -123,6 +123,12 @@ public final class SteppedWatcher implements AutoCloseable {
         .status().streams().stream().map(StreamWatch.Status::stream).collect(Collectors.toSet());
   }
 
+  /** Returns the number of verified entries of each stream that a quorum has shown. */
+  public List<Long> verified() {
+    return new WatchRoutes(watch::state, context.alerts())
+        .status().streams().stream().map(StreamWatch.Status::verified).toList();
+  }
+
   public String metrics() {
     return new WatchRoutes(watch::state, context.alerts()).metrics();
   }

@@ -37,10 +37,12 @@ final class ReaderTrials {
    * Figures that come from a call of their own, and so may be older than the rest of their line.
    */
   private static final Pattern OWN_FIGURE =
-      Pattern.compile("(?<=about |it has |entries from )[.\\d]+|, before TIME|\\d+ blocks behind");
+      Pattern.compile(
+          "(?<=about |it has |entries from |lacks them in its finalized block )[.\\d]+|, before TIME|\\d+ blocks behind");
 
   /** Those of them that are one value of the chain, and not computed from two responses. */
-  private static final Pattern PLAIN_FIGURE = Pattern.compile("(it has|entries from) [.\\d]+");
+  private static final Pattern PLAIN_FIGURE =
+      Pattern.compile("(it has|entries from|lacks them in its finalized block) [.\\d]+");
 
   private static final int SHOWN_LINES_MAX = 6;
 
@@ -50,6 +52,8 @@ final class ReaderTrials {
   private final Callable<String> reader;
   private final Predicate<Trial> isRecoverable;
   private final Map<ObservedChain, String> earlierOutputs = new HashMap<>();
+  private final Map<ObservedChain, String> earlierFigures = new HashMap<>();
+  private String remembered = "";
   private Run clean;
 
   /** One change of the response to one call. */
@@ -71,7 +75,12 @@ final class ReaderTrials {
     this.isRecoverable = isRecoverable;
     this.chains = new CachingResponder(proxies, earlierHeads);
     this.earlierHeads = earlierHeads;
-    this.reader = () -> TIME.matcher(reader.call()).replaceAll("TIME");
+    this.reader =
+        () -> {
+          String[] parts = reader.call().split(Readers.REMEMBERED, 2);
+          remembered = parts.length > 1 ? parts[1] : "";
+          return TIME.matcher(parts[0]).replaceAll("TIME");
+        };
     this.clean = chains.run(this.reader, Change.NONE);
   }
 
@@ -194,7 +203,8 @@ final class ReaderTrials {
       return false;
     }
     if (isStale) {
-      List<String> known = plainFigures(clean.text() + "\n" + earlierOutput(chain, trial.change()));
+      String before = earlierOutput(chain, trial.change());
+      List<String> known = plainFigures(clean.text() + "\n" + before + earlierFigures.get(chain));
       if (!known.containsAll(plainFigures(text))) {
         return false;
       }
@@ -219,6 +229,7 @@ final class ReaderTrials {
           (call, response) ->
               call.chain().equals(chain) ? of(stale).apply(call, response) : response;
       earlierOutputs.put(chain, chains.run(reader, lagging).text());
+      earlierFigures.put(chain, remembered);
     }
     return earlierOutputs.get(chain);
   }

@@ -60,6 +60,12 @@ record Readers(Interrupter proxies, Path folder) {
   /** Marks a run that has not succeeded. */
   static final String FAILED = "RUN FAILED";
 
+  /**
+   * Starts a run's last lines, which are not output. They have figures that the reader would
+   * remember, and could show once the chain has moved on.
+   */
+  static final String REMEMBERED = "\nREMEMBERED";
+
   /** Enough for a follower to read all blocks, and to repeat a poll that has failed. */
   private static final int POLLS = 5;
 
@@ -115,6 +121,8 @@ record Readers(Interrupter proxies, Path folder) {
             boolean isVerdict = !kind.matches("endpoint|audit_failed|no_quorum|unaudited");
             text.append("\n").append(isVerdict ? VERDICT : "").append(kind + ": " + detail);
           });
+      text.append(REMEMBERED);
+      watcher.verified().forEach(count -> text.append("\nentries from ").append(count + 1));
       return text.toString();
     } finally {
       // Every later command's run would read the folder.
