@@ -124,9 +124,10 @@ public final class SteppedWatcher implements AutoCloseable {
   }
 
   /** Returns the number of verified entries of each stream that a quorum has shown. */
-  public List<Long> verified() {
+  public Map<String, Long> verified() {
     return new WatchRoutes(watch::state, context.alerts())
-        .status().streams().stream().map(StreamWatch.Status::verified).toList();
+        .status().streams().stream()
+            .collect(Collectors.toMap(StreamWatch.Status::stream, StreamWatch.Status::verified));
   }
 
   public String metrics() {

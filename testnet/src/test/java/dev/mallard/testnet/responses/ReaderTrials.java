@@ -42,7 +42,8 @@ final class ReaderTrials {
 
   /** Those of them that are one value of the chain, and not computed from two responses. */
   private static final Pattern PLAIN_FIGURE =
-      Pattern.compile("(it has|entries from|lacks them in its finalized block) [.\\d]+");
+      Pattern.compile(
+          "(it has|entries from|lacks them in its finalized block) [.\\d]+( on that chain \\d+)?");
 
   private static final int SHOWN_LINES_MAX = 6;
 
@@ -209,7 +210,9 @@ final class ReaderTrials {
         return false;
       }
     }
-    if (newLines(text).anyMatch(line -> line.contains(endpoint))) {
+    // A verdict that names the endpoint is no error, and so excuses no missing line.
+    if (newLines(text)
+        .anyMatch(line -> line.contains(endpoint) && !line.contains(Readers.VERDICT))) {
       return added.stream()
           .allMatch(line -> line.contains(endpoint) || AFTER_ERROR.matcher(line).matches());
     }

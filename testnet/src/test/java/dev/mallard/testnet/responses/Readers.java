@@ -122,7 +122,11 @@ record Readers(Interrupter proxies, Path folder) {
             text.append("\n").append(isVerdict ? VERDICT : "").append(kind + ": " + detail);
           });
       text.append(REMEMBERED);
-      watcher.verified().forEach(count -> text.append("\nentries from ").append(count + 1));
+      watcher
+          .verified()
+          .forEach((stream, count) ->
+              text.append(
+                  "\nentries from " + (count + 1) + " on that chain " + stream.split("-", 2)[1]));
       return text.toString();
     } finally {
       // Every later command's run would read the folder.

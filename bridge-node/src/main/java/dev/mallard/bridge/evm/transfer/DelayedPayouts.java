@@ -286,7 +286,7 @@ public final class DelayedPayouts {
     try {
       return awaitsBlock(payout) ? GAS : Math.max(GAS, payer.gasNeeded(bridge, call(payout, to)));
     } catch (IOException unknown) {
-      // The release may be pending already. Otherwise its step estimates again, and reports why.
+      // The release may be pending already. Its step reports a failure that persists.
       return GAS;
     }
   }
