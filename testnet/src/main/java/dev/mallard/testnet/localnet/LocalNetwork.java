@@ -13,6 +13,7 @@ import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.localnet.process.OnStarted;
 import dev.mallard.testnet.localnet.process.StartFailedException;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkShutdown;
@@ -27,6 +28,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -266,16 +268,32 @@ public final class LocalNetwork implements AutoCloseable {
     saveSide(side, side(side).withChainNode(index, node.withProcess(process)));
   }
 
-  /** Adds a node to a BFT or Besu chain. It follows the chain, and can become a validator. */
+  /**
+   * Adds a node to a BFT or Besu chain. It follows the chain, and can become a validator.
+   *
+   * @throws IOException if the node does not sync; it is then stopped
+   */
   public void addChainNode(int side) throws IOException {
     Side chain = side(side);
-    ChainNode added =
-        chain.isBesu()
-            ? BesuChain.join(chain, folder, this::onStarted)
-            : BftChain.join(chain, folder, this::onStarted);
-    // The node may take a minute to sync, so the lock is held only to record it.
-    synchronized (this) {
-      saveSide(side, side(side).withChainNode(chain.chainNodes().size(), added));
+    List<ChildProcess> unsaved = new ArrayList<>();
+    OnStarted track =
+        process -> {
+          unsaved.add(process);
+          onStarted(process);
+        };
+    try {
+      ChainNode added =
+          chain.isBesu()
+              ? BesuChain.join(chain, folder, track)
+              : BftChain.join(chain, folder, track);
+      // The node may take a minute to sync, so the lock is held only to record it.
+      synchronized (this) {
+        saveSide(side, side(side).withChainNode(chain.chainNodes().size(), added));
+      }
+      unsaved.clear();
+    } finally {
+      // `testnet down` stops only the processes of the saved state.
+      NetworkShutdown.stop(unsaved);
     }
   }
 
