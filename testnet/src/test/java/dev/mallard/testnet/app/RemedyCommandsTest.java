@@ -212,6 +212,16 @@ final class RemedyCommandsTest extends HolderTestBase {
     v2.run("release " + id).expect(0, "release payout 1");
   }
 
+  /** Anyone can send the account a token whose transfers burn gas. */
+  @Test
+  void claimPaysForTheAccountsCostlyPayoutOnlyIfItIsNamed() throws Exception {
+    String id = delayOnAnIdleChain("0x6001620c00005260206000f3", "2").getFirst();
+
+    v2.run("claim").expect(1, "the chain is idle", "needs more than 1000000 gas");
+    v2.run("claim").expect(0, "needs more than 1000000 gas");
+    v2.run("claim " + id).expect(0, "release payout 1");
+  }
+
   @Test
   void aCostlyPayoutDoesNotStopTheLaterOnes() throws Exception {
     // This code expands the memory only if the amount is 2 tokens.

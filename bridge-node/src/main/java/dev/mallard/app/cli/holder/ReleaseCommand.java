@@ -56,7 +56,8 @@ public final class ReleaseCommand extends BaseCommand {
       paramLabel = "ID",
       arity = "0..1",
       description =
-          "A transfer, as in 31337-31338-7, or a payout's number (default: all that are ready).")
+          "A transfer, as in 31337-31338-7, or a payout's number (default: all that are ready,"
+              + " except those that need over 1,000,000 gas).")
   private @Nullable String text;
 
   @Option(

@@ -115,14 +115,32 @@ public final class ClaimChains {
     return RoutedTransfer.find(id, get(stream.source()), get(stream.destination()));
   }
 
-  /** Returns the payer's plan to release a payout, or why it cannot. */
+  /** Returns the payer's plan to release a payout that the user has named, or why it cannot. */
   Claimable release(Payout payout) throws IOException {
     TokenPlanner chain = planner(payout.chain()).tokenBridge();
     Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
+    return obstacle.isPresent()
+        ? refusal(payout, obstacle.get())
+        : new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
+  }
+
+  /**
+   * Like {@link #release}, for a payout that the user has not named. Its cost is limited, because
+   * anyone can send the payer a token whose code burns gas.
+   */
+  Claimable releaseUnselected(Payout payout) throws IOException {
+    TokenPlanner chain = planner(payout.chain()).tokenBridge();
+    Optional<String> obstacle = chain.releaseObstacle(payout, Optional.empty());
     if (obstacle.isEmpty()) {
-      return new Claimable.Due(chain.release(List.of(payout), Optional.empty()), List::of);
+      obstacle = chain.costObstacle(payout);
     }
-    String why = payout.describeObstacle(file(payout.chain()).label(), obstacle.get());
+    return obstacle.isPresent()
+        ? refusal(payout, obstacle.get())
+        : new Claimable.Due(chain.releaseUnselected(List.of(payout)), List::of);
+  }
+
+  private Claimable refusal(Payout payout, String obstacle) {
+    String why = payout.describeObstacle(file(payout.chain()).label(), obstacle);
     return payout.route().isPresent() ? new Claimable.Refused(why) : new Claimable.Blocked(why);
   }
 

@@ -46,7 +46,7 @@ public record Claimables(ClaimChains chains) {
     for (StreamId outgoing : streams(reachable)) {
       found.addAll(claims(outgoing, Optional.empty()));
       for (Payout payout : ownPayouts(outgoing, why -> found.add(new Claimable.Unknown(why)))) {
-        found.add(chains.release(payout));
+        found.add(chains.releaseUnselected(payout));
       }
       found.addAll(deferredCancellations(outgoing.reverse()));
       found.addAll(new RouteClaims(chains).own(outgoing));
