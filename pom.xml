@@ -67,35 +67,36 @@
     <jacoco.agent/>
 
     <!-- gates -->
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <checkstyle.version>14.4.0</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
 
     <!-- libraries -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <kafka.version>4.4.0</kafka.version>
-    <jackson.version>3.2.3</jackson.version>
-    <kotlin.version>2.3.10</kotlin.version>
+    <jackson.version>3.3.1</jackson.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <jspecify.version>1.0.1</jspecify.version>
     <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.6.10</logback.version>
-    <msgpack.version>0.9.12</msgpack.version>
+    <msgpack.version>0.9.15</msgpack.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <secp256k1.version>0.23.0</secp256k1.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <!-- The last version that includes tuweni-toml. -->
     <tuweni.version>2.7.2</tuweni.version>
     <vertx.version>5.2.3</vertx.version>
     <web3j.version>6.1.0</web3j.version>
-    <web3j-codegen.version>5.0.2</web3j-codegen.version>
 
     <!-- tests -->
     <archunit.version>1.5.1</archunit.version>
-    <awaitility.version>4.4.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <!-- From 1.10 on, jqwik restricts who may use it, and prints instructions into the output of tests. -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>6.1.3</junit.version>
   </properties>
@@ -412,12 +413,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -429,27 +430,27 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <release>${maven.compiler.release}</release>
             <parameters>true</parameters>
@@ -482,7 +483,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@{jacoco.agent} ${tests.jvm} ${tests.compiler}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -514,7 +515,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tools</id>
@@ -525,7 +526,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9.9,4)</version>
+                  <version>[3.10,4)</version>
                   <message>Run ./mvnw, it brings its own Maven.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
@@ -562,7 +563,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -653,7 +654,7 @@
       <plugin>
         <groupId>org.jacoco</groupId>
         <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.14</version>
+        <version>0.8.16</version>
         <configuration>
           <propertyName>jacoco.agent</propertyName>
           <includes>
@@ -873,7 +874,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <configuration>
               <outputDirectory>${project.build.directory}/libraries</outputDirectory>
               <excludeResources>true</excludeResources>

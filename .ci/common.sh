@@ -55,7 +55,7 @@ class_path_of() {
 
 # Prints the class path of the dependencies of $1/pom.xml, and keeps it in the file $2.
 tool_class_path() {
-  ./mvnw -q -f "$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+  ./mvnw -q -f "$1/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath \
     "-Dmdep.outputFile=$PWD/$2" >&2 && cat "$2"
 }
 

@@ -136,7 +136,7 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <protocVersion>${protobuf.version}</protocVersion>
+              <protoc>${protobuf.version}</protoc>
               <liteOnly>true</liteOnly>
               <ignoreProjectDependencies>true</ignoreProjectDependencies>
               <sourceDirectories>

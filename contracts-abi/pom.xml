@@ -205,7 +205,7 @@
           <dependency>
             <groupId>org.web3j</groupId>
             <artifactId>codegen</artifactId>
-            <version>${web3j-codegen.version}</version>
+            <version>${web3j.version}</version>
           </dependency>
           <dependency>
             <groupId>org.slf4j</groupId>

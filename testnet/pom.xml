@@ -148,8 +148,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The upgrade tests run past releases, which need the Vert.x that they shipped with. Do not update these. -->
-            <id>vertx-of-past-releases</id>
+            <!-- The upgrade tests run past releases, which need the Vert.x and RocksDB that they shipped with. Do not update these. -->
+            <id>libraries-of-past-releases</id>
             <phase>process-test-resources</phase>
             <goals>
               <goal>copy</goal>
@@ -197,6 +197,12 @@
                   <groupId>io.vertx</groupId>
                   <artifactId>vertx-grpc-common</artifactId>
                   <version>5.0.7</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.rocksdb</groupId>
+                  <artifactId>rocksdbjni</artifactId>
+                  <version>11.8.1</version>
+                  <outputDirectory>${project.build.directory}/released-rocksdb</outputDirectory>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -83,7 +83,7 @@ final class ExternalBuild {
     Path project = Files.createTempDirectory(folder, artifact);
     Path pom = project.resolve("pom.xml");
     Files.writeString(pom, USER_POM.replace("ARTIFACT", artifact).replace("VERSION", VERSION));
-    maven(pom, "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath");
+    maven(pom, "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath");
     // The links through which Maven found the user's jars are gone by now.
     return Files.readString(project.resolve("class-path"))
         .replace(links.toString(), USERS_REPOSITORY.toString());

@@ -136,6 +136,8 @@ public enum ReleasedProgram {
 
   private List<String> classPath() throws IOException {
     List<String> entries = new ArrayList<>(jarsIn(ensureBuilt()));
+    // With the RocksDB that it shipped with, a release shows whether it opens the current files.
+    entries.addAll(jarsIn(Checkout.find("testnet/target/released-rocksdb").orElseThrow()));
     // Releases before 0.3.0 need their own Vert.x version, because they implement a transport SPI
     // that differs in the current one.
     boolean needsOldVertx = compareTo(V0_3_0) < 0;
@@ -143,7 +145,9 @@ public enum ReleasedProgram {
       entries.addAll(jarsIn(Checkout.find("testnet/target/released-vertx").orElseThrow()));
     }
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      if (isThirdParty(entry) && !(needsOldVertx && entry.contains("/io/vertx/"))) {
+      boolean isReplaced =
+          entry.contains("/org/rocksdb/") || (needsOldVertx && entry.contains("/io/vertx/"));
+      if (isThirdParty(entry) && !isReplaced) {
         entries.add(entry);
       }
     }
