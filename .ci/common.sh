@@ -67,11 +67,26 @@ install_package() {
   apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends "$1" >/dev/null
 }
 
+# Prints a command that runs Python $1 and can make virtual environments.
+# A shim of pyenv runs only the selected versions, so this also looks among those that pyenv has installed.
+find_python() {
+  local candidate pyenv=${PYENV_ROOT:-${HOME:-}/.pyenv}/versions
+  for candidate in "python$1" python3 "$pyenv/$1"*/bin/python3; do
+    if [[ $("$candidate" -c 'import ensurepip, sys; print(sys.version)' 2>/dev/null) == "$1".* ]]; then
+      echo "$candidate"
+      return
+    fi
+  done
+  echo "No Python $1 with venv found: put python$1 on the PATH, or run 'pyenv install $1'." >&2
+  return 1
+}
+
 # Installs the Python packages that the file $1 pins into the virtual environment $2, unless it has them.
 install_python_tools() {
-  ! cmp -s "$1" "$2/requirements.txt" || return 0
-  python3 -c 'import ensurepip' 2>/dev/null || install_package python3-venv
-  python3 -m venv --clear "$2"
+  local version=3.15 python
+  if [ -x "$2/bin/python$version" ] && cmp -s "$1" "$2/requirements.txt"; then return 0; fi
+  python=$(find_python "$version") || return
+  "$python" -m venv --clear "$2"
   "$2/bin/pip" install --quiet --disable-pip-version-check --no-compile --requirement "$1"
   cp "$1" "$2/requirements.txt"
 }

@@ -18,7 +18,7 @@ from algopy import (
     urange,
 )
 
-from mallard.entries import Address20
+lazy from mallard.entries import Address20
 
 # A box locks this many microALGO, and more for each byte of its name and value.
 BOX_DEPOSIT = 2_500

@@ -78,7 +78,7 @@ class Pay:
 class Call:
     """An application call with encoded arguments. `signatures` are the arguments of a logic signature."""
 
-    app: "App"
+    app: App
     sender: bytes
     arguments: list[bytes]
     payments: tuple[Pay, ...] = ()

@@ -9,10 +9,10 @@ import functools
 from types import SimpleNamespace
 
 import algopy
-import pytest
 from _algopy_testing import serialize
 from _algopy_testing.utils import get_static_size_of
 from algopy import Account, Application, Asset, BigUInt, Bytes, String, UInt64, arc4
+lazy import pytest
 
 STRUCTS = (algopy.Struct, arc4.Struct)
 size_of = functools.cache(get_static_size_of)
@@ -41,7 +41,7 @@ def encode(kind, value):
     if kind == tuple[bool, Bytes]:
         return encode(bool, value[0]) + (3).to_bytes(2) + encode(Bytes, value[1])
     if isinstance(value, tuple):
-        return b"".join(map(encode, kind.__args__, value))
+        return b"".join(map(encode, kind.__args__, value, strict=True))
     value = plain(value)
     if kind is bool:
         return b"\x80" if value else b"\x00"

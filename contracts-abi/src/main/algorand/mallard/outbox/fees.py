@@ -4,9 +4,9 @@ from algopy import BigUInt, BoxMap, Bytes, UInt64, arc4, op, subroutine
 
 from mallard.arithmetic import saturate, smaller
 from mallard.base import BOX_DEPOSIT, BYTE_DEPOSIT, key_account, pay
-from mallard.entries import Address20
 from mallard.outbox.prices import Prices
 from mallard.validator_sets import VALIDATORS_MAX
+lazy from mallard.entries import Address20
 
 # One part in this many is shared by stake. The rest goes to the validator that delivered.
 SHARED_PARTS = 16

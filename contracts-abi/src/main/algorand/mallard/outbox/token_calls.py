@@ -2,10 +2,10 @@
 
 from algopy import Global, UInt64, arc4
 
-from mallard.entries import Hash
 from mallard.outbox.kept import KeptEntries
 from mallard.outbox.notices import ANNOUNCEMENT_SECONDS_MIN, PAUSE_SECONDS_MAX
 from mallard.system_payloads import encode_cancellation
+lazy from mallard.entries import Hash
 
 
 class TokenCalls(KeptEntries):

@@ -22,11 +22,11 @@ from mallard.arithmetic import DAY, larger, smaller
 from mallard.base import amount_of, box_deposit, chain_of, pay, take
 from mallard.entries import Address20, account_address, application_address
 from mallard.outbox.application import Outbox
-from mallard.outbox.history import Attestation
 from mallard.registry.candidates import CANDIDATE_BYTES, ENDPOINT_BYTES_MAX, Bond, Endpoint, Rules, State
 from mallard.registry.epochs import SILENT_SECONDS, Epochs
 from mallard.signing import key_proof_digest, recover
 from mallard.validator_sets import VALIDATORS_MAX
+lazy from mallard.outbox.history import Attestation
 
 Signature: typing.TypeAlias = FixedBytes[typing.Literal[64]]
 

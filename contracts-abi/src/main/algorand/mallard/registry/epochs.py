@@ -5,9 +5,9 @@ from algopy import Account, BoxMap, Bytes, Global, Txn, UInt64, arc4, gtxn, op, 
 from mallard import validator_sets
 from mallard.arithmetic import DAY, larger, saturating_sub, uint96
 from mallard.base import box_deposit, key_account, pay, require_role, take
-from mallard.entries import Address20
 from mallard.outbox.application import Outbox
 from mallard.registry.growth import Growth
+lazy from mallard.entries import Address20
 
 # How long a heartbeat counts, and how long a member without one stays in the set.
 AWAKE_SECONDS = DAY

@@ -24,9 +24,9 @@ from algopy import (
 
 from mallard.arithmetic import UINT64_MAX
 from mallard.base import BridgeApplication, box_deposit, require_role, take
-from mallard.entries import Address20
 from mallard.outbox.application import Outbox
 from mallard.tokens.rate_limits import Limit, new_limit
+lazy from mallard.entries import Address20
 
 ORIGIN_BYTES = 28
 # The highest power of ten that `expw` can compute.
