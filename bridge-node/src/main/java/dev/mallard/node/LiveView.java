@@ -219,7 +219,7 @@ final class LiveView implements NodeView {
         table.indexOf(status.id()).ifPresent(index -> peers.add(Peer.of(status, table, index)));
       }
     }
-    return peers;
+    return List.copyOf(peers);
   }
 
   @Override

@@ -413,7 +413,7 @@ final class RouteWatch {
                 "the watcher cannot confirm payouts of " + name() + ": " + problem,
                 "correct that; `mallard route deploy --fund` tops up the key on all chains. The payouts wait meanwhile"))
         .ifPresent(alerts::add);
-    return alerts;
+    return List.copyOf(alerts);
   }
 
   private Optional<String> verifierProblem() {

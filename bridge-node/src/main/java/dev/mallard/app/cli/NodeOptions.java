@@ -86,7 +86,7 @@ public final class NodeOptions {
       }
     }
     found.removeIf(config -> !Files.exists(config));
-    return found;
+    return List.copyOf(found);
   }
 
   private static String nameOf(Path file) {

@@ -27,6 +27,7 @@ import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -291,7 +292,7 @@ public final class ChainMonitor implements ChainListener {
         .heads()
         .filter(_ -> status.isHeadOld(clock.nowMillis()))
         .ifPresent(heads -> waits.put("a new block", heads.latest().ref().number()));
-    return waits;
+    return Collections.unmodifiableMap(waits);
   }
 
   private boolean isUnreachable() {

@@ -45,7 +45,7 @@ final class EarlyReceipts {
         from = end;
       }
     }
-    return runs;
+    return List.copyOf(runs);
   }
 
   /** Returns whether a result of {@link #split} must be held. */

@@ -7,6 +7,7 @@ import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.stake.Hash32;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +115,7 @@ final class WatchedSubmitter implements DeliverySubmitter, WatchedPart.Subject {
     if (isFailing) {
       waits.put("the chain to accept deliveries", successes.get());
     }
-    return waits;
+    return Collections.unmodifiableMap(waits);
   }
 
   @Override

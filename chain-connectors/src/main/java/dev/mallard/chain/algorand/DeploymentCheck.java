@@ -51,7 +51,7 @@ record DeploymentCheck(AlgorandOptions options) {
               Long.toString(options.deploymentRound()),
               "write the round in which the Outbox was created; the newest round is " + lastRound));
     }
-    return mistakes;
+    return List.copyOf(mistakes);
   }
 
   /** Returns one check for each algod, and then one of the blocks that the working ones keep. */

@@ -51,7 +51,7 @@ record Expectation(Facts facts, boolean isAtSource, boolean hasCurrentSource) {
     if (message.has("receiptTransaction") || needsReceipt()) {
       expectStage(found, message, "receipt", "/receiptTransaction", facts.receipts);
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Compares the fields that nodes of 0.3.0 report too. */

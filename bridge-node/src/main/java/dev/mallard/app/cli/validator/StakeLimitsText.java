@@ -81,7 +81,7 @@ final class StakeLimitsText {
                     + " epoch without it, but not before "
                     + time
                     + "."));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private String cap(StakeLimits.Cap cap) {

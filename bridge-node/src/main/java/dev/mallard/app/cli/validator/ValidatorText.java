@@ -322,7 +322,7 @@ final class ValidatorText {
           "The node has not reported whether it holds bundles that others need. If it is running,"
               + " do not stop it yet: check it with `mallard status`.");
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private String staying(Member own) {

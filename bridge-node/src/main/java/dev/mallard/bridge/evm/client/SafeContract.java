@@ -168,7 +168,7 @@ public record SafeContract(ChainClient chain, String address) {
         }
         at = valueAt + 2 * WORD + call.data().size();
       }
-      return calls;
+      return List.copyOf(calls);
     } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException malformed) {
       return List.of();
     }

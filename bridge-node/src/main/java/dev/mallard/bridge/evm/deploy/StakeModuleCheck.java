@@ -84,7 +84,7 @@ final class StakeModuleCheck {
                     .flatMap(period ->
                         period.isZero() ? longTrust(trusting) : shortUnbonding(period, liable)))
         .ifPresent(warnings::add);
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   /**

@@ -37,6 +37,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -166,6 +167,6 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
         causes.add(Hash32.of(cause));
       }
     }
-    return causes;
+    return Collections.unmodifiableSet(causes);
   }
 }

@@ -94,7 +94,7 @@ record HeldPayouts(DeployedChain chain, TokenRoute route, RsmId remote) {
       deliveryIn(payout.getValue(), Objects.requireNonNull(times.get(block)))
           .ifPresent(delivery -> found.put(payout.getKey(), delivery));
     }
-    return found;
+    return Collections.unmodifiableMap(found);
   }
 
   /** A refund's log has the index of its transfer, and not that of the rejection. */

@@ -81,7 +81,7 @@ record SonicSource(ChainClient chain) implements Source {
         validators.add(validator.get().address(AUTH));
       }
     }
-    return validators;
+    return List.copyOf(validators);
   }
 
   /** Returns where the SFC pays a validator whose key it marks as compromised. */

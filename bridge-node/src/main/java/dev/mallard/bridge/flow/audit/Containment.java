@@ -137,7 +137,7 @@ public record Containment(
               + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
               + (names.size() > NAMES_MAX ? ", ..." : ""));
     }
-    return risks;
+    return List.copyOf(risks);
   }
 
   /** After a forgery, a payout counts as forged unless the source shows the entry behind it. */

@@ -84,7 +84,7 @@ public record Claimables(ClaimChains chains) {
         .outbox()
         .sendCancellation(transfer.get())
         .ifPresent(found::add);
-    return found;
+    return List.copyOf(found);
   }
 
   /**

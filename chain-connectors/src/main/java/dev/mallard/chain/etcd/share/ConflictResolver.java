@@ -7,6 +7,7 @@ import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.generated.sharing.SharingProto;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -258,7 +259,7 @@ final class ConflictResolver {
         losers.add(key);
       }
     }
-    return losers;
+    return Collections.unmodifiableSet(losers);
   }
 
   private boolean isRemoteLoser(Change remote, Stamp local) {

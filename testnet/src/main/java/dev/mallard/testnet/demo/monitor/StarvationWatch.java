@@ -7,6 +7,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +97,7 @@ public final class StarvationWatch implements AutoCloseable {
       for (Path thread : threads) {
         readWait(thread).ifPresent(nanos -> waits.put(thread, nanos));
       }
-      return waits;
+      return Collections.unmodifiableMap(waits);
     } catch (IOException | DirectoryIteratorException ended) {
       return Map.of();
     }

@@ -66,13 +66,14 @@ public record NetworkPlan(
       LocalStakeLimits.checkComet(stakes.chains().get(chains.indexOf(ChainFamily.COMETBFT)));
     }
     for (int side = 0; side < chains.size(); side++) {
-      if (chains.get(side) == ChainFamily.BFT) {
-        LocalStakeLimits.checkBft(stakes.chains().get(side));
-      } else if (chains.get(side) == ChainFamily.BESU) {
-        LocalStakeLimits.checkBesu(stakes.chains().get(side));
-      } else if (chains.get(side) == ChainFamily.ALGORAND) {
-        requireAlgorandPair(chains);
-        LocalStakeLimits.checkAlgorand(stakes.chains().get(side));
+      switch (chains.get(side)) {
+        case BFT -> LocalStakeLimits.checkBft(stakes.chains().get(side));
+        case BESU -> LocalStakeLimits.checkBesu(stakes.chains().get(side));
+        case ALGORAND -> {
+          requireAlgorandPair(chains);
+          LocalStakeLimits.checkAlgorand(stakes.chains().get(side));
+        }
+        default -> {}
       }
     }
   }

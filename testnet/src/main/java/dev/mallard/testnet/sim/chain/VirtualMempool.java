@@ -140,7 +140,7 @@ final class VirtualMempool {
       }
       waiting = remaining;
     } while (taken.size() > before && !waiting.isEmpty());
-    return taken;
+    return List.copyOf(taken);
   }
 
   private boolean isNext(Transaction transaction) {

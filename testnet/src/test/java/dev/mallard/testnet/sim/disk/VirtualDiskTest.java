@@ -158,7 +158,7 @@ final class VirtualDiskTest {
                   + hex.formatHex(head, 0, Math.min(length, head.length)));
           return rows.size() < rowsMax;
         });
-    return rows;
+    return List.copyOf(rows);
   }
 
   @Test

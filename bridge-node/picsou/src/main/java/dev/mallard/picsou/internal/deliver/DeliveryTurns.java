@@ -89,7 +89,7 @@ public final class DeliveryTurns {
       return List.of();
     }
     Collections.rotate(order, -start);
-    return order;
+    return List.copyOf(order);
   }
 
   private int slotOf(long sequence) {

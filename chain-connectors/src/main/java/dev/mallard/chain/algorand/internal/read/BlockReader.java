@@ -122,7 +122,7 @@ public final class BlockReader {
       added.add(next);
       last = next.head();
     }
-    return added;
+    return List.copyOf(added);
   }
 
   private BridgeBlock fetch(Algod algod, long round) throws IOException {

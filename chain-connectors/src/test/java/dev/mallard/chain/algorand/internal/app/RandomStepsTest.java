@@ -328,7 +328,8 @@ class RandomStepsTest {
     for (OutboxEntry sent :
         remote.sent().stream().filter(entry -> entry.has(OutboxEntry.SYSTEM)).toList()) {
       Bytes payload = sent.payload();
-      if (payload.get(0) == 1) {
+      switch (payload.get(0)) {
+ case 1 -> {
         List<OutboxEntry> entries =
             LongStream.range(0, payload.size() - 25)
                 .mapToObj(i -> remote.entry(payload.getLong(1) + i))
@@ -342,14 +343,17 @@ class RandomStepsTest {
                     .toArray());
         long fees = entries.stream().mapToLong(entry -> entry.fee().longValueExact()).sum();
         assertEquals(SystemPayloads.receipt(payload.getLong(1), fees, codes), payload);
-      } else if (payload.get(0) == 2) {
+      }
+ case 2 -> {
         replied.add(payload.getLong(1));
         assertEquals(outcomes.get(payload.getLong(1)), Outcome.ofCode(payload.get(9)));
-      } else if (payload.get(0) == 6) {
+      }
+ case 6 ->
         outcomes.keySet().stream()
             .filter(index -> remote.entry(index).payload().size() > OutboxClient.PAYLOAD_BYTES_MAX)
             .filter(index -> SystemPayloads.cancellation(remote.hash(index)).equals(payload))
             .forEach(replied::add);
+ default -> {}
       }
     }
     List<OutboxEntry> messages =
