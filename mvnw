@@ -36,11 +36,16 @@
 }
 for mallard_needs in node npm; do
   command -v "$mallard_needs" >/dev/null 2>&1 || {
-    echo "mvnw: $mallard_needs is not here. Mallard needs Node 20.11 or newer with npm; they bring the Solidity compiler and the test chains." >&2
+    echo "mvnw: $mallard_needs is not here. Mallard needs Node 26 or newer with npm; they bring the Solidity compiler and the test chains." >&2
     echo "Get them from https://nodejs.org, or as your system's packages." >&2
     exit 69
   }
 done
+mallard_node=$(node --version | sed -n 's/^v\([0-9]*\)\..*/\1/p')
+[ "${mallard_node:-0}" -ge 26 ] || {
+  echo "mvnw needs Node 26 or newer (https://nodejs.org)${mallard_node:+, and found Node $mallard_node}." >&2
+  exit 69
+}
 MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS-}"
 export MAVEN_OPTS
 
