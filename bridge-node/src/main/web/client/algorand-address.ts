@@ -1,4 +1,4 @@
-import { sha512_256 } from '@noble/hashes/sha2';
+import { sha512_256 } from '@noble/hashes/sha2.js';
 import { type Address, bytesToHex, type Hex, hexToBytes, keccak256, numberToHex, slice } from 'viem';
 
 export const ALGORAND_ADDRESS_LENGTH = 58;
