@@ -1,4 +1,5 @@
 // Starts Lodestar for a local test network: node start.mjs FOLDER ARGUMENTS…, where npm has installed it in FOLDER.
+import { registerHooks } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
@@ -8,12 +9,14 @@ const load = (file) => import(pathToFileURL(path.join(folder, 'node_modules', fi
 // Only the search for peers uses bcrypto, so its C part is not compiled.
 process.env.NODE_BACKEND = 'js';
 
-// Node 20 lacks it.
-Promise.withResolvers ??= () => {
-  const ends = {};
-  ends.promise = new Promise((resolve, reject) => Object.assign(ends, { resolve, reject }));
-  return ends;
-};
+// blst's bindings do not compile for Node 26, so Lodestar falls back on a BLS library in WebAssembly.
+// One file imports blst itself, for a constant that @chainsafe/bls has too.
+registerHooks({
+  resolve(specifier, context, next) {
+    const isForConstant = specifier === '@chainsafe/blst' && context.parentURL?.endsWith('/lodestar/lib/util/format.js');
+    return next(isForConstant ? '@chainsafe/bls/types' : specifier, context);
+  },
+});
 
 // A block is final after two to three epochs. This must be set before anything else of Lodestar loads.
 const { setActivePreset } = await load('@lodestar/params/lib/setPreset.js');

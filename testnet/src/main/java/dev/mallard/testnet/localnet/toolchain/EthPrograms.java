@@ -39,18 +39,13 @@ public record EthPrograms(Path geth, List<String> lodestar) {
         geth, List.of("node", sources.resolve("start.mjs").toString(), installed.toString()));
   }
 
-  /**
-   * Describes the npm installation of Lodestar. Install scripts are disabled, except for the two
-   * packages whose native code Lodestar needs.
-   */
+  /** Describes the npm installation of Lodestar, which runs no install scripts. */
   private static CachedFolder installation(Path sources) {
     return new CachedFolder(
         "lodestar",
         "installing Lodestar",
         Stream.of(".npmrc", "package.json", "package-lock.json").map(sources::resolve).toList(),
-        List.of(
-            Downloads.npmCi(),
-            List.of("npm", "rebuild", "--ignore-scripts=false", "@chainsafe/blst", "snappy")),
-        "it needs Node 20 with its headers, Python 3 with setuptools, make and a C++ compiler");
+        List.of(Downloads.npmCi()),
+        "it needs npm, access to its registry, and 300 MB of disk space");
   }
 }
