@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
           + " partitions a node from its peers, and changes the validator sets. Then it verifies"
           + " the outcome.",
       "With --chains etcd,etcd or etcd,evm, it replicates the keys of real etcd clusters instead;"
-          + " that needs Go 1.26.",
+          + " that needs Go 1.27.",
       "With --chains cometbft,evm, it exchanges messages and receipts between CometBFT without"
           + " contracts and an EVM chain.",
       "With --chains algorand,evm, it sends tokens and messages under the same faults; that needs algod and goal on the PATH.",

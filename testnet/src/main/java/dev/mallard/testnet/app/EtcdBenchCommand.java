@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
     name = "etcd",
     description = {
       "Benchmark the etcd mirror: throughput compared with etcd's make-mirror, the primary's WAL"
-          + " volume, and snapshot scaling. Needs Go 1.26."
+          + " volume, and snapshot scaling. Needs Go 1.27."
     })
 final class EtcdBenchCommand extends DevCommand {
   private static final int SECONDS_MAX = 30;

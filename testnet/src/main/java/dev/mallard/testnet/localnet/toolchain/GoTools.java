@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * compiler.
  */
 final class GoTools {
-  private static final String GO_VERSION_MIN = "1.25.9";
+  private static final String GO_VERSION_MIN = "1.27";
   private static final Pattern VERSION = Pattern.compile("go(\\d+(?:\\.\\d+)+)");
 
   private GoTools() {}

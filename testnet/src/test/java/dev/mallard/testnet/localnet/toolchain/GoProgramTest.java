@@ -30,7 +30,7 @@ final class GoProgramTest {
 
   private GoProgram program(String source) throws IOException {
     Path sources = Files.createDirectories(temp.resolve("sources"));
-    Files.writeString(sources.resolve("go.mod"), "module hello\n\ngo 1.25\n");
+    Files.writeString(sources.resolve("go.mod"), "module hello\n\ngo 1.27\n");
     Files.writeString(sources.resolve("main.go"), source);
     return new GoProgram(BftChain.PROGRAM, sources, temp.resolve("cache"), CommandResult::run);
   }
@@ -96,20 +96,20 @@ final class GoProgramTest {
     StartFailedException refused =
         assertThrows(StartFailedException.class, () -> buildIfNeeded(withoutTools));
     String message = String.valueOf(refused.getMessage());
-    assertTrue(message.contains("Go 1.25.9 or newer"), message);
+    assertTrue(message.contains("Go 1.27 or newer"), message);
     assertTrue(message.contains("C compiler gcc"), message);
     assertTrue(message.contains("--chains evm"), message);
     assertFalse(Files.exists(temp.resolve("cache")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"go1.25.9", "go1.25.10", "go1.26", "go1.26rc1", "go2.0"})
+  @ValueSource(strings = {"go1.27.0", "go1.27.10", "go1.28", "go1.28rc1", "go2.0"})
   void newerVersionsAreAccepted(String version) {
     assertEquals(List.of(), GoTools.missing(shell(version)));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"go1.25.8", "go1.25", "go1.9.12", "gcc"})
+  @ValueSource(strings = {"go1.26.10", "go1.26", "go1.9.12", "gcc"})
   void olderVersionsAreReported(String version) {
     List<String> missing = GoTools.missing(shell(version));
     assertEquals(1, missing.size());
