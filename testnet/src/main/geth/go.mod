@@ -1,7 +1,7 @@
 // Pins geth and all that it is made of. There is no code of ours here.
 module mallard.test/geth
 
-go 1.25.9
+go 1.27
 
 tool github.com/ethereum/go-ethereum/cmd/geth
 
