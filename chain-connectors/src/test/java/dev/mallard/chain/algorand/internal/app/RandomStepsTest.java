@@ -329,31 +329,32 @@ class RandomStepsTest {
         remote.sent().stream().filter(entry -> entry.has(OutboxEntry.SYSTEM)).toList()) {
       Bytes payload = sent.payload();
       switch (payload.get(0)) {
- case 1 -> {
-        List<OutboxEntry> entries =
-            LongStream.range(0, payload.size() - 25)
-                .mapToObj(i -> remote.entry(payload.getLong(1) + i))
-                .toList();
-        entries.forEach(
-            entry -> assertTrue(receipted.add(entry.index()), "an entry is in two receipts"));
-        Bytes codes =
-            Bytes.of(
-                entries.stream()
-                    .mapToInt(entry -> Objects.requireNonNull(outcomes.get(entry.index())).code())
-                    .toArray());
-        long fees = entries.stream().mapToLong(entry -> entry.fee().longValueExact()).sum();
-        assertEquals(SystemPayloads.receipt(payload.getLong(1), fees, codes), payload);
-      }
- case 2 -> {
-        replied.add(payload.getLong(1));
-        assertEquals(outcomes.get(payload.getLong(1)), Outcome.ofCode(payload.get(9)));
-      }
- case 6 ->
-        outcomes.keySet().stream()
-            .filter(index -> remote.entry(index).payload().size() > OutboxClient.PAYLOAD_BYTES_MAX)
-            .filter(index -> SystemPayloads.cancellation(remote.hash(index)).equals(payload))
-            .forEach(replied::add);
- default -> {}
+        case 1 -> {
+          List<OutboxEntry> entries =
+              LongStream.range(0, payload.size() - 25)
+                  .mapToObj(i -> remote.entry(payload.getLong(1) + i))
+                  .toList();
+          entries.forEach(
+              entry -> assertTrue(receipted.add(entry.index()), "an entry is in two receipts"));
+          Bytes codes =
+              Bytes.of(
+                  entries.stream()
+                      .mapToInt(entry -> Objects.requireNonNull(outcomes.get(entry.index())).code())
+                      .toArray());
+          long fees = entries.stream().mapToLong(entry -> entry.fee().longValueExact()).sum();
+          assertEquals(SystemPayloads.receipt(payload.getLong(1), fees, codes), payload);
+        }
+        case 2 -> {
+          replied.add(payload.getLong(1));
+          assertEquals(outcomes.get(payload.getLong(1)), Outcome.ofCode(payload.get(9)));
+        }
+        case 6 ->
+            outcomes.keySet().stream()
+                .filter(
+                    index -> remote.entry(index).payload().size() > OutboxClient.PAYLOAD_BYTES_MAX)
+                .filter(index -> SystemPayloads.cancellation(remote.hash(index)).equals(payload))
+                .forEach(replied::add);
+        default -> {}
       }
     }
     List<OutboxEntry> messages =
