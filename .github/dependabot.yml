@@ -64,6 +64,10 @@ updates:
     directory: /contracts-abi
     schedule:
       interval: monthly
+    ignore:
+      # These have no wheel for Python 3.15, and do not build from source.
+      - dependency-name: coincurve
+        versions: ['20.0.0', '21.0.0']
     groups:
       algorand:
         update-types: [minor, patch]

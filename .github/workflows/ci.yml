@@ -21,8 +21,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     container:
-      # .ci/run installs Debian 12's packages as root. The image has gcc, curl, git and Python 3.11.
-      image: buildpack-deps:bookworm
+      # .ci/run installs Debian 12's packages as root. The image has gcc, make, curl and git.
+      image: python:3.15-bookworm
       # --init reaps the nodes that the tests kill. The other options allow the mounts of the full-disk test and the image's test,
       # which also inspects another user's processes.
       options: --init --cap-add SYS_ADMIN --cap-add SYS_PTRACE --security-opt apparmor=unconfined
@@ -40,10 +40,10 @@ jobs:
           java-version: '25'
       - uses: actions/setup-node@v5
         with:
-          node-version: '22'
+          node-version: '26'
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache-dependency-path: testnet/src/main/*/go.sum
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -77,14 +77,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 40
     container:
-      image: buildpack-deps:bookworm
+      image: python:3.15-bookworm
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: '22'
+          node-version: '26'
       - run: .ci/symbolic
       - run: .ci/symbolic --mutants
       - run: .ci/route-mutants

@@ -349,7 +349,7 @@ final class BenchCommand {
       name = "hyperlane",
       description = {
         "Compare Mallard with Hyperlane's contracts and TypeScript relayer between two development chains: throughput, latency, gas and CPU time.",
-        "Needs Node 22 or newer, and installs Hyperlane from npm on first use. Exits with 1 if a round fails or a transfer does not arrive."
+        "Needs Node 26 or newer, and installs Hyperlane from npm on first use. Exits with 1 if a round fails or a transfer does not arrive."
       })
   static final class Hyperlane extends DevCommand {
     private static final int REPEATS_MAX = 99;

@@ -49,7 +49,7 @@ final class PeerBenchTest {
         notes.contains("not the Rust relayer") && notes.contains("TrustedRelayerIsm"), notes);
   }
 
-  /** Needs Node 22, and installs Hyperlane. */
+  /** Installs Hyperlane. */
   @Test
   @Tag("clients")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
