@@ -1,7 +1,7 @@
 // Pins avalanchego and subnet-evm, both unmodified. Ours are the L1 set-up tool and plugin/main.go.
 module mallard.test/avalanche
 
-go 1.25.9
+go 1.27
 
 tool github.com/ava-labs/avalanchego/main
 

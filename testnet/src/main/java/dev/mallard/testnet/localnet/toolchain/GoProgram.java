@@ -38,8 +38,24 @@ public final class GoProgram {
    * @param buildTime the expected duration of its first build, such as "1 to 8 minutes"
    * @param main its main package
    * @param name the file name of its executable; the programs of one module share a cache folder
+   * @param environment the variables that its build needs, each as {@code NAME=value}
    */
-  public record Recipe(String folder, String title, String buildTime, String main, String name) {
+  public record Recipe(
+      String folder,
+      String title,
+      String buildTime,
+      String main,
+      String name,
+      List<String> environment) {
+    public Recipe {
+      environment = List.copyOf(environment);
+    }
+
+    /** Creates the recipe of a program whose build needs no environment variables. */
+    public Recipe(String folder, String title, String buildTime, String main, String name) {
+      this(folder, title, buildTime, main, name, List.of());
+    }
+
     /**
      * Creates the recipe of a module's only program, whose executable is named after the module's
      * folder.
@@ -55,6 +71,17 @@ public final class GoProgram {
 
     public String sources() {
       return "testnet/src/main/" + folder;
+    }
+
+    Recipe withEnvironment(String... variables) {
+      return new Recipe(folder, title, buildTime, main, name, List.of(variables));
+    }
+
+    /** Returns the command line that runs {@code go} in this program's build environment. */
+    List<String> go(String... arguments) {
+      return Stream.of(List.of("env", "GOWORK=off"), environment, List.of("go"), List.of(arguments))
+          .flatMap(List::stream)
+          .toList();
     }
   }
 
@@ -136,10 +163,7 @@ public final class GoProgram {
     String duration = recipe.buildTime() + ", on first use only (log: " + log + ")";
     build.progress().onStep(build.description() + " from its Go sources: " + duration);
     List<String> command =
-        List.of(
-            "env",
-            "GOWORK=off",
-            "go",
+        recipe.go(
             "build",
             "-v",
             "-buildvcs=false",

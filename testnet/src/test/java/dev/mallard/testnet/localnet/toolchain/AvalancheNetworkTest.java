@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +38,7 @@ final class AvalancheNetworkTest {
   void theSetUpToolPassesItsOwnTests() {
     String sources = Checkout.find(AvalanchePrograms.SETUP.sources()).orElseThrow().toString();
     CommandResult tests =
-        CommandResult.run(List.of("go", "-C", sources, "test", "-vet=off", "./..."));
+        CommandResult.run(AvalanchePrograms.SETUP.go("-C", sources, "test", "-vet=off", "./..."));
     assertTrue(tests.isSuccess(), tests.output());
   }
 
