@@ -95,6 +95,29 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.run("claim").expect(0, "no open claim");
   }
 
+  /** Anyone can make such a transfer, and name the payer as its refund address. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void paysForACostlyRefundOnlyIfItsTransferIsNamed(boolean isCancelled) throws Exception {
+    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    String token = v2.b.wrapped(v2.a, NATIVE);
+    pause(v2.a, v2.b, isCancelled);
+    String id = v2.transfer("--from 72 --amount 1 --deadline 3600 --token " + token);
+    if (isCancelled) {
+      v2.deliver(id).expect(0);
+      cancelLast(v2.a);
+    } else {
+      chains.a.advanceTime(Duration.ofDays(1));
+      v2.deliver(id).expect(0, "expired");
+    }
+    // This code expands the memory to 1,408 KiB, which costs about 4,100,000 gas.
+    chains.b.rpc.order("anvil_setCode", token, "0x6001621600005260206000f3");
+    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
+
+    v2.run("claim").expect(1, "needs more than 3000000 gas", "mallard claim " + id);
+    v2.run("claim " + id).expect(0, id + " is refunded");
+  }
+
   @Test
   void theEvmPairWorksBesideAnUnreachableAlgorandChain(@TempDir Path folder) throws Exception {
     Path file = folder.resolve("algorand.toml");

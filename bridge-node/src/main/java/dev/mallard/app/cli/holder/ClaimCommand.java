@@ -42,7 +42,7 @@ public final class ClaimCommand extends BaseCommand {
       arity = "0..1",
       description =
           "One transfer or message, as in 31337-31338-7 (default: all open claims, and the account's delayed"
-              + " payouts).")
+              + " payouts, except those that need unusually much gas).")
   private @Nullable String text;
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();

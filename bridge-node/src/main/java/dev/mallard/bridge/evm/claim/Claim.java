@@ -57,7 +57,7 @@ final class Claim {
     this.isForRefund = isForRefund;
   }
 
-  Claimable toClaimable() throws IOException {
+  Claimable toClaimable(RefundGas gas) throws IOException {
     if (deployment.wallet().isReadOnly()) {
       return Claimable.Blocked.byKey(sent.id(), deployment.file().label());
     }
@@ -70,7 +70,7 @@ final class Claim {
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
               + " again.");
     }
-    Step.Task settle = this::settle;
+    Step.Task settle = () -> settle(gas);
     Step settling =
         new Step(description(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
     List<Step> steps = List.of(new EntryProof(deployment, sent).step(), settling);
@@ -94,9 +94,9 @@ final class Claim {
     return Hash32.of(callView(deployment.outbox().claims(remote, cause))).equals(Hash32.ZERO);
   }
 
-  private void settle() throws IOException {
+  private void settle(RefundGas gas) throws IOException {
     var call = deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
-    nextSteps = nextSteps(deployment.wallet().send(deployment.inbox(), BigInteger.ZERO, call));
+    nextSteps = nextSteps(gas.send(deployment.wallet(), deployment.inbox(), call, sent.id()));
   }
 
   private Hash32 accBefore() throws IOException {

@@ -53,13 +53,14 @@ public final class ClaimSearch {
    */
   public List<Claimable> find(Optional<TransferEntry> only) throws IOException {
     Map<Hash32, List<byte[]>> causes = openCausesBySubject();
+    RefundGas gas = only.isPresent() ? RefundGas.UNLIMITED : RefundGas.LIMITED;
     List<Claimable> found = new ArrayList<>();
     for (Map.Entry<Hash32, Sent> proof : proofs(causes.keySet()).entrySet()) {
       Sent sent = proof.getValue();
       for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
         if (only.isEmpty() || sent.logged().isAbout(only.get())) {
           boolean isForRefund = !proof.getKey().equals(sent.hash());
-          found.add(new Claim(deployment, cause, sent, isForRefund).toClaimable());
+          found.add(new Claim(deployment, cause, sent, isForRefund).toClaimable(gas));
         }
       }
     }

@@ -36,9 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
  * Retries the entries that an Inbox keeps after a failure: messages whose sender asked for that,
@@ -66,7 +64,7 @@ public record KeptEntries(WritableChain deployment) {
       Optional<OutboxEntry> sent = findSent(transfer).map(SentSearch.Sent::entry);
       retry = response(new KeptResponses(transfer, sent, List.of(message), List.of()));
     }
-    return retry.isPresent() ? retry : Optional.of(retry("message " + id, message, _ -> {}));
+    return retry.isPresent() ? retry : Optional.of(retry("message " + id, message, this::send));
   }
 
   /** Returns the retry of the genuine response, or else of the oldest refund that could be paid. */
@@ -88,7 +86,7 @@ public record KeptEntries(WritableChain deployment) {
   }
 
   private Retry retryResponse(MessageId id, LoggedEntry kept) throws IOException {
-    return retry(Retry.responseName(id, kept.id()), kept, _ -> {});
+    return retry(Retry.responseName(id, kept.id()), kept, this::send);
   }
 
   /** An administrator retries a forged refund during a pause, in order to cancel it. */
@@ -99,7 +97,7 @@ public record KeptEntries(WritableChain deployment) {
           (deployment.rpcLabel() + " lacks the log of " + id)
               + ", which shows whether its refund is forged: use an archive RPC");
     }
-    Retry retry = retry("the refund of a forged copy of " + id, kept, _ -> {});
+    Retry retry = retry("the refund of a forged copy of " + id, kept, this::send);
     Instant now = ChainTime.instant(ChainTime.now(deployment.chain()));
     var pause =
         new EvmPauseSwitch(deployment, Part.TOKEN_BRIDGE, number(id.stream().destination()))
@@ -123,6 +121,7 @@ public record KeptEntries(WritableChain deployment) {
   public List<Claimable> refunds(ClaimStreams streams, Optional<TransferEntry> only) {
     List<Claimable> found = new ArrayList<>();
     List<IOException> failures = new ArrayList<>();
+    RefundGas gas = only.isPresent() ? RefundGas.UNLIMITED : RefundGas.LIMITED;
     try {
       for (long index : unhandled(streams.remote(), only)) {
         LoggedEntry sent = streams.outgoing().at(index);
@@ -130,7 +129,7 @@ public record KeptEntries(WritableChain deployment) {
             TransferEntry.in(sent, deployment.file().bridge()).map(TransferEntry::refundTo);
         if (owner.isPresent() && (only.isPresent() || isOwn(owner.get()))) {
           try {
-            refund(sent, streams.incoming()).ifPresent(found::add);
+            refund(sent, streams.incoming(), gas).ifPresent(found::add);
           } catch (IOException unreadable) {
             // One unreadable response must not hide the later refunds.
             failures.add(unreadable);
@@ -183,7 +182,8 @@ public record KeptEntries(WritableChain deployment) {
     return failed;
   }
 
-  private Optional<Claimable> refund(LoggedEntry transfer, EntryLog incoming) throws IOException {
+  private Optional<Claimable> refund(LoggedEntry transfer, EntryLog incoming, RefundGas gas)
+      throws IOException {
     MessageId id = transfer.id();
     KeptResponses responses = keptResponses(id, incoming);
     Optional<LoggedEntry> kept = responses.echoing(transfer.entry());
@@ -199,7 +199,10 @@ public record KeptEntries(WritableChain deployment) {
         retry(
             Retry.responseName(id, kept.get().id()),
             kept.get(),
-            receipt -> next.addAll(Claim.describeRefund(id, receipt)));
+            call ->
+                next.addAll(
+                    Claim.describeRefund(
+                        id, gas.send(deployment.wallet(), deployment.inbox(), call, id))));
     return Optional.of(
         retry.obstacle().isPresent()
             ? new Claimable.Blocked(
@@ -255,17 +258,20 @@ public record KeptEntries(WritableChain deployment) {
                 + ": it is forged, or that chain's RPC is behind."));
   }
 
-  private Retry retry(String name, LoggedEntry kept, Consumer<TransactionReceipt> onMined)
-      throws IOException {
+  /** Sends a call to the Inbox, and waits for its receipt. */
+  private interface Sender {
+    void send(RemoteFunctionCall<?> call) throws IOException;
+  }
+
+  private void send(RemoteFunctionCall<?> call) throws IOException {
+    deployment.wallet().send(deployment.inbox(), BigInteger.ZERO, call);
+  }
+
+  private Retry retry(String name, LoggedEntry kept, Sender sender) throws IOException {
     Wallet wallet = deployment.wallet();
     var call =
         deployment.inbox().retry(number(kept.stream().source()), InboxCalls.entry(kept.entry()));
-    Step step =
-        new Step(
-            "retry " + name,
-            GAS,
-            () -> !isKept(kept),
-            () -> onMined.accept(wallet.send(deployment.inbox(), BigInteger.ZERO, call)));
+    Step step = new Step("retry " + name, GAS, () -> !isKept(kept), () -> sender.send(call));
     return new Retry(name, obstacle(kept, wallet, call), wallet.plan(List.of(step)));
   }
 

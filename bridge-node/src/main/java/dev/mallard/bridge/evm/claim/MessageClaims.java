@@ -44,7 +44,7 @@ public record MessageClaims(WritableChain source) {
     }
     Claimable claim =
         new Claim(source, message.cause().orElseThrow().toBytes(), sent, /* isForRefund= */ false)
-            .toClaimable();
+            .toClaimable(RefundGas.UNLIMITED);
     // The next steps of a token claim do not apply to whatever the callback logs or sends.
     return claim instanceof Claimable.Due due ? new Claimable.Due(due.plan(), List::of) : claim;
   }

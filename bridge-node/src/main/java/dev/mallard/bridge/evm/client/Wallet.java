@@ -193,22 +193,40 @@ public final class Wallet implements TransactionPort.Payer {
    * {@link Step.SkippedException} if the call's estimate exceeds {@code gasMax}.
    */
   public Step.Task boundedTransaction(Contract to, RemoteFunctionCall<?> call, long gasMax) {
-    TransactionPort.Builder<TransactionTemplate> bounded =
-        () -> {
-          String address = to.getContractAddress();
-          String data = call.encodeFunctionCall();
-          long needed = gasNeeded(to, call);
-          if (needed > gasMax) {
-            throw new Step.SkippedException("it needs more than " + gasMax + " gas");
-          }
-          return new TransactionTemplate(address, BigInteger.ZERO, data, withMargin(chain, needed));
-        };
     if (isSafe()) {
-      return () -> Runner.export(new EvmTransactions(this, chain), bounded.build());
+      return () ->
+          Runner.export(new EvmTransactions(this, chain), boundedTemplate(to, call, gasMax));
     }
-    return () ->
-        transactUnless(
-            () -> false, Contention.AWAIT_FINALITY, chain, /* isNonceFixed= */ false, bounded);
+    return () -> sendBounded(to, call, gasMax);
+  }
+
+  /**
+   * Sends a contract call without value, and waits for its receipt.
+   *
+   * @throws Step.SkippedException if the call's estimate exceeds {@code gasMax}; nothing is sent
+   */
+  public TransactionReceipt sendBounded(Contract to, RemoteFunctionCall<?> call, long gasMax)
+      throws IOException {
+    return transactUnless(
+            () -> false,
+            Contention.AWAIT_FINALITY,
+            chain,
+            /* isNonceFixed= */ false,
+            () -> boundedTemplate(to, call, gasMax))
+        .orElseThrow();
+  }
+
+  private TransactionTemplate boundedTemplate(Contract to, RemoteFunctionCall<?> call, long gasMax)
+      throws IOException {
+    long needed = gasNeeded(to, call);
+    if (needed > gasMax) {
+      throw new Step.SkippedException("it needs more than " + gasMax + " gas");
+    }
+    return new TransactionTemplate(
+        to.getContractAddress(),
+        BigInteger.ZERO,
+        call.encodeFunctionCall(),
+        withMargin(chain, needed));
   }
 
   /**

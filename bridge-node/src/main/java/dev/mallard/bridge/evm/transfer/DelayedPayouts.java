@@ -206,7 +206,8 @@ public final class DelayedPayouts {
         .map(why ->
             "it needs more than "
                 + UNSELECTED_GAS_MAX
-                + " gas: select it by its number or its transfer's ID to pay for that");
+                + (" gas: to pay for that, run `mallard release " + payout.name())
+                + (" --at " + payout.chain() + "`"));
   }
 
   /**

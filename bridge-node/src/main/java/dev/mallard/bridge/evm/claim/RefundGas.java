@@ -1,0 +1,46 @@
+package dev.mallard.bridge.evm.claim;
+
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.chain.MessageId;
+import java.io.IOException;
+import java.math.BigInteger;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import org.web3j.tx.Contract;
+
+/**
+ * How much gas the payer spends on a claim or a retry. A refund runs the code of its token or its
+ * recipient, both of which a stranger can choose.
+ */
+enum RefundGas {
+  /** For a message that the user has named. */
+  UNLIMITED,
+
+  /** For a refund that the command has found by itself. */
+  LIMITED;
+
+  /** The Inbox requires {@code RETRY_GAS}, which is 2,000,000, to be available in any case. */
+  private static final long GAS_MAX = 3_000_000;
+
+  /**
+   * Sends the Inbox's call for the given message, and waits for its receipt.
+   *
+   * @throws Step.SkippedException if the call needs more gas than allowed
+   */
+  TransactionReceipt send(Wallet payer, Contract inbox, RemoteFunctionCall<?> call, MessageId id)
+      throws IOException {
+    if (this == UNLIMITED) {
+      return payer.send(inbox, BigInteger.ZERO, call);
+    }
+    try {
+      return payer.sendBounded(inbox, call, GAS_MAX);
+    } catch (Step.SkippedException costly) {
+      Step.SkippedException advice =
+          new Step.SkippedException(
+              costly.getMessage() + ": to pay for that, run `mallard claim " + id + "`");
+      advice.initCause(costly);
+      throw advice;
+    }
+  }
+}
