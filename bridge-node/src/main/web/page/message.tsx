@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type Address, type Hex as HexText, isHash, zeroAddress } from 'viem';
 import { isSame, type MallardError, type Message, type MessageDetails } from '../client/index.js';
 import { parseAddress } from '../client/input.js';
@@ -43,7 +43,8 @@ function Unnumbered(props: { transaction: HexText; from: number; account: Addres
   const [nodeError, setNodeError] = useState<MallardError>();
   const began = useState(Date.now)[0];
   const now = useNow();
-  useEffect(() => {
+  // A layout effect ends as soon as the user leaves the page, so a late response cannot bring them back.
+  useLayoutEffect(() => {
     const end = new AbortController();
     void (async () => {
       while (!end.signal.aborted && isHash(transaction)) {
