@@ -94,6 +94,13 @@ install_python_tools() {
 # Installs Debian's package $2 unless the command $1 exists.
 require_command() { command -v "$1" >/dev/null || install_package "$2"; }
 
+# Installs Autotools, with which pip builds coincurve for the Algorand emulator.
+require_autotools() {
+  require_command autoreconf autoconf
+  require_command automake automake
+  require_command libtoolize libtool
+}
+
 # Unpacks Debian's package $1 into target/tools/$2, unless that has the program $3. Installing it would start a server.
 unpack_package() {
   if [ -x "target/tools/$2/usr/bin/$3" ] || [ -x "target/tools/$2/usr/sbin/$3" ]; then return 0; fi
