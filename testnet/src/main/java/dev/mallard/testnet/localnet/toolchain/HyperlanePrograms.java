@@ -21,7 +21,7 @@ public record HyperlanePrograms(Path scripts, Path installation, String nodeVers
   public static final String VERSION = "44.0.2";
   public static final String SOURCES = "testnet/src/main/hyperlane";
 
-  private static final int NODE_MIN = 22;
+  private static final int NODE_MIN = 26;
   private static final Pattern NODE_VERSION = Pattern.compile("v([0-9]{1,4})\\..*");
 
   /** Checks Node's version, and installs the package unless it is cached. */

@@ -30,9 +30,9 @@ final class HyperlaneProgramsTest {
 
   @Test
   void anOldOrMissingNodeIsRefused() throws IOException {
-    HyperlanePrograms.requireNode("v22.0.0");
+    HyperlanePrograms.requireNode("v26.0.0");
     HyperlanePrograms.requireNode("v100.1.0");
-    for (String output : List.of("v20.20.2", "v8.1.0", "Cannot run program", "")) {
+    for (String output : List.of("v25.9.0", "v8.1.0", "Cannot run program", "")) {
       assertThrows(IOException.class, () -> HyperlanePrograms.requireNode(output), output);
     }
   }
