@@ -13,7 +13,7 @@
     <mallard.version>0.5.0</mallard.version>
     <!-- The folder that .ci/maven-repository fills. Outside the checkout, set the URL of your copy. -->
     <mallard.repository>${project.baseUri}../../../../target/maven-repository</mallard.repository>
-    <ratis.version>3.3.1</ratis.version>
+    <ratis.version>3.3.0</ratis.version>
   </properties>
 
   <repositories>
