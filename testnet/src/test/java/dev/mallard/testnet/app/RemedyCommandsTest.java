@@ -217,8 +217,9 @@ final class RemedyCommandsTest extends HolderTestBase {
   void claimPaysForTheAccountsCostlyPayoutOnlyIfItIsNamed() throws Exception {
     String id = delayOnAnIdleChain("0x6001620c00005260206000f3", "2").getFirst();
 
-    v2.run("claim").expect(1, "the chain is idle", "needs more than 1000000 gas");
-    v2.run("claim").expect(0, "needs more than 1000000 gas");
+    String remedy = "1000000 gas: to pay for that, run `mallard release 1 --at 72`";
+    v2.run("claim").expect(1, "the chain is idle", remedy);
+    v2.run("claim").expect(0, remedy);
     v2.run("claim " + id).expect(0, "release payout 1");
   }
 
@@ -228,7 +229,8 @@ final class RemedyCommandsTest extends HolderTestBase {
     String code = "0x602435671bc16d674ec8000014156018576001620c0000525b60206000f3";
     List<String> ids = delayOnAnIdleChain(code, "2", "1.5");
 
-    v2.run("release").expect(1, "done: release payout 2", " (it needs more than 1000000 gas)");
+    v2.run("release")
+        .expect(1, "done: release payout 2", " (it needs more than 1000000 gas: to pay");
 
     v2.run("release " + ids.getLast()).expect(1, "No payout is waiting");
     String cost =

@@ -70,7 +70,9 @@ final class Claim {
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
               + " again.");
     }
-    Step.Task settle = () -> settle(gas);
+    // Only a transfer's refund runs a stranger's code.
+    boolean paysRefund = !isForRefund && !sent.entry().has(OutboxEntry.SYSTEM);
+    Step.Task settle = () -> settle(paysRefund ? gas : RefundGas.UNLIMITED);
     Step settling =
         new Step(description(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
     List<Step> steps = List.of(new EntryProof(deployment, sent).step(), settling);

@@ -1,6 +1,7 @@
 package dev.mallard.bridge.evm.claim;
 
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet.GasBound;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.chain.MessageId;
 import java.io.IOException;
@@ -30,17 +31,8 @@ enum RefundGas {
    */
   TransactionReceipt send(Wallet payer, Contract inbox, RemoteFunctionCall<?> call, MessageId id)
       throws IOException {
-    if (this == UNLIMITED) {
-      return payer.send(inbox, BigInteger.ZERO, call);
-    }
-    try {
-      return payer.sendBounded(inbox, call, GAS_MAX);
-    } catch (Step.SkippedException costly) {
-      Step.SkippedException advice =
-          new Step.SkippedException(
-              costly.getMessage() + ": to pay for that, run `mallard claim " + id + "`");
-      advice.initCause(costly);
-      throw advice;
-    }
+    return this == UNLIMITED
+        ? payer.send(inbox, BigInteger.ZERO, call)
+        : payer.sendBounded(inbox, call, new GasBound(GAS_MAX, "mallard claim " + id));
   }
 }

@@ -189,38 +189,50 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task sends nothing and throws
-   * {@link Step.SkippedException} if the call's estimate exceeds {@code gasMax}.
+   * The most gas that a call may need if the user has not asked for that call by name.
+   *
+   * @param command the command that makes the call with any amount of gas
    */
-  public Step.Task boundedTransaction(Contract to, RemoteFunctionCall<?> call, long gasMax) {
+  public record GasBound(long gasMax, String command) {
+    /** Returns a clause that says why a call above the bound is not sent, and how to send it. */
+    public String exceeded() {
+      return "it needs more than " + gasMax + " gas: to pay for that, run `" + command + "`";
+    }
+  }
+
+  /**
+   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task sends nothing and throws
+   * {@link Step.SkippedException} if the call's estimate exceeds the bound.
+   */
+  public Step.Task boundedTransaction(Contract to, RemoteFunctionCall<?> call, GasBound bound) {
     if (isSafe()) {
       return () ->
-          Runner.export(new EvmTransactions(this, chain), boundedTemplate(to, call, gasMax));
+          Runner.export(new EvmTransactions(this, chain), boundedTemplate(to, call, bound));
     }
-    return () -> sendBounded(to, call, gasMax);
+    return () -> sendBounded(to, call, bound);
   }
 
   /**
    * Sends a contract call without value, and waits for its receipt.
    *
-   * @throws Step.SkippedException if the call's estimate exceeds {@code gasMax}; nothing is sent
+   * @throws Step.SkippedException if the call's estimate exceeds the bound; nothing is sent
    */
-  public TransactionReceipt sendBounded(Contract to, RemoteFunctionCall<?> call, long gasMax)
+  public TransactionReceipt sendBounded(Contract to, RemoteFunctionCall<?> call, GasBound bound)
       throws IOException {
     return transactUnless(
             () -> false,
             Contention.AWAIT_FINALITY,
             chain,
             /* isNonceFixed= */ false,
-            () -> boundedTemplate(to, call, gasMax))
+            () -> boundedTemplate(to, call, bound))
         .orElseThrow();
   }
 
-  private TransactionTemplate boundedTemplate(Contract to, RemoteFunctionCall<?> call, long gasMax)
-      throws IOException {
+  private TransactionTemplate boundedTemplate(
+      Contract to, RemoteFunctionCall<?> call, GasBound bound) throws IOException {
     long needed = gasNeeded(to, call);
-    if (needed > gasMax) {
-      throw new Step.SkippedException("it needs more than " + gasMax + " gas");
+    if (needed > bound.gasMax()) {
+      throw new Step.SkippedException(bound.exceeded());
     }
     return new TransactionTemplate(
         to.getContractAddress(),

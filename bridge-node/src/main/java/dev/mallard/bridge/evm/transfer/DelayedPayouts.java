@@ -9,6 +9,7 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.EventQuery;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.Wallet.GasBound;
 import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
@@ -203,11 +204,13 @@ public final class DelayedPayouts {
     return deployment
         .chain()
         .revertReason(payer, bridge.getContractAddress(), data, UNSELECTED_GAS_MAX)
-        .map(why ->
-            "it needs more than "
-                + UNSELECTED_GAS_MAX
-                + (" gas: to pay for that, run `mallard release " + payout.name())
-                + (" --at " + payout.chain() + "`"));
+        .map(_ -> boundOf(payout).exceeded());
+  }
+
+  private static GasBound boundOf(Payout payout) {
+    return new GasBound(
+        UNSELECTED_GAS_MAX.longValueExact(),
+        "mallard release " + payout.name() + " --at " + payout.chain());
   }
 
   /**
@@ -265,8 +268,7 @@ public final class DelayedPayouts {
       Step.Task task =
           isSelected
               ? payer.transaction(bridge, call(payout, to))
-              : payer.boundedTransaction(
-                  bridge, call(payout, to), UNSELECTED_GAS_MAX.longValueExact());
+              : payer.boundedTransaction(bridge, call(payout, to), boundOf(payout));
       steps.add(
           new Step(
               "release payout "
