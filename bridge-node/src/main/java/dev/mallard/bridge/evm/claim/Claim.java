@@ -70,7 +70,7 @@ final class Claim {
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
               + " again.");
     }
-    // Only a transfer's refund runs a stranger's code.
+    // Only a transfer's refund runs untrusted code.
     boolean paysRefund = !isForRefund && !sent.entry().has(OutboxEntry.SYSTEM);
     Step.Task settle = () -> settle(paysRefund ? gas : RefundGas.UNLIMITED);
     Step settling =

@@ -11,8 +11,8 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.Contract;
 
 /**
- * How much gas the payer spends on a claim or a retry. A refund runs the code of its token or its
- * recipient, both of which a stranger can choose.
+ * Whether the gas of a claim or a retry is limited. A refund calls the token or the refund address,
+ * and the transfer's sender chooses both. Their code can therefore waste the payer's gas.
  */
 enum RefundGas {
   /** For a message that the user has named. */
