@@ -37,7 +37,7 @@
 for mallard_needs in node npm; do
   command -v "$mallard_needs" >/dev/null 2>&1 || {
     echo "mvnw: $mallard_needs is not here. Mallard needs Node 26 or newer with npm; they bring the Solidity compiler and the test chains." >&2
-    echo "Get them from https://nodejs.org, or as your system's packages." >&2
+    echo "Get them from https://nodejs.org." >&2
     exit 69
   }
 done

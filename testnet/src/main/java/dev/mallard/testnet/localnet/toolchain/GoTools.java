@@ -29,11 +29,7 @@ final class GoTools {
     CommandResult version = shell.apply(List.of("go", "version"));
     if (!version.isSuccess() || !isNewEnough(version.output())) {
       String found = version.isSuccess() ? " (found: " + version.output() + ")" : "";
-      missing.add(
-          "Go "
-              + GO_VERSION_MIN
-              + " or newer on PATH: https://go.dev/dl, or your system's package golang"
-              + found);
+      missing.add("Go " + GO_VERSION_MIN + " or newer on PATH: https://go.dev/dl" + found);
     }
     CommandResult chosen = shell.apply(List.of("go", "env", "CC"));
     String compiler = chosen.isSuccess() && !chosen.output().isEmpty() ? chosen.output() : "gcc";
