@@ -114,8 +114,12 @@ final class ClaimCommandTest extends HolderTestBase {
     chains.b.rpc.order("anvil_setCode", token, "0x6001621600005260206000f3");
     v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
 
-    v2.run("claim").expect(1, "needs more than 3000000 gas", "mallard claim " + id);
-    v2.run("claim " + id).expect(0, id + " is refunded");
+    String cost = "pays about ([.0-9]+)";
+    String usual =
+        v2.run("claim").expect(0, "needs more than 3000000 gas", "mallard claim " + id).find(cost);
+    String named = v2.run("claim " + id).expect(0, id + " is refunded").find(cost);
+    assertTrue(
+        Double.parseDouble(named) > 1.3 * Double.parseDouble(usual), named + " against " + usual);
   }
 
   @Test

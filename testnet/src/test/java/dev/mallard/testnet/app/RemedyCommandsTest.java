@@ -207,7 +207,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   void anIdleChainDoesNotLiftTheGasLimitOfUnselectedPayouts(String code) throws Exception {
     String id = delayOnAnIdleChain(code, "2").getFirst();
 
-    v2.run("release").expect(1, "the chain is idle", "needs more than 1000000 gas");
+    v2.run("release").expect(0, "the chain is idle", "needs more than 1000000 gas");
     v2.run("release").expect(0, "needs more than 1000000 gas");
     v2.run("release " + id).expect(0, "release payout 1");
   }
@@ -218,7 +218,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     String id = delayOnAnIdleChain("0x6001620c00005260206000f3", "2").getFirst();
 
     String remedy = "1000000 gas: to pay for that, run `mallard release 1 --at 72`";
-    v2.run("claim").expect(1, "the chain is idle", remedy);
+    v2.run("claim").expect(0, "the chain is idle", remedy);
     v2.run("claim").expect(0, remedy);
     v2.run("claim " + id).expect(0, "release payout 1");
   }
@@ -230,7 +230,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     List<String> ids = delayOnAnIdleChain(code, "2", "1.5");
 
     v2.run("release")
-        .expect(1, "done: release payout 2", " (it needs more than 1000000 gas: to pay");
+        .expect(0, "done: release payout 2", " (it needs more than 1000000 gas: to pay");
 
     v2.run("release " + ids.getLast()).expect(1, "No payout is waiting");
     String cost =

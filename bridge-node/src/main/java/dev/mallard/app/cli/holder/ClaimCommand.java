@@ -5,6 +5,7 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.flow.claim.ClaimChains;
 import dev.mallard.bridge.flow.claim.Claimables;
@@ -99,6 +100,8 @@ public final class ClaimCommand extends BaseCommand {
               code = ExitCode.FAILED;
             }
             due.nextSteps().get().forEach(this::println);
+          } catch (Step.SkippedException skip) {
+            warn(skip.getMessage());
           } catch (IOException failure) {
             if (due.plan().blocksPayer(failure)) {
               throw failure;

@@ -12,6 +12,7 @@ import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.flow.claim.ClaimChains;
@@ -163,6 +164,8 @@ public final class ReleaseCommand extends BaseCommand {
       } else {
         release(payer.get(), payouts);
       }
+    } catch (Step.SkippedException skip) {
+      warn(skip.getMessage());
     } catch (IOException failure) {
       if (text != null) {
         throw failure;

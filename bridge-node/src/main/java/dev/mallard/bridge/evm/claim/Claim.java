@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
@@ -73,8 +74,12 @@ final class Claim {
     // Only a transfer's refund runs untrusted code.
     boolean paysRefund = !isForRefund && !sent.entry().has(OutboxEntry.SYSTEM);
     Step.Task settle = () -> settle(paysRefund ? gas : RefundGas.UNLIMITED);
+    long cost =
+        gas == RefundGas.UNLIMITED
+            ? deployment.wallet().plannedGas(deployment.inbox(), call(), GAS)
+            : GAS;
     Step settling =
-        new Step(description(), GAS, this::isClosed, settle.unlessPreempted(this::isClosed));
+        new Step(description(), cost, this::isClosed, settle.unlessPreempted(this::isClosed));
     List<Step> steps = List.of(new EntryProof(deployment, sent).step(), settling);
     return new Claimable.Due(deployment.plan(steps), () -> nextSteps);
   }
@@ -97,8 +102,11 @@ final class Claim {
   }
 
   private void settle(RefundGas gas) throws IOException {
-    var call = deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
-    nextSteps = nextSteps(gas.send(deployment.wallet(), deployment.inbox(), call, sent.id()));
+    nextSteps = nextSteps(gas.send(deployment.wallet(), deployment.inbox(), call(), sent.id()));
+  }
+
+  private RemoteFunctionCall<?> call() throws IOException {
+    return deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
   }
 
   private Hash32 accBefore() throws IOException {

@@ -64,7 +64,7 @@ public record KeptEntries(WritableChain deployment) {
       Optional<OutboxEntry> sent = findSent(transfer).map(SentSearch.Sent::entry);
       retry = response(new KeptResponses(transfer, sent, List.of(message), List.of()));
     }
-    return retry.isPresent() ? retry : Optional.of(retry("message " + id, message, this::send));
+    return retry.isPresent() ? retry : Optional.of(retry("message " + id, message));
   }
 
   /** Returns the retry of the genuine response, or else of the oldest refund that could be paid. */
@@ -86,7 +86,7 @@ public record KeptEntries(WritableChain deployment) {
   }
 
   private Retry retryResponse(MessageId id, LoggedEntry kept) throws IOException {
-    return retry(Retry.responseName(id, kept.id()), kept, this::send);
+    return retry(Retry.responseName(id, kept.id()), kept);
   }
 
   /** An administrator retries a forged refund during a pause, in order to cancel it. */
@@ -97,7 +97,7 @@ public record KeptEntries(WritableChain deployment) {
           (deployment.rpcLabel() + " lacks the log of " + id)
               + ", which shows whether its refund is forged: use an archive RPC");
     }
-    Retry retry = retry("the refund of a forged copy of " + id, kept, this::send);
+    Retry retry = retry("the refund of a forged copy of " + id, kept);
     Instant now = ChainTime.instant(ChainTime.now(deployment.chain()));
     var pause =
         new EvmPauseSwitch(deployment, Part.TOKEN_BRIDGE, number(id.stream().destination()))
@@ -199,6 +199,7 @@ public record KeptEntries(WritableChain deployment) {
         retry(
             Retry.responseName(id, kept.get().id()),
             kept.get(),
+            gas,
             call ->
                 next.addAll(
                     Claim.describeRefund(
@@ -263,16 +264,24 @@ public record KeptEntries(WritableChain deployment) {
     void send(RemoteFunctionCall<?> call) throws IOException;
   }
 
-  private void send(RemoteFunctionCall<?> call) throws IOException {
-    deployment.wallet().send(deployment.inbox(), BigInteger.ZERO, call);
+  /** Plans the retry of an entry that the user has named. */
+  private Retry retry(String name, LoggedEntry kept) throws IOException {
+    Sender sender = call -> deployment.wallet().send(deployment.inbox(), BigInteger.ZERO, call);
+    return retry(name, kept, RefundGas.UNLIMITED, sender);
   }
 
-  private Retry retry(String name, LoggedEntry kept, Sender sender) throws IOException {
+  private Retry retry(String name, LoggedEntry kept, RefundGas gas, Sender sender)
+      throws IOException {
     Wallet wallet = deployment.wallet();
     var call =
         deployment.inbox().retry(number(kept.stream().source()), InboxCalls.entry(kept.entry()));
-    Step step = new Step("retry " + name, GAS, () -> !isKept(kept), () -> sender.send(call));
-    return new Retry(name, obstacle(kept, wallet, call), wallet.plan(List.of(step)));
+    Optional<String> obstacle = obstacle(kept, wallet, call);
+    long cost =
+        obstacle.isEmpty() && gas == RefundGas.UNLIMITED
+            ? wallet.plannedGas(deployment.inbox(), call, GAS)
+            : GAS;
+    Step step = new Step("retry " + name, cost, () -> !isKept(kept), () -> sender.send(call));
+    return new Retry(name, obstacle, wallet.plan(List.of(step)));
   }
 
   private Optional<String> obstacle(LoggedEntry kept, Wallet wallet, RemoteFunctionCall<?> call)

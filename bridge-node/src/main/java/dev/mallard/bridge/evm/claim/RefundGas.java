@@ -15,7 +15,7 @@ import org.web3j.tx.Contract;
  * and the transfer's sender chooses both. Their code can therefore waste the payer's gas.
  */
 enum RefundGas {
-  /** For a message that the user has named. */
+  /** For a message that the user has named, and for a claim that pays no refund. */
   UNLIMITED,
 
   /** For a refund that the command has found by itself. */

@@ -183,9 +183,19 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /** Returns the chain's estimate of the gas that this account's call needs now. */
-  public long gasNeeded(Contract to, RemoteFunctionCall<?> call) throws IOException {
+  private long gasNeeded(Contract to, RemoteFunctionCall<?> call) throws IOException {
     return chain.gasNeeded(
         this, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+  }
+
+  /** Returns the usual gas of a call for a plan, or the chain's estimate if that is higher. */
+  public long plannedGas(Contract to, RemoteFunctionCall<?> call, long usual) {
+    try {
+      return Math.max(usual, gasNeeded(to, call));
+    } catch (IOException unknown) {
+      // The call may be pending already, or need an earlier step. Its own step reports a failure.
+      return usual;
+    }
   }
 
   /**

@@ -277,21 +277,11 @@ public final class DelayedPayouts {
                   + to.map(BridgeAddress::toHex).orElse(payout.owner())
                   + ": "
                   + Erc20Metadata.describe(deployment, payout.token(), payout.amount()),
-              isSelected ? plannedGas(payout, payer, to) : GAS,
+              isSelected ? payer.plannedGas(bridge, call(payout, to), GAS) : GAS,
               () -> isReleasedOrCancelled(payout),
               task.unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
     }
     return payer.plan(steps);
-  }
-
-  /** Returns the usual estimate, unless the chain estimates that the release needs more gas. */
-  private long plannedGas(Payout payout, Wallet payer, Optional<BridgeAddress> to) {
-    try {
-      return awaitsBlock(payout) ? GAS : Math.max(GAS, payer.gasNeeded(bridge, call(payout, to)));
-    } catch (IOException unknown) {
-      // The release may be pending already. Its step reports a failure that persists.
-      return GAS;
-    }
   }
 
   private boolean wasReleased(Payout payout) throws IOException {

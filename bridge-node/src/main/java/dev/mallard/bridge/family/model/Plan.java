@@ -124,8 +124,8 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
    * Executes the steps in order.
    *
    * @param progress receives a line for each completed step, and during long waits
-   * @throws IOException if a step fails; the steps before it need not be repeated. After a {@link
-   *     Step.SkippedException}, the later steps run first
+   * @throws Step.SkippedException if some steps were skipped, and all others have succeeded
+   * @throws IOException if a step fails; the steps before it need not be repeated
    */
   public void run(Consumer<String> progress) throws IOException {
     payer.reportTo(progress);
@@ -133,20 +133,20 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
   }
 
   private void runSteps(Consumer<String> progress) throws IOException {
-    List<IOException> skipped = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
     for (Step step : steps) {
       try {
         step.task().execute();
         progress.accept("done: " + step.description());
       } catch (Step.SkippedException skip) {
         progress.accept("skipped: " + step.description() + " (" + skip.getMessage() + ")");
-        skipped.add(payer.explain(step, skip));
+        skipped.add("did not " + step.description() + ": " + skip.getMessage());
       } catch (IOException failure) {
         throw payer.explain(step, failure);
       }
     }
     if (!skipped.isEmpty()) {
-      throw skipped.getFirst();
+      throw new Step.SkippedException(String.join("; ", skipped));
     }
   }
 
