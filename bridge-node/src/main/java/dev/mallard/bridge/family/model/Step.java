@@ -68,7 +68,10 @@ public record Step(
     return new Step(description, cost, isDone, task, sent, permanentEffects, identity);
   }
 
-  /** Thrown by a task that has sent nothing, and on which no later step of its plan depends. */
+  /**
+   * Thrown by a task that has sent nothing, and on which no later step of its plan depends. {@link
+   * Plan#run} throws it too, after the plan's other steps have succeeded.
+   */
   public static final class SkippedException extends IOException {
     private static final long serialVersionUID = 1L;
 
