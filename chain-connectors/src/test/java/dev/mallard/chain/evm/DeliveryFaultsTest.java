@@ -42,6 +42,9 @@ final class DeliveryFaultsTest {
   @AutoClose private MisbehavingRpc proxy;
   private ChainConnector chain;
 
+  /** A reorg must keep this block, or it could undo the contracts and the account's funding. */
+  private long lastSetupBlock;
+
   /** Submits and tracks one stream's deliveries, as a node does. */
   private final class Driver {
     private final StreamId stream;
@@ -131,6 +134,7 @@ final class DeliveryFaultsTest {
     proxy = MisbehavingRpc.inFrontOf(anvil);
     chain = bridge.connectorWithDefaultLimits(proxy.url());
     anvil.stopMining();
+    lastSetupBlock = anvil.blockNumber();
     Random random = new Random(seed);
     List<Driver> drivers =
         List.of(
@@ -175,7 +179,11 @@ final class DeliveryFaultsTest {
       case 7 -> proxy.clearFaults();
       case 8 ->
           anvil.rpc("anvil_setNextBlockBaseFeePerGas", "0x" + Long.toHexString(20_000_000_000L));
-      case 9 -> anvil.rpc("anvil_rollback", 1);
+      case 9 -> {
+        if (anvil.blockNumber() > lastSetupBlock) {
+          anvil.rpc("anvil_rollback", 1);
+        }
+      }
       default -> anvil.mine(1);
     }
   }
