@@ -114,12 +114,16 @@ final class ClaimCommandTest extends HolderTestBase {
     chains.b.rpc.order("anvil_setCode", token, "0x6001621600005260206000f3");
     v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
 
-    String cost = "pays about ([.0-9]+)";
-    String usual =
-        v2.run("claim").expect(0, "needs more than 3000000 gas", "mallard claim " + id).find(cost);
-    String named = v2.run("claim " + id).expect(0, id + " is refunded").find(cost);
-    assertTrue(
-        Double.parseDouble(named) > 1.3 * Double.parseDouble(usual), named + " against " + usual);
+    String remedy = "needs more than 3000000 gas: to pay for that, run `mallard claim " + id;
+    double usual = cost(v2.run("claim").expect(0, "warning: did not ", remedy));
+    if (!isCancelled) {
+      assertTrue(cost(v2.run("retry --dry-run " + id).expect(0)) > 1.3 * usual);
+    }
+    assertTrue(cost(v2.run("claim " + id).expect(0, id + " is refunded")) > 1.3 * usual);
+  }
+
+  private static double cost(HolderChains.Result result) {
+    return Double.parseDouble(result.find("pays about ([.0-9]+)"));
   }
 
   @Test

@@ -207,7 +207,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   void anIdleChainDoesNotLiftTheGasLimitOfUnselectedPayouts(String code) throws Exception {
     String id = delayOnAnIdleChain(code, "2").getFirst();
 
-    v2.run("release").expect(0, "the chain is idle", "needs more than 1000000 gas");
+    v2.run("release").expect(0, "the chain is idle", "warning: did not release payout 1");
     v2.run("release").expect(0, "needs more than 1000000 gas");
     v2.run("release " + id).expect(0, "release payout 1");
   }
