@@ -101,7 +101,7 @@ public final class ClaimCommand extends BaseCommand {
             }
             due.nextSteps().get().forEach(this::println);
           } catch (Step.SkippedException skip) {
-            warn(skip.getMessage());
+            warn(String.valueOf(skip.getMessage()));
           } catch (IOException failure) {
             if (due.plan().blocksPayer(failure)) {
               throw failure;

@@ -165,7 +165,7 @@ public final class ReleaseCommand extends BaseCommand {
         release(payer.get(), payouts);
       }
     } catch (Step.SkippedException skip) {
-      warn(skip.getMessage());
+      warn(String.valueOf(skip.getMessage()));
     } catch (IOException failure) {
       if (text != null) {
         throw failure;
