@@ -2,7 +2,6 @@ package dev.mallard.node.thread;
 
 import static dev.mallard.fixture.Waiter.waitFor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -149,8 +148,8 @@ class FollowerThreadTest {
     chain.isInboxUnreachable = true;
     follower.start();
     waitFor("read", () -> listener.readTo == chain.finalized);
+    waitFor("the outage is reported", () -> listener.unavailable.get() > 0);
     assertEquals(0, listener.inboxUpdates.get());
-    assertTrue(listener.unavailable.get() > 0);
     chain.isInboxUnreachable = false;
     waitFor("the Inbox is reported", () -> listener.inboxUpdates.get() > 0);
   }
