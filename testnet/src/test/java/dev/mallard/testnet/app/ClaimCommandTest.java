@@ -165,6 +165,27 @@ final class ClaimCommandTest extends HolderTestBase {
   }
 
   @Test
+  void releasesAPayoutWhileItsSourceIsUnreachable() throws Exception {
+    pause(v2.b, v2.a, true);
+    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    pause(v2.b, v2.a, false);
+    chains.b.advanceTime(Duration.ofDays(7));
+
+    claimWithRpcOfA(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
+        .expect(1, "chain 71 was not checked", "release payout 1");
+
+    assertEquals(tokens(1), wrappedBalance(v2));
+  }
+
+  @Test
+  void saysThatOtherAccountsPayoutsWereNotSearched() throws Exception {
+    pause(v2.b, v2.a, true);
+    v2.deliver(v2.transfer("--amount 1 --recipient " + address(OTHER))).expect(0);
+
+    v2.run("claim").expect(0, "no open claim", "mallard release --list");
+  }
+
+  @Test
   void sendsACancellationThatTheRateLimitDeferred() throws Exception {
     pause(v2.b, v2.a, true);
     String id = v2.transfer("--amount 1");
@@ -190,19 +211,22 @@ final class ClaimCommandTest extends HolderTestBase {
     try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
       proxy.setRules(
           List.of(DialectRules.http(call -> call.params().encode().contains(topic), 403, "no")));
-      List<String> files = new ArrayList<>();
-      for (String argument : v2.readOnlyCommand()) {
-        files.add(argument.endsWith(".toml") ? proxiedChainFile(proxy, argument) : argument);
-      }
-      return chains.run("claim", files);
+      return claimWithRpcOfA(URI.create(proxy.url()));
     }
   }
 
-  private String proxiedChainFile(DialectProxy proxy, String file) throws IOException {
+  private HolderChains.Result claimWithRpcOfA(URI rpc) throws Exception {
+    List<String> files = new ArrayList<>();
+    for (String argument : v2.readOnlyCommand()) {
+      files.add(argument.endsWith(".toml") ? chainFileWithRpcOfA(rpc, argument) : argument);
+    }
+    return chains.run("claim", files);
+  }
+
+  private String chainFileWithRpcOfA(URI rpc, String file) throws IOException {
     String text =
-        Files.readString(Path.of(file))
-            .replace(chains.a.anvil.rpcUrl().toString(), proxy.url().toString());
-    return Files.writeString(Path.of(file + ".proxied"), text).toString();
+        Files.readString(Path.of(file)).replace(chains.a.anvil.rpcUrl().toString(), rpc.toString());
+    return Files.writeString(Path.of(file + ".changed"), text).toString();
   }
 
   /**

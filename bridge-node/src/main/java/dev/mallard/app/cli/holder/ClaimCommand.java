@@ -61,7 +61,10 @@ public final class ClaimCommand extends BaseCommand {
     List<Claimable> found = id.isPresent() ? search.of(id.get()) : search.all();
     if (found.isEmpty()) {
       println("There is no open claim and no delayed payout.");
-      id.ifPresent(_ -> println(ClaimChains.IGNORED_PAYOUTS));
+      println(
+          id.isPresent()
+              ? ClaimChains.IGNORED_PAYOUTS
+              : "Payouts to other accounts are ignored: see `mallard release --list`.");
       for (MessageId last : search.inFlight()) {
         println("Entries in flight may still create one:  mallard deliver " + last);
       }

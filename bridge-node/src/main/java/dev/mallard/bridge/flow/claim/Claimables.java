@@ -21,13 +21,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Finds what a bridge may owe its holders, even if it cannot be collected now. */
 public record Claimables(ClaimChains chains) {
   /**
    * Returns all open claims, all deferred cancellations of genuine transfers, and the payer's own
-   * waiting payouts and unpaid route transfers. An unreachable chain does not affect the others.
+   * waiting payouts and unpaid route transfers. A payout is found if the chain that pays it is
+   * reachable. Everything else needs both chains of its transfer.
    */
   public List<Claimable> all() throws IOException {
     List<Claimable> found = new ArrayList<>();
@@ -43,13 +43,15 @@ public record Claimables(ClaimChains chains) {
                 chains.file(id).label() + " was not checked: " + unreachable.getMessage()));
       }
     }
-    for (StreamId outgoing : streams(reachable)) {
-      found.addAll(claims(outgoing, Optional.empty()));
-      for (Payout payout : ownPayouts(outgoing, why -> found.add(new Claimable.Unknown(why)))) {
-        found.add(chains.releaseUnselected(payout));
+    for (StreamId outgoing : streams(chains.ids())) {
+      if (reachable.containsAll(List.of(outgoing.source(), outgoing.destination()))) {
+        found.addAll(claims(outgoing, Optional.empty()));
+        found.addAll(ownReleases(outgoing));
+        found.addAll(deferredCancellations(outgoing.reverse()));
+        found.addAll(new RouteClaims(chains).own(outgoing));
+      } else if (reachable.contains(outgoing.source())) {
+        found.addAll(ownReleases(outgoing));
       }
-      found.addAll(deferredCancellations(outgoing.reverse()));
-      found.addAll(new RouteClaims(chains).own(outgoing));
     }
     return found;
   }
@@ -121,18 +123,24 @@ public record Claimables(ClaimChains chains) {
     return chains.planner(outgoing.source()).inbox().claims(streams, only);
   }
 
-  /** Returns the payer's own payouts on a stream's source that its destination has caused. */
-  private List<Payout> ownPayouts(StreamId outgoing, Consumer<String> onFailure)
-      throws IOException {
+  /** Plans the payer's own payouts on a stream's source that its destination has caused. */
+  private List<Claimable> ownReleases(StreamId outgoing) throws IOException {
     Optional<AccountAddress> payer = chains.account(outgoing.source());
     if (payer.isEmpty()) {
       return List.of();
     }
-    return chains
-        .allPayouts(outgoing.source(), Payout.Selection.from(outgoing.destination()), onFailure)
-        .stream()
-        .filter(payout -> payout.owner().equalsIgnoreCase(payer.get().text()))
-        .toList();
+    List<Claimable> found = new ArrayList<>();
+    List<Payout> payouts =
+        chains.allPayouts(
+            outgoing.source(),
+            Payout.Selection.from(outgoing.destination()),
+            why -> found.add(new Claimable.Unknown(why)));
+    for (Payout payout : payouts) {
+      if (payout.owner().equalsIgnoreCase(payer.get().text())) {
+        found.add(chains.releaseUnselected(payout));
+      }
+    }
+    return List.copyOf(found);
   }
 
   /** A forged transfer has the index of a genuine one. */
