@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.EventEncoder;
+import org.web3j.abi.datatypes.Event;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
@@ -164,12 +165,26 @@ final class ClaimCommandTest extends HolderTestBase {
         "payout: cancelled");
   }
 
-  @Test
-  void releasesAPayoutWhileItsSourceIsUnreachable() throws Exception {
+  private void leaveAReadyPayoutOnB() throws Exception {
     pause(v2.b, v2.a, true);
     v2.deliver(v2.transfer("--amount 1")).expect(0);
     pause(v2.b, v2.a, false);
     chains.b.advanceTime(Duration.ofDays(7));
+  }
+
+  @Test
+  void releasesAPayoutWhileTheOtherChainsPayoutsCannotBeRead() throws Exception {
+    leaveAReadyPayoutOnB();
+
+    claimWhileLogsFail(TokenBridge.TRANSFERDELAYED_EVENT)
+        .expect(1, "release payout 1", "not all payouts on chain 71 from chain 72 were checked");
+
+    assertEquals(tokens(1), wrappedBalance(v2));
+  }
+
+  @Test
+  void releasesAPayoutWhileItsSourceIsUnreachable() throws Exception {
+    leaveAReadyPayoutOnB();
 
     claimWithRpcOfA(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
         .expect(1, "chain 71 was not checked", "release payout 1");
@@ -182,7 +197,7 @@ final class ClaimCommandTest extends HolderTestBase {
     pause(v2.b, v2.a, true);
     v2.deliver(v2.transfer("--amount 1 --recipient " + address(OTHER))).expect(0);
 
-    v2.run("claim").expect(0, "no open claim", "mallard release --list");
+    v2.run("claim").expect(0, "no open claim", "Payouts to other accounts");
   }
 
   @Test
@@ -196,18 +211,16 @@ final class ClaimCommandTest extends HolderTestBase {
     TestCli.run(v2.readOnlyCommand("audit")); // The audit passes: it counts the pending refund.
 
     chains.b.advanceTime(Duration.ofHours(2));
-    claimWhileSentLogsFail().expect(1, "not all deferred cancellations on chain 72 were checked");
+    claimWhileLogsFail(Outbox.SENT_EVENT)
+        .expect(1, "not all deferred cancellations on chain 72 were checked");
     v2.run("claim").expect(0, "report the cancelled payout of " + id);
     v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
     v2.run("claim " + id).expect(0, id + " is refunded");
   }
 
-  /**
-   * Runs {@code claim} through a proxy for chain A's RPC that rejects queries for the Outbox's
-   * {@code Sent} logs.
-   */
-  private HolderChains.Result claimWhileSentLogsFail() throws Exception {
-    String topic = EventEncoder.encode(Outbox.SENT_EVENT);
+  /** Runs {@code claim} through a proxy for chain A's RPC that rejects queries for an event. */
+  private HolderChains.Result claimWhileLogsFail(Event event) throws Exception {
+    String topic = EventEncoder.encode(event);
     try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
       proxy.setRules(
           List.of(DialectRules.http(call -> call.params().encode().contains(topic), 403, "no")));

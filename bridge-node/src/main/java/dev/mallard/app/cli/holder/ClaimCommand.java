@@ -64,7 +64,8 @@ public final class ClaimCommand extends BaseCommand {
       println(
           id.isPresent()
               ? ClaimChains.IGNORED_PAYOUTS
-              : "Payouts to other accounts are ignored: see `mallard release --list`.");
+              : "Payouts to other accounts, or from a chain whose file was not given, are ignored:"
+                  + " see `mallard release --list`.");
       for (MessageId last : search.inFlight()) {
         println("Entries in flight may still create one:  mallard deliver " + last);
       }

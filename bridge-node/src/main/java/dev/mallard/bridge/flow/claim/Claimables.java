@@ -26,8 +26,8 @@ import java.util.Set;
 public record Claimables(ClaimChains chains) {
   /**
    * Returns all open claims, all deferred cancellations of genuine transfers, and the payer's own
-   * waiting payouts and unpaid route transfers. A payout is found if the chain that pays it is
-   * reachable. Everything else needs both chains of its transfer.
+   * waiting payouts and unpaid route transfers. It searches only between chains whose files are
+   * given. For a payout, the chain that pays must be reachable; for everything else, both must be.
    */
   public List<Claimable> all() throws IOException {
     List<Claimable> found = new ArrayList<>();
@@ -124,21 +124,29 @@ public record Claimables(ClaimChains chains) {
   }
 
   /** Plans the payer's own payouts on a stream's source that its destination has caused. */
-  private List<Claimable> ownReleases(StreamId outgoing) throws IOException {
+  private List<Claimable> ownReleases(StreamId outgoing) {
     Optional<AccountAddress> payer = chains.account(outgoing.source());
     if (payer.isEmpty()) {
       return List.of();
     }
     List<Claimable> found = new ArrayList<>();
-    List<Payout> payouts =
-        chains.allPayouts(
-            outgoing.source(),
-            Payout.Selection.from(outgoing.destination()),
-            why -> found.add(new Claimable.Unknown(why)));
-    for (Payout payout : payouts) {
-      if (payout.owner().equalsIgnoreCase(payer.get().text())) {
-        found.add(chains.releaseUnselected(payout));
+    try {
+      List<Payout> payouts =
+          chains.allPayouts(
+              outgoing.source(),
+              Payout.Selection.from(outgoing.destination()),
+              why -> found.add(new Claimable.Unknown(why)));
+      for (Payout payout : payouts) {
+        if (payout.owner().equalsIgnoreCase(payer.get().text())) {
+          found.add(chains.releaseUnselected(payout));
+        }
       }
+    } catch (IOException e) {
+      found.add(
+          new Claimable.Unknown(
+              ("not all payouts on " + chains.file(outgoing.source()).label())
+                  + (" from " + chains.file(outgoing.destination()).label())
+                  + (" were checked: " + e.getMessage())));
     }
     return List.copyOf(found);
   }
