@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.abi.EventEncoder;
-import org.web3j.abi.datatypes.Event;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
@@ -173,11 +172,15 @@ final class ClaimCommandTest extends HolderTestBase {
   }
 
   @Test
-  void releasesAPayoutWhileTheOtherChainsPayoutsCannotBeRead() throws Exception {
+  void releasesAPayoutWhileTheOtherChainServesNoLogs() throws Exception {
     leaveAReadyPayoutOnB();
 
-    claimWhileLogsFail(TokenBridge.TRANSFERDELAYED_EVENT)
-        .expect(1, "release payout 1", "not all payouts on chain 71 from chain 72 were checked");
+    claimWithRuleForA(DialectRules.http(call -> call.is("eth_getLogs"), 403, "no"))
+        .expect(
+            1,
+            "release payout 1",
+            "not all claims on chain 71 were checked",
+            "not all payouts on chain 71 were checked");
 
     assertEquals(tokens(1), wrappedBalance(v2));
   }
@@ -211,19 +214,22 @@ final class ClaimCommandTest extends HolderTestBase {
     TestCli.run(v2.readOnlyCommand("audit")); // The audit passes: it counts the pending refund.
 
     chains.b.advanceTime(Duration.ofHours(2));
-    claimWhileLogsFail(Outbox.SENT_EVENT)
-        .expect(1, "not all deferred cancellations on chain 72 were checked");
+    claimWhileSentLogsFail().expect(1, "not all deferred cancellations on chain 72 were checked");
     v2.run("claim").expect(0, "report the cancelled payout of " + id);
     v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
     v2.run("claim " + id).expect(0, id + " is refunded");
   }
 
-  /** Runs {@code claim} through a proxy for chain A's RPC that rejects queries for an event. */
-  private HolderChains.Result claimWhileLogsFail(Event event) throws Exception {
-    String topic = EventEncoder.encode(event);
+  /** Runs {@code claim} while chain A's RPC rejects queries for the Outbox's {@code Sent} logs. */
+  private HolderChains.Result claimWhileSentLogsFail() throws Exception {
+    String topic = EventEncoder.encode(Outbox.SENT_EVENT);
+    return claimWithRuleForA(
+        DialectRules.http(call -> call.params().encode().contains(topic), 403, "no"));
+  }
+
+  private HolderChains.Result claimWithRuleForA(DialectProxy.Rule rule) throws Exception {
     try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
-      proxy.setRules(
-          List.of(DialectRules.http(call -> call.params().encode().contains(topic), 403, "no")));
+      proxy.setRules(List.of(rule));
       return claimWithRpcOfA(URI.create(proxy.url()));
     }
   }

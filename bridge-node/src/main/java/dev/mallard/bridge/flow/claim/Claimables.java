@@ -44,16 +44,35 @@ public record Claimables(ClaimChains chains) {
       }
     }
     for (StreamId outgoing : streams(chains.ids())) {
+      String where = " on " + chains.file(outgoing.source()).label() + " were checked";
+      Search payouts = () -> addOwnReleases(outgoing, found);
       if (reachable.containsAll(List.of(outgoing.source(), outgoing.destination()))) {
-        found.addAll(claims(outgoing, Optional.empty()));
-        found.addAll(ownReleases(outgoing));
-        found.addAll(deferredCancellations(outgoing.reverse()));
-        found.addAll(new RouteClaims(chains).own(outgoing));
+        attempt(() -> found.addAll(claims(outgoing, Optional.empty())), "claims" + where, found);
+        attempt(payouts, "payouts" + where, found);
+        attempt(
+            () -> addDeferredCancellations(outgoing.reverse(), found),
+            "deferred cancellations" + where + ", so give your transfer's ID",
+            found);
+        attempt(() -> found.addAll(new RouteClaims(chains).own(outgoing)), "routes" + where, found);
       } else if (reachable.contains(outgoing.source())) {
-        found.addAll(ownReleases(outgoing));
+        attempt(payouts, "payouts" + where, found);
       }
     }
     return found;
+  }
+
+  /** One part of the search for everything that is owed. */
+  private interface Search {
+    void run() throws IOException;
+  }
+
+  /** Adds a search's failure to the findings, so that the other searches still run. */
+  private static void attempt(Search search, String missed, List<Claimable> found) {
+    try {
+      search.run();
+    } catch (IOException e) {
+      found.add(new Claimable.Unknown("not all " + missed + ": " + e.getMessage()));
+    }
   }
 
   /** Returns what is owed to any account for one transfer, or the claim of a cancelled message. */
@@ -124,31 +143,21 @@ public record Claimables(ClaimChains chains) {
   }
 
   /** Plans the payer's own payouts on a stream's source that its destination has caused. */
-  private List<Claimable> ownReleases(StreamId outgoing) {
+  private void addOwnReleases(StreamId outgoing, List<Claimable> found) throws IOException {
     Optional<AccountAddress> payer = chains.account(outgoing.source());
     if (payer.isEmpty()) {
-      return List.of();
+      return;
     }
-    List<Claimable> found = new ArrayList<>();
-    try {
-      List<Payout> payouts =
-          chains.allPayouts(
-              outgoing.source(),
-              Payout.Selection.from(outgoing.destination()),
-              why -> found.add(new Claimable.Unknown(why)));
-      for (Payout payout : payouts) {
-        if (payout.owner().equalsIgnoreCase(payer.get().text())) {
-          found.add(chains.releaseUnselected(payout));
-        }
+    List<Payout> payouts =
+        chains.allPayouts(
+            outgoing.source(),
+            Payout.Selection.from(outgoing.destination()),
+            why -> found.add(new Claimable.Unknown(why)));
+    for (Payout payout : payouts) {
+      if (payout.owner().equalsIgnoreCase(payer.get().text())) {
+        found.add(chains.releaseUnselected(payout));
       }
-    } catch (IOException e) {
-      found.add(
-          new Claimable.Unknown(
-              ("not all payouts on " + chains.file(outgoing.source()).label())
-                  + (" from " + chains.file(outgoing.destination()).label())
-                  + (" were checked: " + e.getMessage())));
     }
-    return List.copyOf(found);
   }
 
   /** A forged transfer has the index of a genuine one. */
@@ -166,36 +175,24 @@ public record Claimables(ClaimChains chains) {
   }
 
   /** Forged transfers are left out, because no holder is owed a refund for them. */
-  private List<Claimable> deferredCancellations(StreamId stream) {
-    List<Claimable> found = new ArrayList<>();
-    try {
-      Planner destination = chains.planner(stream.destination());
-      Set<Hash32> causes =
-          new HashSet<>(destination.deployment().outbox().deferredCancellations(stream.source()));
-      List<LoggedEntry> entries = new ArrayList<>();
-      if (!causes.isEmpty()) {
-        var _ =
-            chains
-                .log(stream)
-                .newest(
-                    Long.MAX_VALUE,
-                    sent -> causes.remove(sent.hash()) && entries.add(sent) && causes.isEmpty());
-      }
-      for (LoggedEntry entry : entries) {
-        Optional<TransferEntry> genuine =
-            chains.get(stream.source()).tokenBridge().transferIn(entry);
-        if (genuine.isPresent()) {
-          destination.outbox().sendCancellation(genuine.get()).ifPresent(found::add);
-        }
-      }
-    } catch (IOException e) {
-      found.add(
-          new Claimable.Unknown(
-              "not all deferred cancellations on "
-                  + chains.file(stream.destination()).label()
-                  + " were checked, so give your transfer's ID: "
-                  + e.getMessage()));
+  private void addDeferredCancellations(StreamId stream, List<Claimable> found) throws IOException {
+    Planner destination = chains.planner(stream.destination());
+    Set<Hash32> causes =
+        new HashSet<>(destination.deployment().outbox().deferredCancellations(stream.source()));
+    List<LoggedEntry> entries = new ArrayList<>();
+    if (!causes.isEmpty()) {
+      var _ =
+          chains
+              .log(stream)
+              .newest(
+                  Long.MAX_VALUE,
+                  sent -> causes.remove(sent.hash()) && entries.add(sent) && causes.isEmpty());
     }
-    return found;
+    for (LoggedEntry entry : entries) {
+      Optional<TransferEntry> genuine = chains.get(stream.source()).tokenBridge().transferIn(entry);
+      if (genuine.isPresent()) {
+        destination.outbox().sendCancellation(genuine.get()).ifPresent(found::add);
+      }
+    }
   }
 }
