@@ -3,6 +3,7 @@ package dev.mallard.chain.evm;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.evm.internal.probe.Besu;
 import dev.mallard.chain.evm.internal.probe.ChainProbe;
+import dev.mallard.chain.evm.internal.probe.EvmTrial;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
 import dev.mallard.chain.evm.internal.registry.QbftReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -83,6 +84,19 @@ public final class EvmNode {
     ChainProfile tagged = overrides.with(ProfileKey.FINALITY, "node");
     return new ChainProbe(new RpcEndpoint(http, new JsonRpcWire(), throttledMax, tagged), overrides)
         .run(Instant.now(), withRpcLimits);
+  }
+
+  /** Measures the gas that the chain charges for new state now. */
+  public StateGas stateGas() throws IOException {
+    return named(() -> EvmTrial.stateGas(endpoint));
+  }
+
+  /**
+   * Returns the higher of the gas for new state now and after the forks that this node has
+   * scheduled. A node without block overrides in {@code eth_call} does not show those forks.
+   */
+  public StateGas stateGasAhead() throws IOException {
+    return named(() -> EvmTrial.stateGasAhead(endpoint));
   }
 
   /** Returns a client that sends transactions through this node. */

@@ -15,7 +15,7 @@ public enum EvmVersion {
   SHANGHAI,
   /**
    * Cancun, which added {@code MCOPY} and transient storage. It also stands for all later hard
-   * forks, such as Prague and Osaka.
+   * forks, such as Prague, Osaka and Amsterdam.
    */
   CANCUN;
 

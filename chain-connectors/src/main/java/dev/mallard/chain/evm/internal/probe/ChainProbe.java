@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.JsonRpcWire;
@@ -48,9 +49,6 @@ public final class ChainProbe {
    */
   private static final long FIRST_FINALITY_BLOCKS_MAX = 1_024;
 
-  /** The cap on a transaction's gas limit since the Osaka hard fork (EIP-7825). */
-  private static final long OSAKA_TRANSACTION_GAS_MAX = 1 << 24;
-
   /**
    * Block timestamps above this value cannot be seconds. GoQuorum's Raft consensus uses
    * nanoseconds.
@@ -72,6 +70,7 @@ public final class ChainProbe {
   private final List<String> problems = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private ChainProfile profile;
+  private boolean isAmsterdam;
 
   /**
    * Creates a probe.
@@ -222,7 +221,15 @@ public final class ChainProbe {
   private EvmVersion detectEvmVersion() throws EndpointFaultException {
     Optional<EvmVersion> version = EvmTrial.version(endpoint);
     if (version.isPresent()) {
-      detect(ProfileKey.EVM_VERSION, version.get(), "its opcodes are supported");
+      isAmsterdam = version.get() == EvmVersion.CANCUN && EvmTrial.isAmsterdam(endpoint);
+      detect(
+          ProfileKey.EVM_VERSION,
+          version.get(),
+          isAmsterdam
+              ? "the chain runs Amsterdam, and a new storage slot costs "
+                  + EvmTrial.stateGas(endpoint).slot()
+                  + " gas"
+              : "its opcodes are supported");
       if (profile.evmVersion().compareTo(version.get()) > 0) {
         problems.add(
             "evm-version is "
@@ -258,10 +265,11 @@ public final class ChainProbe {
         limit = sonicLimit.get();
         basis = "Sonic's event gas limit, from eth_getRules";
       }
-    } else if (limit > OSAKA_TRANSACTION_GAS_MAX
+    } else if (limit > StateGas.EXECUTION_GAS_MAX
         && version == EvmVersion.CANCUN
+        && !isAmsterdam
         && EvmTrial.isOsaka(endpoint)) {
-      limit = OSAKA_TRANSACTION_GAS_MAX;
+      limit = StateGas.EXECUTION_GAS_MAX;
       basis = "Osaka's cap, EIP-7825";
     }
     if (sonicLimit.isEmpty()

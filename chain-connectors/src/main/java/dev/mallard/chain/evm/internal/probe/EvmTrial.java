@@ -1,12 +1,15 @@
 package dev.mallard.chain.evm.internal.probe;
 
 import dev.mallard.chain.evm.EvmVersion;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,18 +19,27 @@ import java.util.Optional;
  * needs no deployed contract and costs nothing.
  */
 public final class EvmTrial {
-  /** Bytecode that returns the word on top of the stack. */
-  private static final String RETURN_TOP = "60005260206000f3";
-
   private static final String PUSH_ONE = "6001";
   private static final String GAS = "5a";
-  private static final long TRIAL_GAS = 100_000;
 
-  /**
-   * An upper bound on the gas spent before the first opcode: 53,000 for a contract creation, plus
-   * the cost of its bytes.
-   */
-  private static final long INTRINSIC_GAS_MAX = 54_000;
+  /** Enough for any trial. The chain charges for its result as for a new contract's code. */
+  private static final long TRIAL_GAS = 2_000_000;
+
+  /** An upper bound on the gas spent before the first opcode, apart from the new account. */
+  private static final long INTRINSIC_GAS_MAX = 22_000;
+
+  private static final int SAMPLE_CODE_BYTES = 100;
+
+  /** Returns the gas of writing a new slot, and of creating a contract without and with code. */
+  private static final String STATE_TRIAL =
+      measure("6001600055") + measureCreation(0) + measureCreation(SAMPLE_CODE_BYTES);
+
+  // The gas of the other opcodes in those measurements.
+  private static final long SLOT_OVERHEAD = 8;
+  private static final long CREATION_OVERHEAD = 21;
+
+  /** Block overrides with a time, in the year 2106, at which every scheduled fork is active. */
+  private static final Map<String, String> AFTER_ALL_FORKS = Map.of("time", "0xffffffff");
 
   private static final int WORD_BYTES = 32;
 
@@ -66,29 +78,111 @@ public final class EvmTrial {
     return runs(endpoint, PUSH_ONE + "1e");
   }
 
-  /** Returns whether the endpoint gives an {@code eth_call} less than the requested gas. */
+  /**
+   * Returns whether the chain runs the Amsterdam hard fork, which lifts Osaka's cap (EIP-8037).
+   * Amsterdam is recognized by its opcode SLOTNUM.
+   */
+  static boolean isAmsterdam(RpcEndpoint endpoint) throws EndpointFaultException {
+    return runs(endpoint, "4b");
+  }
+
+  /**
+   * Measures the chain's current gas for new state. No cost is below {@link StateGas#PRAGUE}, which
+   * is also the result if the endpoint does not run creation code.
+   */
+  public static StateGas stateGas(RpcEndpoint endpoint) throws EndpointFaultException {
+    return stateGas(endpoint, List.of());
+  }
+
+  /**
+   * Like {@link #stateGas}, but includes the forks that the chain node has scheduled, if it
+   * supports block overrides.
+   */
+  public static StateGas stateGasAhead(RpcEndpoint endpoint) throws EndpointFaultException {
+    return stateGas(endpoint).max(stateGas(endpoint, List.of(Map.of(), AFTER_ALL_FORKS)));
+  }
+
+  private static StateGas stateGas(RpcEndpoint endpoint, List<Object> overrides)
+      throws EndpointFaultException {
+    return run(endpoint, STATE_TRIAL, 3, TRIAL_GAS, overrides)
+        .map(gas ->
+            new StateGas(
+                    gas[0] - SLOT_OVERHEAD,
+                    gas[1] - CREATION_OVERHEAD,
+                    (gas[2] - gas[1]) / SAMPLE_CODE_BYTES)
+                .max(StateGas.PRAGUE))
+        .orElse(StateGas.PRAGUE);
+  }
+
+  /** Returns bytecode that runs the opcodes, and pushes the gas that they have used. */
+  private static String measure(String opcodes) {
+    return GAS + opcodes + GAS + "9003"; // SWAP1, SUB
+  }
+
+  /** Returns bytecode that pushes the gas of creating a contract with this many bytes of code. */
+  private static String measureCreation(int codeBytes) {
+    String creationCode = push(codeBytes) + "6000f3";
+    return "64" + creationCode + "600052" + measure("6005601b6000f050");
+  }
+
+  private static String push(int value) {
+    return "60" + HexFormat.of().toHexDigits((byte) value);
+  }
+
+  /**
+   * Returns whether the endpoint gives an {@code eth_call} less than the requested gas. A cap on a
+   * reservoir is not detected, because no opcode shows the reservoir.
+   */
   public static boolean isGasCapped(RpcEndpoint endpoint, long gas) throws EndpointFaultException {
-    Optional<BigInteger> left = run(endpoint, GAS, gas);
-    return left.isPresent()
-        ? left.get().longValue() < gas - INTRINSIC_GAS_MAX
-        : isPossible(endpoint);
+    Optional<long[]> left = run(endpoint, GAS, 1, gas, List.of());
+    if (left.isEmpty()) {
+      return isPossible(endpoint);
+    }
+    long visible = isAmsterdam(endpoint) ? Math.min(gas, StateGas.EXECUTION_GAS_MAX) : gas;
+    return left.get()[0] < visible - INTRINSIC_GAS_MAX - stateGas(endpoint).account();
   }
 
   private static boolean runs(RpcEndpoint endpoint, String opcodes) throws EndpointFaultException {
-    return run(endpoint, opcodes + PUSH_ONE, TRIAL_GAS).equals(Optional.of(BigInteger.ONE));
+    return run(endpoint, opcodes + PUSH_ONE, 1, TRIAL_GAS, List.of())
+        .filter(words -> words[0] == 1)
+        .isPresent();
   }
 
-  private static Optional<BigInteger> run(RpcEndpoint endpoint, String opcodes, long gas)
+  /**
+   * Runs opcodes, and returns the top {@code count} words of the stack in the order in which they
+   * were pushed. The result is empty if the call fails, or a word exceeds its gas.
+   *
+   * @param overrides the parameters of {@code eth_call} that follow the block
+   */
+  private static Optional<long[]> run(
+      RpcEndpoint endpoint, String opcodes, int count, long gas, List<Object> overrides)
       throws EndpointFaultException {
-    Map<String, String> creation =
-        Map.of("data", "0x" + opcodes + RETURN_TOP, "gas", RpcCall.quantity(gas));
+    StringBuilder code = new StringBuilder("0x").append(opcodes);
+    for (int word = count - 1; word >= 0; word--) {
+      code.append(push(word * WORD_BYTES)).append("52"); // MSTORE
+    }
+    code.append(push(count * WORD_BYTES)).append("6000f3"); // RETURN
+    List<Object> params = new ArrayList<>();
+    params.add(Map.of("data", code.toString(), "gas", RpcCall.quantity(gas)));
+    params.add("latest");
+    params.addAll(overrides);
     RpcResponse response =
-        RpcRetry.run(() ->
-            RpcRetry.sendOptional(endpoint, new RpcCall("eth_call", List.of(creation, "latest"))));
+        RpcRetry.run(() -> RpcRetry.sendOptional(endpoint, new RpcCall("eth_call", params)));
     if (response instanceof RpcResponse.Failure) {
       return Optional.empty();
     }
-    byte[] word = response.object("the result of a call").asData();
-    return word.length == WORD_BYTES ? Optional.of(new BigInteger(1, word)) : Optional.empty();
+    byte[] result = response.object("the result of a call").asData();
+    if (result.length != count * WORD_BYTES) {
+      return Optional.empty();
+    }
+    long[] words = new long[count];
+    for (int word = 0; word < count; word++) {
+      BigInteger value = new BigInteger(1, result, word * WORD_BYTES, WORD_BYTES);
+      if (value.compareTo(BigInteger.valueOf(gas)) > 0) {
+        return Optional.empty();
+      }
+      words[word] = value.longValue();
+    }
+    return Optional.of(words);
   }
 }

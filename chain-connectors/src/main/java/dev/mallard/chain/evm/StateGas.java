@@ -1,0 +1,35 @@
+package dev.mallard.chain.evm;
+
+/**
+ * The gas that an EVM chain charges for new state. A hard fork can change it: Amsterdam multiplies
+ * it by five or more (EIP-8037).
+ *
+ * @param slot the gas of writing to an empty storage slot that the transaction has not read
+ * @param account the gas of creating a contract without code, which is more than a payment to a new
+ *     account adds
+ * @param codeByte the gas of each byte of a new contract's code
+ */
+public record StateGas(long slot, long account, long codeByte) {
+  /** The costs from Berlin to Osaka, for which the contracts' own gas constants were chosen. */
+  public static final StateGas PRAGUE = new StateGas(22_100, 32_000, 200);
+
+  /**
+   * The most gas that a transaction can spend on execution since Osaka (EIP-7825). Amsterdam allows
+   * a higher gas limit. The excess is a reservoir for new state, which all inner calls share
+   * regardless of their own gas limits.
+   */
+  public static final long EXECUTION_GAS_MAX = 1 << 24;
+
+  /** Returns the higher of each cost. */
+  public StateGas max(StateGas other) {
+    return new StateGas(
+        Math.max(slot, other.slot),
+        Math.max(account, other.account),
+        Math.max(codeByte, other.codeByte));
+  }
+
+  /** Returns whether any cost is higher than in {@link #PRAGUE}. */
+  public boolean isRepriced() {
+    return !max(PRAGUE).equals(PRAGUE);
+  }
+}
