@@ -4,6 +4,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -25,6 +26,9 @@ final class EthGenesis {
           "berlin",
           "london");
 
+  /** The gas limit of an Ethereum block. */
+  static final long BLOCK_GAS = 60_000_000;
+
   private static final int ACCOUNTS = 20;
   private static final BigInteger WEI_EACH = BigInteger.TEN.pow(24);
 
@@ -34,6 +38,22 @@ final class EthGenesis {
   static String json(RsmId id) {
     ObjectNode genesis = shanghai(id).put("difficulty", "0");
     genesis.withObject("/config").put("terminalTotalDifficulty", 0);
+    return genesis.toPrettyString();
+  }
+
+  /**
+   * Returns a genesis file for geth with all forks up to Osaka, in which the test accounts are
+   * funded.
+   *
+   * @param development the genesis of {@code geth --dev}, which has the forks' system contracts
+   */
+  static String osaka(RsmId id, String development) {
+    JsonNode template = JsonMapper.shared().readTree(development);
+    ObjectNode genesis = shanghai(id).put("difficulty", "0").put("gasLimit", "" + BLOCK_GAS);
+    genesis.withObject("/alloc").setAll(template.withObject("/alloc"));
+    ObjectNode config = genesis.withObject("/config").put("terminalTotalDifficulty", 0);
+    List.of("cancun", "prague", "osaka").forEach(fork -> config.put(fork + "Time", 0));
+    config.set("blobSchedule", template.at("/config/blobSchedule"));
     return genesis.toPrettyString();
   }
 
