@@ -291,7 +291,10 @@ public final class ChainKey {
           problems.add(stuck.get() + ", which a pause would have to outbid");
           break; // Another endpoint may not show it, although the block producers hold it.
         }
-        requireFunds(plan, furtherGas);
+        // The plan runs at an unknown later time, so today's estimate would be too low before a
+        // fork.
+        long usual = plan.steps().stream().mapToLong(Step::cost).sum();
+        requireFunds(plan.payer(), plan.payer().reserve(usual + furtherGas));
         return;
       } catch (IOException refused) {
         problems.add(String.valueOf(refused.getMessage()));
@@ -300,13 +303,9 @@ public final class ChainKey {
     throw new IOException(String.join("; ", problems));
   }
 
-  /** Fails unless the payer can afford a plan, and some further gas. */
-  static void requireFunds(Plan plan, long furtherGas) throws IOException {
-    long cost = plan.steps().stream().mapToLong(Step::cost).sum() + furtherGas;
-    Plan.Estimate estimate =
-        furtherGas == 0
-            ? plan.estimate()
-            : plan.payer().estimate(BigInteger.valueOf(cost), BigInteger.ZERO);
+  /** Fails unless the payer can afford a cost, in the unit of {@link Plan#cost}. */
+  static void requireFunds(Plan.Payer payer, long cost) throws IOException {
+    Plan.Estimate estimate = payer.estimate(BigInteger.valueOf(cost), BigInteger.ZERO);
     if (estimate.balance().compareTo(estimate.cost()) < 0) {
       throw new IOException(
           "account "

@@ -1,7 +1,6 @@
 package dev.mallard.watch.key;
 
 import dev.mallard.bridge.family.model.Plan;
-import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
@@ -25,6 +24,8 @@ public record RouteKey(
     StuckNonceCheck nonces,
     KeyRoles roles)
     implements RouteSigner {
+
+  // These figures are for Prague's costs, and Plan.Payer.reserve converts them.
 
   /** The gas that a guardian's confirmations leave unspent, for several pauses. */
   private static final long PAUSE_RESERVE_GAS = 1_000_000;
@@ -66,8 +67,9 @@ public record RouteKey(
 
   /** Fails if this pause and those ahead of it would spend what the TokenBridge's may need. */
   private static void requireReserve(Plan plan, long pausesAhead) throws IOException {
-    long gas = plan.steps().stream().mapToLong(Step::cost).sum();
-    ChainKey.requireFunds(plan, TOKEN_BRIDGE_RESERVE_GAS + pausesAhead * gas);
+    ChainKey.requireFunds(
+        plan.payer(),
+        (pausesAhead + 1) * plan.cost() + plan.payer().reserve(TOKEN_BRIDGE_RESERVE_GAS));
   }
 
   @Override
@@ -76,7 +78,7 @@ public record RouteKey(
         endpoint,
         planner -> {
           Plan plan = planner.confirmPayouts(route, source, genuine);
-          ChainKey.requireFunds(plan, reserve());
+          ChainKey.requireFunds(plan.payer(), plan.cost() + plan.payer().reserve(reserve()));
           return plan;
         });
   }

@@ -29,11 +29,6 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * that the claim refers to ([DLV-6]). An instance is used once.
  */
 final class Claim {
-  /**
-   * The gas estimate for settling a claim. A call that refunds a transfer must have {@code
-   * Inbox.RETRY_GAS} available, although it normally spends far less.
-   */
-  private static final long GAS = 2_300_000;
 
   private final WritableChain deployment;
   private final BigInteger remote;
@@ -73,13 +68,13 @@ final class Claim {
     }
     // Only a transfer's refund runs untrusted code.
     boolean paysRefund = !isForRefund && !sent.entry().has(OutboxEntry.SYSTEM);
-    Step.Task settle = () -> settle(paysRefund ? gas : RefundGas.UNLIMITED);
-    long cost =
-        gas == RefundGas.UNLIMITED
-            ? deployment.wallet().plannedGas(deployment.inbox(), call(), GAS)
-            : GAS;
+    RefundGas limit = paysRefund ? gas : RefundGas.UNLIMITED;
+    Step.Task settle = () -> settle(limit);
+    Step.Cost cost =
+        () -> limit.cost(deployment.wallet(), deployment.inbox(), call(), sent.id()).estimate();
     Step settling =
-        new Step(description(), cost, this::isClosed, settle.unlessPreempted(this::isClosed));
+        new Step(
+            description(), this::isClosed, settle.costing(cost).unlessPreempted(this::isClosed));
     List<Step> steps = List.of(new EntryProof(deployment, sent).step(), settling);
     return new Claimable.Due(deployment.plan(steps), () -> nextSteps);
   }

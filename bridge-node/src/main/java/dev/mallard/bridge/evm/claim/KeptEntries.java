@@ -43,8 +43,6 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * and responses that the sending contract failed to handle.
  */
 public record KeptEntries(WritableChain deployment) {
-  /** The gas estimate includes {@code Inbox.RETRY_GAS}, which must be available. */
-  private static final long GAS = 2_300_000;
 
   /** Returns the retry of an incoming message, or of the response to an outgoing one, if kept. */
   public Optional<Retry> find(MessageId id, EntryLog incoming) throws IOException {
@@ -276,11 +274,9 @@ public record KeptEntries(WritableChain deployment) {
     var call =
         deployment.inbox().retry(number(kept.stream().source()), InboxCalls.entry(kept.entry()));
     Optional<String> obstacle = obstacle(kept, wallet, call);
-    long cost =
-        obstacle.isEmpty() && gas == RefundGas.UNLIMITED
-            ? wallet.plannedGas(deployment.inbox(), call, GAS)
-            : GAS;
-    Step step = new Step("retry " + name, cost, () -> !isKept(kept), () -> sender.send(call));
+    Step.Task send = () -> sender.send(call);
+    Step.Cost cost = gas.cost(wallet, deployment.inbox(), call, kept.id());
+    Step step = new Step("retry " + name, () -> !isKept(kept), send.costing(cost));
     return new Retry(name, obstacle, wallet.plan(List.of(step)));
   }
 

@@ -60,9 +60,6 @@ import org.web3j.utils.Numeric;
 public final class ChainClient implements AutoCloseable {
   private static final Duration RECEIPT_TIMEOUT = Duration.ofMinutes(3);
 
-  /** The gas of a plain transfer on Ethereum. */
-  public static final long TRANSFER_GAS = 21_000;
-
   private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(3);
   private static final int THIRD_PARTY_BYTES_MAX = 1 << 20;
 
@@ -334,17 +331,9 @@ public final class ChainClient implements AutoCloseable {
     return response.getAmountUsed().longValueExact();
   }
 
-  /**
-   * Estimates the gas of sending native tokens to an account. It exceeds {@link #TRANSFER_GAS} on a
-   * rollup that charges a transaction's bytes as gas.
-   */
-  public long transferGas(String to) throws IOException {
-    Transaction empty = new Transaction(ZERO_ADDRESS, null, null, null, to, null, null);
-    EthEstimateGas response = web3j.ethEstimateGas(empty).send();
-    // Some clients refuse to estimate for an account without funds.
-    return response.hasError()
-        ? TRANSFER_GAS
-        : Math.max(TRANSFER_GAS, response.getAmountUsed().longValueExact());
+  /** Converts a call's gas at Prague's costs to this chain's. See {@link GasEstimates#reprice}. */
+  public long reprice(long pragueGas) throws IOException {
+    return GasEstimates.reprice(pragueGas, node.stateGas());
   }
 
   /** Returns the maximum fee that a transaction would currently offer, in wei per unit of gas. */

@@ -173,29 +173,20 @@ public final class Wallet implements TransactionPort.Payer {
    * #send}.
    */
   public Step.Task transaction(Contract to, BigInteger wei, RemoteFunctionCall<?> call) {
-    if (!isSafe()) {
-      return () -> send(to, wei, call);
-    }
-    return () ->
-        Runner.export(
-            new EvmTransactions(this, chain),
-            template(chain, to.getContractAddress(), wei, call.encodeFunctionCall()));
+    String address = to.getContractAddress();
+    String data = call.encodeFunctionCall();
+    Step.Task task =
+        isSafe() ? () -> export(template(chain, address, wei, data)) : () -> send(to, wei, call);
+    return task.costing(gas().call(address, wei, data));
   }
 
-  /** Returns the chain's estimate of the gas that this account's call needs now. */
-  private long gasNeeded(Contract to, RemoteFunctionCall<?> call) throws IOException {
-    return chain.gasNeeded(
-        this, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+  private void export(TransactionTemplate call) throws IOException {
+    Runner.export(new EvmTransactions(this, chain), call);
   }
 
-  /** Returns the usual gas of a call for a plan, or the chain's estimate if that is higher. */
-  public long plannedGas(Contract to, RemoteFunctionCall<?> call, long usual) {
-    try {
-      return Math.max(usual, gasNeeded(to, call));
-    } catch (IOException unknown) {
-      // The call may be pending already, or need an earlier step. Its own step reports a failure.
-      return usual;
-    }
+  /** Returns the costs for {@link Step.Task#costing}. This wallet's own tasks already have one. */
+  public GasEstimates gas() {
+    return new GasEstimates(this);
   }
 
   /**
@@ -215,11 +206,11 @@ public final class Wallet implements TransactionPort.Payer {
    * {@link Step.SkippedException} if the call's estimate exceeds the bound.
    */
   public Step.Task boundedTransaction(Contract to, RemoteFunctionCall<?> call, GasBound bound) {
-    if (isSafe()) {
-      return () ->
-          Runner.export(new EvmTransactions(this, chain), boundedTemplate(to, call, bound));
-    }
-    return () -> sendBounded(to, call, bound);
+    Step.Task task =
+        isSafe()
+            ? () -> export(boundedTemplate(to, call, bound))
+            : () -> sendBounded(to, call, bound);
+    return task.costing(gas().bounded(to, call, bound));
   }
 
   /**
@@ -240,7 +231,8 @@ public final class Wallet implements TransactionPort.Payer {
 
   private TransactionTemplate boundedTemplate(
       Contract to, RemoteFunctionCall<?> call, GasBound bound) throws IOException {
-    long needed = gasNeeded(to, call);
+    long needed =
+        chain.gasNeeded(this, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
     if (needed > bound.gasMax()) {
       throw new Step.SkippedException(bound.exceeded());
     }
@@ -248,7 +240,7 @@ public final class Wallet implements TransactionPort.Payer {
         to.getContractAddress(),
         BigInteger.ZERO,
         call.encodeFunctionCall(),
-        withMargin(chain, needed));
+        GasEstimates.withMargin(chain, needed));
   }
 
   /**
@@ -278,7 +270,7 @@ public final class Wallet implements TransactionPort.Payer {
             awaitEffect(receipt.get().getTransactionHash(), isDone);
           }
         };
-    return task.unlessPreempted(isDone);
+    return task.costing(gas().call(to, call)).unlessPreempted(isDone);
   }
 
   /** Waits for the state to follow a receipt, because an endpoint can lag or a reorg intervene. */
@@ -303,16 +295,7 @@ public final class Wallet implements TransactionPort.Payer {
       requireCanDeploy();
     }
     return new TransactionTemplate(
-        to, wei, data, withMargin(via, via.gasNeeded(this, to, wei, data)));
-  }
-
-  /**
-   * Returns the estimated gas plus a margin of 25 %, because the state may change before the
-   * transaction is mined. The margin is reduced if the total would exceed the chain's transaction
-   * gas limit.
-   */
-  private static long withMargin(ChainClient via, long gas) throws IOException {
-    return Math.max(gas, Math.min(gas / 4 * 5, via.transactions().gasMax()));
+        to, wei, data, GasEstimates.withMargin(via, via.gasNeeded(this, to, wei, data)));
   }
 
   /**
@@ -324,10 +307,9 @@ public final class Wallet implements TransactionPort.Payer {
         step.isDone(),
         () -> {
           if (isSafe() && !isEarlierDone.holds()) {
-            Runner.export(
-                new EvmTransactions(this, chain),
+            export(
                 new TransactionTemplate(
-                    to.getContractAddress(), BigInteger.ZERO, data, step.cost()));
+                    to.getContractAddress(), BigInteger.ZERO, data, cost(step)));
           } else {
             step.task().execute();
           }
@@ -342,11 +324,12 @@ public final class Wallet implements TransactionPort.Payer {
   public Step topUp(BridgeAddress funded, BigInteger target, String recipient) throws IOException {
     String account = funded.toHex();
     BigInteger missing = target.subtract(chain.balance(account)).max(BigInteger.ZERO);
+    Step.Task fund = () -> fund(account, target, missing);
     return new Step(
         "send " + chain.currency().exact(missing) + " to " + recipient,
-        chain.transferGas(account),
+        0,
         () -> chain.balance(account).compareTo(target) >= 0,
-        () -> fund(account, target, missing),
+        fund.costing(gas().transfer(account, missing)),
         missing,
         List.of(),
         "");
@@ -362,7 +345,7 @@ public final class Wallet implements TransactionPort.Payer {
       return;
     }
     if (isSafe()) {
-      Runner.export(new EvmTransactions(this, chain), template(chain, account, missing, "0x"));
+      export(template(chain, account, missing, "0x"));
       return;
     }
     Step.Check hasRisen = () -> chain.balance(account).compareTo(before) > 0;
@@ -407,6 +390,16 @@ public final class Wallet implements TransactionPort.Payer {
    */
   public Plan plan(List<Step> steps) {
     return new Plan(this, BigInteger.ZERO, steps);
+  }
+
+  @Override
+  public long cost(Step step) throws IOException {
+    return gas().of(step);
+  }
+
+  @Override
+  public long reserve(long usualCost) throws IOException {
+    return usualCost == 0 ? 0 : GasEstimates.reprice(usualCost, chain.node().stateGasAhead());
   }
 
   /**

@@ -6,6 +6,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.isNonZero;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Creation;
+import dev.mallard.bridge.evm.client.GasEstimates;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.stake.CosmosSource;
@@ -166,12 +167,10 @@ public record ContractDeployment(
     List<Step> steps = new ArrayList<>();
     steps.addAll(
         List.of(
-            deploy("Outbox", 4_600_000, file.outbox(), Outbox.BINARY, List.of(guardianAddress)),
-            deploy(
-                "Inbox", 5_300_000, file.inbox(), Inbox.BINARY, List.of(outbox, guardianAddress)),
+            deploy("Outbox", file.outbox(), Outbox.BINARY, List.of(guardianAddress)),
+            deploy("Inbox", file.inbox(), Inbox.BINARY, List.of(outbox, guardianAddress)),
             deploy(
                 "StakeRegistry",
-                5_500_000,
                 file.registry(),
                 StakeRegistry.BINARY,
                 List.of(
@@ -185,7 +184,6 @@ public record ContractDeployment(
                     new Uint64(rules.evidencePeriod().toSeconds()))),
             deploy(
                 "TokenBridge",
-                5_800_000,
                 file.bridge(),
                 TokenBridge.BINARY,
                 List.of(outbox, inbox, guardianAddress))));
@@ -200,7 +198,6 @@ public record ContractDeployment(
     steps.add(
         new Step(
             "register the Inbox and the StakeRegistry with the Outbox",
-            90_000,
             () ->
                 deployment.isDeployed(deployment.outbox())
                     && isNonZero(callView(deployment.outbox().inbox())),
@@ -265,7 +262,6 @@ public record ContractDeployment(
       String description, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {
     return new Step(
         description,
-        80_000,
         () -> deployment.isDeployed(to) && isSet.holds(),
         deployment.transaction(to, call));
   }
@@ -293,16 +289,13 @@ public record ContractDeployment(
   }
 
   @SuppressWarnings("rawtypes") // web3j's encoder takes a list of raw Type.
-  private Step deploy(
-      String name, long gas, BridgeAddress address, String binary, List<Type> arguments) {
-    return deploy(new Creation(name, binary, gas, registry -> arguments), address);
+  private Step deploy(String name, BridgeAddress address, String binary, List<Type> arguments) {
+    return deploy(new Creation(name, binary, registry -> arguments), address);
   }
 
   private Step deploy(Creation contract, BridgeAddress address) {
-    return new Step(
-        "deploy the " + contract.name(),
-        contract.gas(),
-        () -> deployment.chain().hasCode(address.toHex()),
+    Address registry = new Address(deployment.file().registry().toHex());
+    Step.Task create =
         () -> {
           if (!deployment.wallet().contractAt(deployment.wallet().nonce()).equals(address)) {
             // A run with other arguments, or without a record, may have left it pending.
@@ -312,11 +305,19 @@ public record ContractDeployment(
             }
             throw wrongAccountError();
           }
-          Address registry = new Address(deployment.file().registry().toHex());
           deployment
               .chain()
               .deploy(deployment.wallet(), contract.binary(), contract.arguments().apply(registry));
-        });
+        };
+    GasEstimates gas = deployment.wallet().gas();
+    Step.Cost cost =
+        () ->
+            gas.deployment(contract.name(), contract.binary(), contract.arguments().apply(registry))
+                .estimate();
+    return new Step(
+        "deploy the " + contract.name(),
+        () -> deployment.chain().hasCode(address.toHex()),
+        create.costing(cost));
   }
 
   private IOException wrongAccountError() {

@@ -87,8 +87,7 @@ public final class EvmNetwork implements Network {
     List<Step> steps = new ArrayList<>();
     for (String to : recipients) {
       BridgeAddress recipient = Eip55.parse(to);
-      boolean isContract = chain.isContract(recipient.toHex());
-      if (isContract
+      if (chain.isContract(recipient.toHex())
           && new SafeContract(chain, recipient.toHex()).ownersAt(chain.latestBlock()).isEmpty()) {
         throw new IOException(
             to
@@ -96,12 +95,11 @@ public final class EvmNetwork implements Network {
                 + id().label()
                 + ", where the tokens may be lost: use a wallet for it");
       }
+      Step.Task pay = () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount));
       steps.add(
           new Step(
                   "send " + chain.currency().exact(amount) + " to " + to + " on " + id().label(),
-                  chain.transferGas(recipient.toHex())
-                      + (isContract ? ChainClient.TRANSFER_GAS : 0),
-                  () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount)))
+                  pay.costing(wallet.gas().transfer(recipient.toHex(), amount)))
               .paying(amount + " " + recipient.toHex()));
     }
     return new Plan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);

@@ -19,9 +19,6 @@ import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** Plans the transactions of a route's guardian and verifier, for its link with one chain. */
 public final class RouteGuard {
-  private static final long PAUSE_GAS = 60_000;
-  private static final long CONFIRMATION_GAS = 40_000;
-  private static final long GAS_PER_PAYOUT = 15_000;
 
   private final WritableChain chain;
   private final TokenRoute route;
@@ -39,7 +36,6 @@ public final class RouteGuard {
     Step.Check isPaused = () -> callView(route.isPaused(other));
     return plan(
         "pause route " + route.getContractAddress() + " for " + chainLabel(remote),
-        PAUSE_GAS,
         route.setPaused(other, true),
         isPaused);
   }
@@ -50,7 +46,6 @@ public final class RouteGuard {
     return plan(
         ("confirm payouts " + open.stream().map(HeldPayout::id).toList())
             + (" of route " + route.getContractAddress()),
-        CONFIRMATION_GAS + GAS_PER_PAYOUT * open.size(),
         route.confirm(
             open.stream().map(payout -> BigInteger.valueOf(payout.id())).toList(),
             open.stream().map(payout -> payout.cause().toBytes()).toList()),
@@ -70,10 +65,10 @@ public final class RouteGuard {
     return open;
   }
 
-  private Plan plan(String description, long gas, RemoteFunctionCall<?> call, Step.Check isDone)
+  private Plan plan(String description, RemoteFunctionCall<?> call, Step.Check isDone)
       throws IOException {
     Step.Task task =
         chain.wallet().confirmedTransaction(route, call, Contention.REPEATABLE, isDone);
-    return chain.plan(List.of(new Step(description, gas, isDone, task))).remaining();
+    return chain.plan(List.of(new Step(description, isDone, task))).remaining();
   }
 }

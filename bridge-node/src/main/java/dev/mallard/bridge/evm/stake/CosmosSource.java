@@ -116,8 +116,7 @@ public record CosmosSource(ChainClient chain) implements Source {
 
   @Override
   public Optional<Creation> adapter() {
-    return Optional.of(
-        new Creation("CosmosStaking", CosmosStaking.BINARY, 250_000, registry -> List.of()));
+    return Optional.of(new Creation("CosmosStaking", CosmosStaking.BINARY, registry -> List.of()));
   }
 
   @Override

@@ -99,7 +99,6 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
         new Creation(
             "QbftContractStake",
             QbftContractStake.BINARY,
-            1_100_000,
             registry -> List.of(registry, new Address(contract.toHex()))));
   }
 

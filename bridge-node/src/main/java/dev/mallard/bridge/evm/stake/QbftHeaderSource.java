@@ -53,7 +53,6 @@ record QbftHeaderSource(ChainClient chain) implements Source {
         new Creation(
             "QbftHeaderStake",
             QbftHeaderStake.BINARY,
-            2_300_000,
             registry ->
                 List.of(
                     registry,

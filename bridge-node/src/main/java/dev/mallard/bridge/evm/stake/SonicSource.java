@@ -95,6 +95,6 @@ record SonicSource(ChainClient chain) implements Source {
 
   @Override
   public Optional<Creation> adapter() {
-    return Optional.of(new Creation("SonicStake", SonicStake.BINARY, 1_100_000, List::of));
+    return Optional.of(new Creation("SonicStake", SonicStake.BINARY, List::of));
   }
 }

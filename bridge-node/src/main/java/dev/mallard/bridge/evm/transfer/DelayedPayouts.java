@@ -41,17 +41,17 @@ import org.web3j.protocol.core.methods.response.Log;
  */
 public final class DelayedPayouts {
   /**
-   * The gas estimate for releasing a payout. It exceeds {@code TokenBridge.RELEASE_GAS}, the least
-   * gas that the contract demands of a caller other than the recipient.
+   * The gas of a release that cannot be simulated yet. It exceeds {@code TokenBridge.RELEASE_GAS},
+   * the least gas that the contract demands of a caller other than the recipient.
    */
   private static final long GAS = 250_000;
 
   /**
    * The most gas that releasing a payout may need, unless the user asks for that payout by its
    * number. A release can run the recipient's code at the user's expense, so the cost must be
-   * bounded.
+   * bounded. The figure is for Prague's costs.
    */
-  private static final BigInteger UNSELECTED_GAS_MAX = BigInteger.valueOf(1_000_000);
+  private static final long UNSELECTED_GAS_MAX = 1_000_000;
 
   private static final String REFUND_DELAYED = EventEncoder.encode(TokenRoute.REFUNDDELAYED_EVENT);
 
@@ -201,15 +201,16 @@ public final class DelayedPayouts {
       return Optional.empty();
     }
     String data = call(payout, Optional.empty()).encodeFunctionCall();
+    GasBound bound = boundOf(payout);
     return deployment
         .chain()
-        .revertReason(payer, bridge.getContractAddress(), data, UNSELECTED_GAS_MAX)
-        .map(_ -> boundOf(payout).exceeded());
+        .revertReason(payer, bridge.getContractAddress(), data, BigInteger.valueOf(bound.gasMax()))
+        .map(_ -> bound.exceeded());
   }
 
-  private static GasBound boundOf(Payout payout) {
+  private GasBound boundOf(Payout payout) throws IOException {
     return new GasBound(
-        UNSELECTED_GAS_MAX.longValueExact(),
+        deployment.chain().reprice(UNSELECTED_GAS_MAX),
         "mallard release " + payout.name() + " --at " + payout.chain());
   }
 
@@ -277,7 +278,7 @@ public final class DelayedPayouts {
                   + to.map(BridgeAddress::toHex).orElse(payout.owner())
                   + ": "
                   + Erc20Metadata.describe(deployment, payout.token(), payout.amount()),
-              isSelected ? payer.plannedGas(bridge, call(payout, to), GAS) : GAS,
+              GAS,
               () -> isReleasedOrCancelled(payout),
               task.unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
     }

@@ -28,7 +28,20 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
 
   /** The account that pays for a plan. */
   public interface Payer {
-    /** Prices the sum of the steps' {@link Step#cost}, and reads the account's balance. */
+    /** Returns what a step costs on the payer's chain now, in the family's unit. */
+    default long cost(Step step) throws IOException {
+      return step.cost();
+    }
+
+    /**
+     * Converts a usual cost, as in {@link Step#cost}, into the cost to set aside for a later time,
+     * when the chain's scheduled forks may be active.
+     */
+    default long reserve(long usualCost) throws IOException {
+      return usualCost;
+    }
+
+    /** Prices a {@link Plan#cost}, and reads the account's balance. */
     Estimate estimate(BigInteger cost, BigInteger sent) throws IOException;
 
     /** Sets the receiver of progress lines during long waits. */
@@ -106,13 +119,23 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
     return steps.stream().flatMap(step -> step.permanentEffects().stream()).distinct().toList();
   }
 
-  /** Estimates the cost of all steps, and reads the payer's balance. */
+  /**
+   * Estimates the cost of all steps, in the family's unit.
+   *
+   * @throws Refusal if a step can never run on the chain
+   */
+  public long cost() throws IOException {
+    long total = 0;
+    for (Step step : steps) {
+      total += payer.cost(step);
+    }
+    return total;
+  }
+
+  /** Prices {@link #cost}, and reads the payer's balance. */
   public Estimate estimate() throws IOException {
     return payer.estimate(
-        steps.stream()
-            .map(step -> BigInteger.valueOf(step.cost()))
-            .reduce(BigInteger.ZERO, BigInteger::add),
-        steps.stream().map(Step::sent).reduce(value, BigInteger::add));
+        BigInteger.valueOf(cost()), steps.stream().map(Step::sent).reduce(value, BigInteger::add));
   }
 
   /** Executes the steps in order, without reporting progress. */

@@ -4,13 +4,16 @@ import dev.mallard.chain.PendingException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
  * One step of a {@link Plan}, usually a single transaction or transaction group.
  *
  * @param description the step in the imperative, such as "deploy the Outbox"
- * @param cost an estimate in the family's unit: gas, or the microALGO of fees and storage deposits
+ * @param cost the usual cost in the family's unit, for a task that cannot estimate it now: the
+ *     microALGO of fees and storage deposits, or the gas at Prague's costs, which the payer
+ *     converts to its chain's. Zero stands for the gas of changing a setting
  * @param isDone checks the chain for the step's effect, so that a repeated command skips the step
  * @param sent the exact amount of the chain's currency that the step transfers in addition
  * @param permanentEffects the effects that cannot be undone, which the user sees before confirming
@@ -38,14 +41,25 @@ public record Step(
     this(description, cost, isDone, task, BigInteger.ZERO, List.of(), "");
   }
 
+  /** Creates a step whose task estimates its cost, or that only changes a setting. */
+  public Step(String description, Check isDone, Task task) {
+    this(description, 0, isDone, task);
+  }
+
+  /** Like {@link #Step(String, Check, Task)}, for a step that is never skipped. */
+  public Step(String description, Task task) {
+    this(description, () -> false, task);
+  }
+
   /** Creates a step without a completion check, so that it is never skipped. */
   public Step(String description, long cost, Task task) {
     this(description, cost, () -> false, task);
   }
 
-  /** Returns this step with another check and task. */
+  /** Returns this step with another check and task, and the same cost. */
   public Step with(Check check, Task work) {
-    return new Step(description, cost, check, work, sent, permanentEffects, payment);
+    return new Step(
+        description, cost, check, work.costing(task.cost()), sent, permanentEffects, payment);
   }
 
   /** Returns this step with the amount that it transfers in addition to its fees. */
@@ -87,11 +101,43 @@ public record Step(
     boolean holds() throws IOException;
   }
 
+  /** Asks a chain what a task would cost now. */
+  @FunctionalInterface
+  public interface Cost {
+    Cost UNKNOWN = OptionalLong::empty;
+
+    /**
+     * Returns the cost in the family's unit; empty if the chain cannot simulate the task yet.
+     *
+     * @throws Refusal if the task can never run on the chain
+     */
+    OptionalLong estimate() throws IOException;
+  }
+
   /** Sends the transactions of a step. */
   @FunctionalInterface
   public interface Task {
     /** Sends the transactions and waits until they are mined. */
     void execute() throws IOException;
+
+    default Cost cost() {
+      return Cost.UNKNOWN;
+    }
+
+    /** Returns this task with a way to estimate its cost. */
+    default Task costing(Cost cost) {
+      return new Task() {
+        @Override
+        public void execute() throws IOException {
+          Task.this.execute();
+        }
+
+        @Override
+        public Cost cost() {
+          return cost;
+        }
+      };
+    }
 
     /**
      * Returns a task that runs this task, and ignores its failure if {@code isDoneByOther} shows
@@ -99,17 +145,19 @@ public record Step(
      * because the transaction may still be mined.
      */
     default Task unlessPreempted(Check isDoneByOther) {
-      return () -> {
-        try {
-          execute();
-        } catch (PendingException pending) {
-          throw pending;
-        } catch (IOException failure) {
-          if (!isDoneByOther.holds()) {
-            throw failure;
-          }
-        }
-      };
+      Task tolerant =
+          () -> {
+            try {
+              execute();
+            } catch (PendingException pending) {
+              throw pending;
+            } catch (IOException failure) {
+              if (!isDoneByOther.holds()) {
+                throw failure;
+              }
+            }
+          };
+      return tolerant.costing(cost());
     }
   }
 }

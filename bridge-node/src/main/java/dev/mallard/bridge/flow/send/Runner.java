@@ -488,7 +488,8 @@ public final class Runner {
 
   /** Returns a task whose transaction {@link #executed} finds by the label. */
   public static Step.Task labelled(String label, Step.Task task) {
-    return () -> runWith(LABEL, label, task);
+    Step.Task labelled = () -> runWith(LABEL, label, task);
+    return labelled.costing(task.cost());
   }
 
   /** Labels a step's transaction. The chain's state still decides whether the step is done. */
