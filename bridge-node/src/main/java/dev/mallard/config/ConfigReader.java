@@ -26,9 +26,8 @@ final class ConfigReader {
   static final long GAS_MAX = 12_000_000;
 
   /**
-   * The lowest allowed gas limit for a delivery. It covers the largest possible bundle with a
-   * certificate from a set of 700 validators; with a lower limit, such a bundle could never be
-   * delivered.
+   * The lowest allowed gas limit for a delivery. The node counts its funds in deliveries of this
+   * limit, so it must cover a full bundle and its certificate under Prague's rules.
    */
   static final long GAS_MAX_MIN = 11_200_000;
 

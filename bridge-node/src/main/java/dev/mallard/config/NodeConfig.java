@@ -330,7 +330,7 @@ public record NodeConfig(
    *
    * @param takeoverBlocks the longest time, in local blocks, for which a replica's deliveries may
    *     be late before the next replica takes over submitting them ([DLV-2])
-   * @param gasMax the gas limit of one delivery transaction
+   * @param gasMax the gas limit of a delivery of several bundles
    * @param retentionBundles the number of finally executed bundles kept for peers that were offline
    * @param waitSecondsMax the longest time that a message may wait for its next step, such as
    *     certification or delivery, before the node becomes unhealthy

@@ -1,11 +1,12 @@
 package dev.mallard.chain;
 
 /**
- * Upper bounds on the gas and calldata of a delivery on an EVM chain. This one model decides where
- * bundles are split ([OUT-3]), what goes into a transaction, and the transaction's gas limit
- * ([DLV-1]). As measured by {@code ./mallard gas} with 67 of 100 validators signing, a delivery
- * costs 4,300 gas for each signature, plus less than 75,000 gas for the rest. That figure excludes
- * the gas that the Inbox holds in reserve, and the extra cost of a stream's first receipt.
+ * Upper bounds on the gas and calldata of a delivery on an EVM chain under Prague's rules. This
+ * model decides where bundles are split ([OUT-3]) and what goes into a transaction ([DLV-1]), so
+ * its figures never change. As measured by {@code ./mallard gas} with 67 of 100 validators signing,
+ * a delivery costs 4,300 gas for each signature, plus less than 75,000 gas for the rest. That
+ * figure excludes the gas that the Inbox holds in reserve, and the extra cost of a stream's first
+ * receipt.
  */
 public final class DeliveryCost {
   /**
@@ -35,7 +36,8 @@ public final class DeliveryCost {
    */
   private static final long PER_SIGNER = 3_500;
 
-  static final int SIGNATURE_BYTES = 64;
+  /** The size of a signature in a certificate. */
+  public static final int SIGNATURE_BYTES = 64;
 
   /**
    * The gas for a signature's calldata, assuming only non-zero bytes at the highest price
@@ -44,7 +46,7 @@ public final class DeliveryCost {
   private static final long SIGNATURE_CALL_DATA = SIGNATURE_BYTES * 40;
 
   /** The gas for an entry's bookkeeping, and for its calldata other than the payload. */
-  private static final long PER_ENTRY = 86_000;
+  public static final long PER_ENTRY = 86_000;
 
   /**
    * The gas for one payload byte: a non-zero calldata byte under EIP-7623, its copy to memory and
@@ -81,20 +83,12 @@ public final class DeliveryCost {
    * The calldata size of an entry without its payload: an offset, eight fields, the payload's
    * length and padding.
    */
-  static final long ENTRY_BYTES = 11 * 32;
+  public static final long ENTRY_BYTES = 11 * 32;
 
   // The next three limits mirror the Outbox contract's constants of the same names.
   private static final int PAYLOAD_BYTES_MAX = 8_192;
   private static final int SYSTEM_PAYLOAD_BYTES_MAX = 16_384;
   private static final long GAS_LIMIT_MAX = 2_000_000;
-
-  private static final int TABLE_ROW_BYTES = 32;
-
-  /**
-   * The size of the header of a validator set update ({@link TableUpdate}), rounded up to whole
-   * 32-byte rows.
-   */
-  private static final int TABLE_HEAD_ROWS = 2;
 
   private DeliveryCost() {}
 
@@ -134,22 +128,26 @@ public final class DeliveryCost {
         payloadBytes, Math.min(isSystem ? RECEIPT_GAS : entry.gasLimit(), Long.MAX_VALUE / 4));
   }
 
-  /**
-   * Returns the gas of the most expensive entry that an Outbox can write: a message, a response or
-   * receipt, or a validator set update.
-   */
-  static long entryGasMax(int validatorsMax) {
-    int rows = validatorsMax + TABLE_HEAD_ROWS;
+  /** Returns the gas of the most expensive message, response or receipt that an Outbox writes. */
+  public static long messageGasMax() {
     return Math.max(
-        tableGas(rows * TABLE_ROW_BYTES, rows),
-        Math.max(
-            callGas(PAYLOAD_BYTES_MAX, GAS_LIMIT_MAX),
-            callGas(SYSTEM_PAYLOAD_BYTES_MAX, RECEIPT_GAS)));
+        callGas(PAYLOAD_BYTES_MAX, GAS_LIMIT_MAX), callGas(SYSTEM_PAYLOAD_BYTES_MAX, RECEIPT_GAS));
+  }
+
+  /** Returns the gas of an update to a set of this many validators. */
+  public static long updateGas(int validators) {
+    int bytes = updateBytes(validators);
+    return tableGas(bytes, bytes / TableUpdate.ROW_BYTES);
+  }
+
+  /** Returns the payload size of an update to a set of this many validators. */
+  public static int updateBytes(int validators) {
+    return TableUpdate.HEADER_BYTES + validators * TableUpdate.ROW_BYTES;
   }
 
   /** Returns the size of the longest payload that an Outbox can write. */
-  static long payloadBytesMax(int validatorsMax) {
-    return Math.max(SYSTEM_PAYLOAD_BYTES_MAX, (validatorsMax + TABLE_HEAD_ROWS) * TABLE_ROW_BYTES);
+  public static long payloadBytesMax(int validatorsMax) {
+    return Math.max(SYSTEM_PAYLOAD_BYTES_MAX, updateBytes(validatorsMax));
   }
 
   private static long tableGas(int payloadBytes, int rows) {

@@ -38,8 +38,8 @@ public final class TableUpdate {
   private static final byte KIND = 3;
   private static final int STAKE_BYTES = 12;
   private static final int FAULT_MODEL_OFFSET = 1 + 2 * Long.BYTES;
-  private static final int HEADER_BYTES = FAULT_MODEL_OFFSET + 2 * STAKE_BYTES;
-  private static final int ROW_BYTES = STAKE_BYTES + BridgeAddress.ADDRESS_BYTES;
+  static final int HEADER_BYTES = FAULT_MODEL_OFFSET + 2 * STAKE_BYTES;
+  static final int ROW_BYTES = STAKE_BYTES + BridgeAddress.ADDRESS_BYTES;
 
   private TableUpdate() {}
 

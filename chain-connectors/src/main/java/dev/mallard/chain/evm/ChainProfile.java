@@ -1,6 +1,5 @@
 package dev.mallard.chain.evm;
 
-import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.internal.tx.FeePolicy;
 import java.math.BigInteger;
 import java.util.Collections;

@@ -485,7 +485,6 @@ public final class EvmConnector implements ChainConnector {
         options.inbox(),
         payer,
         nonceQueue,
-        options.fees().gasMax(),
         profile.transactionBytesMax(),
         this::hasEmptyBlocks,
         transaction -> recent.hasEventsOf(incoming.source(), transaction));

@@ -10,8 +10,8 @@ import java.math.BigInteger;
  * @param priorityFeeMax the cap on the tip that an endpoint suggests
  * @param feePerGasMax the highest total fee that is offered, regardless of the base fee
  * @param bumpAfterBlocks the number of blocks without inclusion after which the fee is bumped
- * @param gasMax the highest gas limit of one delivery transaction; if the gas calculated for a
- *     delivery exceeds it, a simulation decides whether the delivery fits anyway
+ * @param gasMax the highest gas limit of a delivery of several bundles; a single bundle that needs
+ *     more gets up to the chain's limit
  */
 public record FeeOptions(
     BigInteger priorityFeeMin,

@@ -16,7 +16,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param endpoint the address at which peers reach this node, if configured
  * @param poll the interval between polls of the chain
  * @param headAgeMax the age of the newest block beyond which the node is unhealthy
- * @param gasMax the highest gas limit of one delivery
+ * @param gasMax the highest gas limit of a delivery of several bundles
  * @param isSigned whether the node's streams use signatures; an operator who owns all connected
  *     clusters can turn them off
  */

@@ -10,7 +10,6 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Delivery;
-import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
@@ -179,7 +178,7 @@ final class BundleLimitsTest {
   void everyEntryAndBundleFitsTheBudgetWithTheLargestCertificate() {
     for (OutboxEntry entry : worstEntries()) {
       int validators = TableUpdate.isIn(entry) ? TableUpdate.VALIDATORS_MAX : 100;
-      DeliveryBudget budget = new DeliveryBudget(validators);
+      DeliveryBudget budget = new DeliveryBudget(validators, StateGas.PRAGUE);
       long least = budget.transactionGasMin();
       long gas = budget.fit(BundleLimits.V1, least).orElseThrow().gasMax();
       assertTrue(DeliveryCost.gas(entry) <= gas);

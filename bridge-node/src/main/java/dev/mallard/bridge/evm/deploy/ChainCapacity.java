@@ -12,9 +12,10 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.model.connect.SourceLimits;
 import dev.mallard.bridge.flow.connect.MessagePrice;
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.DeliveryBudget;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.RsmId;
@@ -118,7 +119,7 @@ public final class ChainCapacity {
     if (!destination.receivesFrom(ledger)) {
       requireVersion1(
           destination.chain(),
-          new DeliveryBudget(Math.max(validators, LEDGER_VALIDATORS)),
+          budget(Math.max(validators, LEDGER_VALIDATORS), destination.chain()),
           "the largest bundle of ledger " + ledger);
     }
   }
@@ -140,7 +141,7 @@ public final class ChainCapacity {
 
   /** Returns a source's bundle limits, lowered as far as an EVM destination requires ([OUT-3]). */
   public static BundleLimits fit(SourceLimits source, ChainClient destination) throws IOException {
-    DeliveryBudget budget = new DeliveryBudget(source.validatorsMax());
+    DeliveryBudget budget = budget(source.validatorsMax(), destination);
     if (!source.canLowerBundles()) {
       requireVersion1(
           destination,
@@ -151,10 +152,10 @@ public final class ChainCapacity {
       return source.bundles();
     }
     String entry = "the largest entry of " + chainLabel(source.chain());
-    requireGas(destination, budget.transactionGasMin(), entry);
+    requireGas(destination, budget, budget.transactionGasMin(), entry);
     long bytesMax = destination.profile().transactionBytesMax();
     return budget
-        .fit(source.bundles(), destination.profile().transactionGasMax())
+        .fit(source.bundles(), transactionGasMax(destination, budget))
         .flatMap(limits -> budget.fitBytes(limits, bytesMax))
         .orElseThrow(() -> tooLong(destination, bytesMax, entry));
   }
@@ -183,7 +184,14 @@ public final class ChainCapacity {
 
   private static void requireVersion1(
       ChainClient destination, DeliveryBudget budget, String subject) throws IOException {
-    requireGas(destination, budget.transactionGas(BundleLimits.V1), subject);
+    requireGas(destination, budget, budget.transactionGas(BundleLimits.V1), subject);
+    if (!budget.fit(BundleLimits.V1, Long.MAX_VALUE).equals(Optional.of(BundleLimits.V1))) {
+      throw new IOException(
+          subject
+              + (" could block its stream on " + chainLabel(destination.chainId()))
+              + (", where storing a set of " + budget.validatorsMax() + " validators")
+              + " leaves too little gas for messages: use a smaller validator set");
+    }
     long bytesMax = destination.profile().transactionBytesMax();
     if (!budget.fitBytes(BundleLimits.V1, bytesMax).equals(Optional.of(BundleLimits.V1))) {
       throw tooLong(destination, bytesMax, subject);
@@ -200,9 +208,25 @@ public final class ChainCapacity {
             + " needs more: raise the chain's limit to 128 KiB, and transaction-bytes-max with it");
   }
 
-  private static void requireGas(ChainClient destination, long needed, String subject)
+  /** Bundle limits are permanent, so they must also fit after the scheduled forks. */
+  private static DeliveryBudget budget(int validatorsMax, ChainClient destination)
+      throws IOException {
+    return new DeliveryBudget(validatorsMax, destination.node().stateGasAhead());
+  }
+
+  /** The fork that reprices state also lifts Osaka's cap on a transaction's gas. */
+  private static long transactionGasMax(ChainClient destination, DeliveryBudget budget)
       throws IOException {
     long allowed = destination.profile().transactionGasMax();
+    return allowed == StateGas.EXECUTION_GAS_MAX && budget.costs().isRepriced()
+        ? destination.gasMax()
+        : allowed;
+  }
+
+  private static void requireGas(
+      ChainClient destination, DeliveryBudget budget, long needed, String subject)
+      throws IOException {
+    long allowed = transactionGasMax(destination, budget);
     if (allowed < needed) {
       throw new IOException(
           chainLabel(destination.chainId())

@@ -1,8 +1,8 @@
 package dev.mallard.chain.evm.internal.probe;
 
 import dev.mallard.chain.BlockHead;
-import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.DeliveryBudget;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.ProbeReport;

@@ -40,7 +40,7 @@ final class Rollups {
           "a plain transfer needs "
               + gas
               + " gas, as on a rollup that charges data as gas. Plans and the first message price"
-              + " may be too low, and a large message may need a higher delivery.gas-max");
+              + " may be too low");
     }
     return warnings;
   }

@@ -2,11 +2,11 @@ package dev.mallard.chain.evm.internal.tx;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Delivery;
-import dev.mallard.chain.DeliveryBudget;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
+import dev.mallard.chain.evm.DeliveryBudget;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.internal.probe.EvmTrial;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
@@ -41,6 +41,7 @@ public final class EvmSubmitter implements DeliverySubmitter {
 
   private final long transactionBytesMax;
   private final GasLimitPolicy gasLimitPolicy;
+  private final DeliveryBounds bounds;
   private final RecoveryProbe probe;
 
   /**
@@ -57,7 +58,6 @@ public final class EvmSubmitter implements DeliverySubmitter {
       BridgeAddress inbox,
       BridgeAddress payer,
       NonceQueue queue,
-      long gasMax,
       long transactionBytesMax,
       BooleanSupplier hasEmptyBlocks,
       Predicate<Hash32> isSeen) {
@@ -69,8 +69,9 @@ public final class EvmSubmitter implements DeliverySubmitter {
     this.payer = payer;
     this.queue = queue;
     this.hasEmptyBlocks = hasEmptyBlocks;
-    this.gasLimitPolicy = new GasLimitPolicy(gasMax);
-    this.probe = new RecoveryProbe(pool, queue, payer);
+    this.gasLimitPolicy = new GasLimitPolicy();
+    this.bounds = new DeliveryBounds(pool, queue);
+    this.probe = new RecoveryProbe(pool, queue, bounds, payer);
     this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
   }
 
@@ -83,6 +84,7 @@ public final class EvmSubmitter implements DeliverySubmitter {
     this.isSeen = stalled.isSeen;
     this.hasEmptyBlocks = stalled.hasEmptyBlocks;
     this.gasLimitPolicy = stalled.gasLimitPolicy.withoutEstimates();
+    this.bounds = stalled.bounds;
     this.probe = stalled.probe.copy();
     this.simulation = new DeliverySimulation(payer, inbox, pool.tip());
   }
@@ -107,36 +109,49 @@ public final class EvmSubmitter implements DeliverySubmitter {
   public synchronized Submission submit(Delivery delivery) throws ChainUnavailableException {
     queue.abandonFrom(delivery.stream(), delivery.firstIndex());
     String data = InboxCalls.deliver(delivery);
-    long worstCaseGas = DeliveryCost.gas(delivery);
-    long gasMax = queue.gasMax();
-    // A delivery of one bundle cannot be made smaller, so it may exceed the computed worst-case
-    // gas, up to a transaction's maximum. That lets it succeed even if the chain has made opcodes
-    // more expensive than the computation assumes.
-    boolean isOneBundle = delivery.sequence() - delivery.previousSequence() == 1;
-    long gasCap = isOneBundle ? gasMax : Math.min(worstCaseGas, gasMax);
+    boolean isOneBundle = isOneBundle(delivery);
     String refused = "";
     boolean isMarginRefused = false;
     for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-      DeliverySimulation.Verdict verdict = simulate(delivery, data, worstCaseGas, gasCap);
+      long gasMax = bounds.usualMax();
+      DeliverySimulation.Verdict verdict = simulate(delivery, data, gasMax);
+      if (verdict.gas() > bounds.worstCase(delivery) && bounds.measureCosts()) {
+        verdict = simulate(delivery, data, gasMax);
+      }
+      // A delivery of one bundle cannot be made smaller, so it gets more gas if it needs more.
+      while (isOneBundle && verdict.gas() > gasMax) {
+        long higher = bounds.maxFor(gasMax + 1);
+        if (higher <= gasMax) {
+          break;
+        }
+        gasMax = higher;
+        verdict = simulate(delivery, data, gasMax);
+      }
       if (verdict.refusal().isPresent()) {
         return verdict.refusal().get();
       }
       long first = delivery.firstIndex();
+      long worstCaseGas = bounds.worstCase(delivery);
+      long gasCap = gasCap(delivery, gasMax);
       long needed = verdict.gas();
       if (needed > gasCap
           && isOneBundle
           && worstCaseGas <= gasMax
           && isSimulationCapped(worstCaseGas)) {
         needed = worstCaseGas;
+        gasMax = bounds.maxFor(needed);
       }
-      long wanted = gasLimitPolicy.limit(first, needed, worstCaseGas);
+      long wanted = gasLimitPolicy.limit(first, needed, worstCaseGas, gasMax);
       if (needed > gasCap && isOneBundle) {
         return new Submission.TooLarge(Math.max(wanted, gasWithoutCap(delivery, data)), gasMax);
       }
       if (needed > gasCap || (wanted > gasMax && !isOneBundle)) {
         return new Submission.TooLarge(wanted, gasMax);
       }
-      long gas = isMarginRefused ? needed : Math.min(wanted, gasMax);
+      long gas = isMarginRefused ? needed : wanted;
+      if (gas > gasMax) {
+        gas = Math.min(gas, bounds.maxFor(gas));
+      }
       NonceQueue.Attempt sent =
           probe.send(
               new DeliveryCall(inbox, Optional.of(delivery.stream()), first, data, gas),
@@ -156,6 +171,19 @@ public final class EvmSubmitter implements DeliverySubmitter {
       gasLimitPolicy.onRefused();
     }
     throw new ChainUnavailableException("the chain rejects the transaction: " + refused);
+  }
+
+  private static boolean isOneBundle(Delivery delivery) {
+    return delivery.sequence() - delivery.previousSequence() == 1;
+  }
+
+  /**
+   * Returns the highest gas limit to simulate. One bundle may exceed its computed worst case, so
+   * that it succeeds even if the chain has made opcodes more expensive than the computation
+   * assumes.
+   */
+  private long gasCap(Delivery delivery, long gasMax) {
+    return isOneBundle(delivery) ? gasMax : Math.min(bounds.worstCase(delivery), gasMax);
   }
 
   /**
@@ -199,9 +227,10 @@ public final class EvmSubmitter implements DeliverySubmitter {
     return hasEmptyBlocks.getAsBoolean();
   }
 
-  private DeliverySimulation.Verdict simulate(
-      Delivery delivery, String data, long worstCaseGas, long gasCap)
+  private DeliverySimulation.Verdict simulate(Delivery delivery, String data, long gasMax)
       throws ChainUnavailableException {
+    long worstCaseGas = bounds.worstCase(delivery);
+    long gasCap = gasCap(delivery, gasMax);
     OptionalLong precedingNonce = queue.lastNonce(delivery.stream());
     long guess = Math.min(gasLimitPolicy.guess(delivery, worstCaseGas), gasCap);
     DeliverySimulation.Verdict verdict;
@@ -213,14 +242,19 @@ public final class EvmSubmitter implements DeliverySubmitter {
           pool.tip().readFresh(() -> pool.read("the result of a delivery simulation", reading));
 
     } catch (ChainUnavailableException unavailable) {
-      if (worstCaseGas > gasCap || failedSimulationIndex != delivery.firstIndex()) {
+      if (failedSimulationIndex != delivery.firstIndex()) {
         failedSimulationIndex = delivery.firstIndex();
+        throw unavailable;
+      }
+      boolean _ = bounds.measureCosts();
+      long gas = bounds.worstCase(delivery);
+      if (gas > (isOneBundle(delivery) ? bounds.maxFor(gas) : gasMax)) {
         throw unavailable;
       }
       // No endpoint could simulate this delivery, for the second time. Its worst-case gas fits into
       // a transaction, so send it with that gas limit. Otherwise a recipient whose code makes
       // simulations time out could block the stream.
-      return new DeliverySimulation.Verdict(Optional.empty(), worstCaseGas);
+      return new DeliverySimulation.Verdict(Optional.empty(), gas);
     }
     if (verdict.refusal().isEmpty() && verdict.gas() != guess) {
       gasLimitPolicy.onEstimated(delivery, verdict.gas(), worstCaseGas);
@@ -247,6 +281,7 @@ public final class EvmSubmitter implements DeliverySubmitter {
     SubmissionStatus status = queue.check(sent);
     if (status instanceof SubmissionStatus.Mined mined && !mined.success()) {
       call.ifPresent(reverted -> gasLimitPolicy.onFailed(reverted.firstIndex()));
+      bounds.onReverted();
     }
     if (status instanceof SubmissionStatus.Dropped && queue.health().problem().isPresent()) {
       call.ifPresent(dropped -> probe.onGivenUp(dropped, sent.nonce()));

@@ -38,7 +38,6 @@ public final class GasLimitPolicy {
    */
   private static final int GUESSES_MAX = 16;
 
-  private final long gasMax;
   private long failedFirstIndex = -1;
   private long highestSentIndex;
 
@@ -55,17 +54,12 @@ public final class GasLimitPolicy {
   private long lastWorstCaseGas = 1;
   private int guesses = GUESSES_MAX;
 
-  /** Creates a policy for transactions with a gas limit of at most {@code gasMax}. */
-  GasLimitPolicy(long gasMax) {
-    this.gasMax = gasMax;
-  }
-
   /**
    * Returns a policy without estimates. It continues a run of worst-case gas limits, so that a
    * recipient cannot make another delivery revert.
    */
   synchronized GasLimitPolicy withoutEstimates() {
-    GasLimitPolicy next = new GasLimitPolicy(gasMax);
+    GasLimitPolicy next = new GasLimitPolicy();
     next.failedFirstIndex = failedFirstIndex;
     next.highestSentIndex = highestSentIndex;
     next.worstCaseRemaining = worstCaseRemaining;
@@ -127,8 +121,9 @@ public final class GasLimitPolicy {
    *
    * @param needed the gas that the simulation found necessary
    * @param worstCaseGas the worst-case gas, which includes the full gas limit of every entry
+   * @param gasMax the limit that the margin must not exceed
    */
-  synchronized long limit(long firstIndex, long needed, long worstCaseGas) {
+  synchronized long limit(long firstIndex, long needed, long worstCaseGas, long gasMax) {
     // If this delivery retries one that failed, start a run of deliveries with worst-case gas. The
     // retry can begin at a later index, because a third party may have delivered the first entries.
     if (failedFirstIndex >= 0 && firstIndex >= failedFirstIndex && firstIndex <= highestSentIndex) {

@@ -182,6 +182,11 @@ public final class NonceQueue {
     return gasMax;
   }
 
+  /** Reads the highest gas limit that the chain accepts, whatever the configured maximum. */
+  long chainGasMax() throws ChainUnavailableException {
+    return sender.chainGasMax(sender.price());
+  }
+
   /**
    * Returns an account's balance, together with the cost of the largest delivery at the current gas
    * price.

@@ -21,6 +21,7 @@ final class RecoveryProbe {
 
   private final RpcPool pool;
   private final NonceQueue queue;
+  private final DeliveryBounds bounds;
   private final BridgeAddress payer;
   private volatile Optional<RpcPool.Reading<DeliverySimulation.Verdict>> simulation =
       Optional.empty();
@@ -58,7 +59,8 @@ final class RecoveryProbe {
     }
   }
 
-  RecoveryProbe(RpcPool pool, NonceQueue queue, BridgeAddress payer) {
+  RecoveryProbe(RpcPool pool, NonceQueue queue, DeliveryBounds bounds, BridgeAddress payer) {
+    this.bounds = bounds;
     this.pool = pool;
     this.queue = queue;
     this.payer = payer;
@@ -66,7 +68,7 @@ final class RecoveryProbe {
 
   /** Returns a probe that repeats the same steps. It may be called from any thread. */
   RecoveryProbe copy() {
-    RecoveryProbe copy = new RecoveryProbe(pool, queue, payer);
+    RecoveryProbe copy = new RecoveryProbe(pool, queue, bounds, payer);
     copy.simulation = simulation;
     copy.simulationGasMax = simulationGasMax;
     copy.refused = refused;
@@ -141,9 +143,10 @@ final class RecoveryProbe {
     }
     Refused last = refused.get().needing(needed.orElse(0));
     refused = Optional.of(last);
+    long gasMax = last.isSplittable() ? bounds.usualMax() : bounds.maxFor(last.gasMin());
     Optional<TransactionSender.Broadcast> refusal =
         queue
-            .offerAgain(last.call().withGasAtMost(queue.gasMax()), last.nonce())
+            .offerAgain(last.call().withGasAtMost(gasMax), last.nonce())
             .filter(sent -> blocksNextDelivery(sent.verdict(), last, needed.isPresent()));
     boolean mayLackGas =
         needed.isEmpty() && refusal.filter(it -> it.verdict() == SendVerdict.UNKNOWN).isPresent();
@@ -171,7 +174,7 @@ final class RecoveryProbe {
   private boolean isAcceptedWithMoreGas(Refused delivery) throws ChainUnavailableException {
     long gas = delivery.call().gas();
     long next = Math.max(gas, raisedGas) * 5 / 4;
-    long most = Math.min(queue.gasMax(), GAS_FACTOR * gas);
+    long most = Math.min(bounds.usualMax(), GAS_FACTOR * gas);
     raisedGas = next < most ? next : 0;
     return most > gas
         && queue

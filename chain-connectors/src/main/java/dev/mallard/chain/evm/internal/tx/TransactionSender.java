@@ -37,6 +37,7 @@ public final class TransactionSender {
   private final Broadcaster broadcaster;
   private final FeePolicy policy;
   private final Optional<Boolean> isLegacyConfigured;
+  private final long transactionGasMax;
   private volatile boolean isTypedRefused;
 
   public TransactionSender(RpcPool pool, FeeOptions options, ChainProfile profile) {
@@ -44,6 +45,7 @@ public final class TransactionSender {
     this.broadcaster = new Broadcaster(pool);
     this.policy = new FeePolicy(options);
     this.isLegacyConfigured = profile.isLegacy();
+    this.transactionGasMax = profile.transactionGasMax();
   }
 
   /**
@@ -84,14 +86,15 @@ public final class TransactionSender {
     return pool.read("the gas price", GasPrice::read);
   }
 
-  /**
-   * Returns the highest gas limit of a transaction: the configured maximum, capped slightly below
-   * the block gas limit.
-   */
+  /** Returns the configured gas limit of a transaction, or the chain's if that is lower. */
   public long gasMax(GasPrice price) {
+    return Math.min(policy.options().gasMax(), chainGasMax(price));
+  }
+
+  /** Returns the profile's gas limit of a transaction, capped slightly below the block's. */
+  long chainGasMax(GasPrice price) {
     return Math.min(
-        policy.options().gasMax(),
-        price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_MARGIN_DIVISOR);
+        transactionGasMax, price.blockGasMax() - price.blockGasMax() / GAS_LIMIT_MARGIN_DIVISOR);
   }
 
   /** Returns the fees for a new transaction. */

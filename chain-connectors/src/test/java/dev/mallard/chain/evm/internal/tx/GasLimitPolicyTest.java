@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 final class GasLimitPolicyTest {
   private static final long ALLOWED = 8_000_000;
 
-  private final GasLimitPolicy policy = new GasLimitPolicy(12_000_000);
+  private static final long GAS_MAX = 12_000_000;
+  private final GasLimitPolicy policy = new GasLimitPolicy();
   private long next = 1;
 
   /**
@@ -18,7 +19,7 @@ final class GasLimitPolicyTest {
    */
   private int countFullGasDeliveries() {
     int count = 0;
-    while (policy.limit(next, 800_000, ALLOWED) == ALLOWED) {
+    while (policy.limit(next, 800_000, ALLOWED, GAS_MAX) == ALLOWED) {
       policy.onSent(next);
       count++;
       next++;
@@ -33,10 +34,10 @@ final class GasLimitPolicyTest {
 
   @Test
   void aMarginOfAnEighthIsAddedUpToTheAllowance() {
-    assertEquals(900_000, policy.limit(1, 800_000, ALLOWED));
-    assertEquals(850_000, policy.limit(1, 800_000, 850_000));
-    assertEquals(12_000_000, policy.limit(1, 11_500_000, 50_000_000));
-    assertEquals(13_000_000, policy.limit(1, 13_000_000, 50_000_000), "it does not fit");
+    assertEquals(900_000, policy.limit(1, 800_000, ALLOWED, GAS_MAX));
+    assertEquals(850_000, policy.limit(1, 800_000, 850_000, GAS_MAX));
+    assertEquals(12_000_000, policy.limit(1, 11_500_000, 50_000_000, GAS_MAX));
+    assertEquals(13_000_000, policy.limit(1, 13_000_000, 50_000_000, GAS_MAX), "it does not fit");
   }
 
   @Test
@@ -61,6 +62,6 @@ final class GasLimitPolicyTest {
   void aFailureIsRememberedAfterAThirdPartyDeliversPartOfIt() {
     policy.onSent(50);
     policy.onFailed(1);
-    assertEquals(ALLOWED, policy.limit(20, 800_000, ALLOWED));
+    assertEquals(ALLOWED, policy.limit(20, 800_000, ALLOWED, GAS_MAX));
   }
 }

@@ -330,8 +330,7 @@ final class DeliveryRunner implements Deliveries {
                   + (large.isExact() ? large.gasNeeded() : "more than " + large.gasMax())
                   + " gas, and a transaction may have "
                   + large.gasMax()
-                  + ": raise delivery.gas-max, chain.transaction-gas-max or the block gas limit,"
-                  + " whichever is lowest");
+                  + ": raise chain.transaction-gas-max or the block gas limit, whichever is lower");
       case Submission.Refused refused ->
           failToSend("the Inbox rejected the delivery: " + refused.reason());
       case Submission.CannotPay cannotPay ->

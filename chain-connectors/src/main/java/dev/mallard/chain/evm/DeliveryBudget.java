@@ -1,5 +1,8 @@
-package dev.mallard.chain;
+package dev.mallard.chain.evm;
 
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.DeliveryCost;
+import dev.mallard.chain.TableUpdate;
 import java.util.Optional;
 
 /**
@@ -14,8 +17,9 @@ import java.util.Optional;
  * @param validatorsMax the size of the largest validator set that the source can have; the budget
  *     allows for a signature from every member, which a certificate can need if stakes are very
  *     unequal
+ * @param costs the destination's gas for new state
  */
-public record DeliveryBudget(int validatorsMax) {
+public record DeliveryBudget(int validatorsMax, StateGas costs) {
   /** The maximum transaction size that geth and most other clients accept. */
   public static final long TRANSACTION_BYTES_USUAL = 128 * 1024;
 
@@ -36,8 +40,8 @@ public record DeliveryBudget(int validatorsMax) {
    * limits.
    */
   public long transactionGas(BundleLimits limits) {
-    return withCertificateAndSlack(
-        Math.max(limits.gasMax(), DeliveryCost.entryGasMax(validatorsMax)));
+    long largest = Math.max(withMessages(limits), updateGas(validatorsMax));
+    return Math.ceilDiv((largest + certificateGas()) * 100, USABLE_PERCENT);
   }
 
   /**
@@ -45,7 +49,7 @@ public record DeliveryBudget(int validatorsMax) {
    * limits, where the most expensive entry forms a bundle of its own.
    */
   public long transactionGasMin() {
-    return withCertificateAndSlack(DeliveryCost.entryGasMax(validatorsMax));
+    return transactionGas(new BundleLimits(1, 1, 1));
   }
 
   /**
@@ -54,14 +58,56 @@ public record DeliveryBudget(int validatorsMax) {
    * expensive possible entry would not fit in a transaction, which would block the stream.
    */
   public Optional<BundleLimits> fit(BundleLimits limits, long transactionGasMax) {
-    if (transactionGasMax >= transactionGas(limits)) {
-      return Optional.of(limits);
+    Optional<BundleLimits> best = Optional.empty();
+    long low = 1;
+    long high = limits.gasMax();
+    while (low <= high) {
+      long gas = low + (high - low) / 2;
+      BundleLimits lowered = new BundleLimits(limits.entriesMax(), limits.payloadBytesMax(), gas);
+      if (transactionGas(lowered) <= transactionGasMax && !needsReservoir(lowered)) {
+        best = Optional.of(lowered);
+        low = gas + 1;
+      } else {
+        high = gas - 1;
+      }
     }
-    if (transactionGasMax < transactionGasMin()) {
-      return Optional.empty();
+    return best;
+  }
+
+  /**
+   * Returns whether a bundle with messages can need more than {@link StateGas#EXECUTION_GAS_MAX}.
+   * Its first recipient could use up any reservoir, and so block the stream. A validator set update
+   * that forms a bundle of its own calls no recipient, and may use the reservoir.
+   */
+  private boolean needsReservoir(BundleLimits limits) {
+    return costs.isRepriced()
+        && withMessages(limits) + certificateGas() > StateGas.EXECUTION_GAS_MAX;
+  }
+
+  /** Returns the most gas of a bundle that has messages, and perhaps ends with a set's update. */
+  private long withMessages(BundleLimits limits) {
+    long gas =
+        Math.max(
+            messagesGas(DeliveryCost.messageGasMax(), 1),
+            messagesGas(limits.gasMax(), limits.entriesMax()));
+    for (int validators = 1; validators <= validatorsMax; validators++) {
+      long left = limits.gasMax() - DeliveryCost.updateGas(validators);
+      if (left >= DeliveryCost.PER_ENTRY && limits.entriesMax() > 1) {
+        gas = Math.max(gas, messagesGas(left, limits.entriesMax() - 1) + updateGas(validators));
+      }
     }
-    long gas = transactionGasMax * USABLE_PERCENT / 100 - certificateGas();
-    return Optional.of(new BundleLimits(limits.entriesMax(), limits.payloadBytesMax(), gas));
+    return gas;
+  }
+
+  /** Returns the most gas of messages for which {@link DeliveryCost} counts {@code countedGas}. */
+  private long messagesGas(long countedGas, int entriesMax) {
+    long entries = Math.min(entriesMax, countedGas / DeliveryCost.PER_ENTRY);
+    return countedGas + entries * new WorstCaseGas(costs).extraPerMessage();
+  }
+
+  private long updateGas(int validators) {
+    return DeliveryCost.updateGas(validators)
+        + new WorstCaseGas(costs).extraPerSet(DeliveryCost.updateBytes(validators));
   }
 
   /**
@@ -85,12 +131,9 @@ public record DeliveryBudget(int validatorsMax) {
     return Optional.of(new BundleLimits(entries, payload, limits.gasMax()));
   }
 
-  private long withCertificateAndSlack(long bundleGas) {
-    return Math.ceilDiv((bundleGas + certificateGas()) * 100, USABLE_PERCENT);
-  }
-
   private long certificateGas() {
     long bitmapBits = Math.ceilDiv((long) validatorsMax, Byte.SIZE) * Byte.SIZE;
-    return DeliveryCost.certificateGas(bitmapBits, validatorsMax);
+    return DeliveryCost.certificateGas(bitmapBits, validatorsMax)
+        + new WorstCaseGas(costs).extraPerDelivery();
   }
 }
