@@ -37,9 +37,11 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     bytes4 private constant RECEIVE_MESSAGE = bytes4(keccak256("receiveMessage(bytes32,bytes,bytes)"));
     uint256 private constant ADDRESSES_BYTES = 40;
     uint256 private constant REASON_BYTES_MAX = 256;
-    /// @dev The gateway's own gas on the destination, and the part of it that follows the recipient's call.
-    uint256 private constant OWN_GAS = 70_000;
-    uint256 private constant OWN_BYTE_GAS = 16;
+    /// @dev The gateway's own gas on the destination, and the part of it that follows the recipient's call. The sender cannot
+    /// see the destination's costs, so it allows 110,020 gas for the slot that stores the message (EIP-8037 and EIP-8038).
+    /// Where a slot costs less, the recipient gets the difference.
+    uint256 private constant OWN_GAS = 150_000;
+    uint256 private constant OWN_BYTE_GAS = 14;
     uint256 private constant RESERVE_GAS = 20_000;
     uint256 private constant RESERVE_BYTE_GAS = 12;
 
@@ -369,7 +371,8 @@ contract Gateway is IGateway, IMessageReceiver, IOutboxErrors {
     }
 
     /// Returns the gas limit of the Outbox entry. Each of the two calls on the way to the recipient withholds 1/64 (EIP-150).
+    /// The first call's share counts towards the reserve, so `gas / 50` covers the second call's, and any excess of the first.
     function _entryGas(uint256 gas, uint256 envelopeBytes) private pure returns (uint256) {
-        return gas + gas / 31 + OWN_GAS + OWN_BYTE_GAS * envelopeBytes;
+        return gas + gas / 50 + OWN_GAS + OWN_BYTE_GAS * envelopeBytes;
     }
 }

@@ -35,8 +35,9 @@ contract GasPool is MallardApp {
         uint64 day;
     }
 
-    /// @notice The gas that a purchase gets on its destination.
+    /// @notice The gas that a purchase gets on its destination, until the sponsor sets more.
     uint32 public constant ARRIVAL_GAS = 120_000;
+    uint32 public constant ARRIVAL_GAS_MAX = 1_000_000;
     uint256 private constant PAYLOAD_BYTES = 128;
 
     address public sponsor;
@@ -47,10 +48,13 @@ contract GasPool is MallardApp {
     mapping(uint64 other => Caps) public caps;
     /// @dev Refunds have their own tally, because any buyer can cause them for the price of a message.
     mapping(uint64 other => mapping(bool isRefund => Tally)) private tallies;
+    /// @dev The gas that a purchase gets beyond `ARRIVAL_GAS`.
+    mapping(uint64 destination => uint32) private extraGas;
 
     event SponsorSet(address sponsor);
     event OfferSet(uint64 indexed destination, uint256 rate, uint256 expiresAt);
     event CapsSet(uint64 indexed chain, uint256 purchaseMax, uint256 dailyMax);
+    event ArrivalGasSet(uint64 indexed destination, uint32 gasLimit);
     event PoolPaused(bool paused);
     event Funded(address indexed from, uint256 amount);
     event Withdrawn(address indexed to, uint256 amount);
@@ -118,6 +122,15 @@ contract GasPool is MallardApp {
         emit CapsSet(other, purchaseMax, dailyMax);
     }
 
+    /// @notice Sets the gas of a purchase on its destination, which must suffice to pay a new account there. Buyers pay for it.
+    function setArrivalGas(uint64 destination, uint32 gasLimit) external onlySponsor {
+        if (gasLimit < ARRIVAL_GAS || gasLimit > ARRIVAL_GAS_MAX) {
+            revert GasLimitOutside(gasLimit, ARRIVAL_GAS, ARRIVAL_GAS_MAX);
+        }
+        extraGas[destination] = gasLimit - ARRIVAL_GAS;
+        emit ArrivalGasSet(destination, gasLimit);
+    }
+
     /// @notice Stops or resumes all sales, payouts and refunds of this pool.
     function setPaused(bool paused) external onlySponsor {
         isPaused = paused;
@@ -142,7 +155,7 @@ contract GasPool is MallardApp {
         if (amount == 0) revert NothingSent();
         price = Math.mulDiv(amount, offer.rate, 1 ether, Math.Rounding.Ceil);
         _checkPurchaseCap(destination, price);
-        fee = _quote(destination, new bytes(PAYLOAD_BYTES), ARRIVAL_GAS);
+        fee = _quote(destination, new bytes(PAYLOAD_BYTES), arrivalGas(destination));
     }
 
     /// @notice Buys native tokens for an account on another chain. The call carries the price and the fee. The caller gets the
@@ -159,10 +172,15 @@ contract GasPool is MallardApp {
         if (price > priceMax) revert PriceAbove(price, priceMax);
         if (msg.value < price + fee) revert ValueTooLow(msg.value, price, fee);
         held += price;
-        index = _send(destination, abi.encode(recipient, amount, msg.sender, price), ARRIVAL_GAS, 0);
+        index = _send(destination, abi.encode(recipient, amount, msg.sender, price), arrivalGas(destination), 0);
         emit GasBought(destination, index, msg.sender, recipient, amount, price);
         // A buyer that refuses even an empty payment could not be refunded.
         _pay(msg.sender, msg.value - price - fee);
+    }
+
+    /// @notice Returns the gas that a purchase gets on its destination.
+    function arrivalGas(uint64 destination) public view returns (uint32) {
+        return ARRIVAL_GAS + extraGas[destination];
     }
 
     /// @notice Returns the funds that the sponsor can withdraw, and that purchases from other chains can take.

@@ -3,7 +3,7 @@ pragma solidity 0.8.37;
 
 import {Entry} from "mallard/Types.sol";
 import {FAILED} from "mallard/app/IMessageReceiver.sol";
-import {FLAG_KEEP} from "mallard/app/IOutbox.sol";
+import {FLAG_KEEP, IOutboxErrors} from "mallard/app/IOutbox.sol";
 import {MallardApp} from "mallard/app/MallardApp.sol";
 import {GasPool} from "mallard/route/GasPool.sol";
 import {PoolWorld} from "./PoolWorld.sol";
@@ -55,6 +55,20 @@ contract GasPoolTest is PoolWorld {
         relay(B, A);
         pools[A].withdraw(guardian, FUNDS + price);
         assertEq(guardian.balance, FUNDS + price);
+    }
+
+    function test_aPurchaseGetsAndPaysForTheGasOfItsDestination() public {
+        (, uint256 defaultFee) = pools[A].quote(B, 1 ether);
+        assertEq(buyForBob(1).gasLimit, 120_000);
+        pools[A].setArrivalGas(B, 1_000_000);
+        (, uint256 fee) = pools[A].quote(B, 1 ether);
+        assertGt(fee, defaultFee);
+        assertEq(buyForBob(1).gasLimit, 1_000_000);
+        assertEq(ALICE.balance, 0, "the quote is exact");
+        assertEq(pools[A].available(), FUNDS, "the sponsor pays no part of the fee");
+        assertEq(pools[A].arrivalGas(C), 120_000);
+        pools[A].setArrivalGas(B, 120_000);
+        assertEq(pools[A].arrivalGas(B), 120_000);
     }
 
     function test_thePriceIsRoundedUp() public {
@@ -178,19 +192,20 @@ contract GasPoolTest is PoolWorld {
     }
 
     function test_onlyTheSponsorConfiguresAndAnyAccountFunds() public {
-        bytes[6] memory calls = [
+        bytes[7] memory calls = [
             abi.encodeCall(GasPool.setSponsor, (ALICE)),
             abi.encodeCall(GasPool.link, (7, ALICE)),
             abi.encodeCall(GasPool.setOffer, (B, 0, 0)),
             abi.encodeCall(GasPool.setCaps, (B, 0, 0)),
+            abi.encodeCall(GasPool.setArrivalGas, (B, 200_000)),
             abi.encodeCall(GasPool.setPaused, (true)),
             abi.encodeCall(GasPool.withdraw, (ALICE, 1))
         ];
-        for (uint256 i = 0; i < 6; i++) assertEq(tryAsAlice(0, calls[i]), GasPool.OnlySponsor.selector);
+        for (uint256 i = 0; i < 7; i++) assertEq(tryAsAlice(0, calls[i]), GasPool.OnlySponsor.selector);
         assertEq(tryAsAlice(5, ""), bytes4(0));
         assertEq(pools[A].available(), FUNDS + 5);
         pools[A].setSponsor(ALICE);
-        for (uint256 i = 0; i < 6; i++) assertEq(tryAsAlice(0, calls[i]), bytes4(0));
+        for (uint256 i = 0; i < 7; i++) assertEq(tryAsAlice(0, calls[i]), bytes4(0));
     }
 
     function test_badSettingsAreRefused() public {
@@ -203,6 +218,10 @@ contract GasPoolTest is PoolWorld {
         pool.link(7, address(0));
         vm.expectPartialRevert(GasPool.BadCaps.selector);
         pool.setCaps(B, 2, 1);
+        vm.expectPartialRevert(IOutboxErrors.GasLimitOutside.selector);
+        pool.setArrivalGas(B, 119_999);
+        vm.expectPartialRevert(IOutboxErrors.GasLimitOutside.selector);
+        pool.setArrivalGas(B, 1_000_001);
         vm.expectPartialRevert(GasPool.RecipientNotAllowed.selector);
         pool.withdraw(address(0), 1);
     }

@@ -98,12 +98,19 @@ final class ContractCodeTest {
     }
   }
 
-  /** Release 0.5.0 has only added contracts, so its others have the sources of 0.4.0. */
+  /** Since 0.4.0, a contract has the sources of the release that added or last changed it. */
   private static Compilation sourceOf(String contract, Compilation build) {
-    boolean isAdded = Set.of("TokenRoute", "RouteToken", "GasPool").contains(contract);
-    return build.release().equals("0.5.0") && !isAdded
-        ? new Compilation("0.4.0", build.target())
-        : build;
+    if (!Set.of("0.5.0", "0.6.0").contains(build.release())) {
+      return build;
+    }
+    String release =
+        switch (contract) {
+          case "TokenRoute", "RouteToken" -> "0.5.0";
+          case "GasPool" -> build.release();
+          case "Gateway", "GatewayInstaller" -> build.release().equals("0.6.0") ? "0.6.0" : "0.4.0";
+          default -> "0.4.0";
+        };
+    return new Compilation(release, build.target());
   }
 
   @Test

@@ -18,16 +18,18 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Compilation(String release, String target) {
   /** The first release that deploys the contracts of this source tree. */
-  public static final String CURRENT_RELEASE = "0.5.0";
+  public static final String CURRENT_RELEASE = "0.6.0";
 
   /**
-   * All compilations, the newest contracts first. Release 0.5.0 only adds contracts, so it follows
-   * 0.4.0, to which the others are attributed.
+   * All compilations, the newest core contracts first. Releases 0.4.0 to 0.6.0 share those, and are
+   * in ascending order, so that a contract is attributed to the first of them that has its code.
    */
   public static final List<Compilation> ALL =
       List.of(
           new Compilation("0.4.0", "prague"),
           new Compilation("0.4.0", "istanbul"),
+          new Compilation("0.5.0", "prague"),
+          new Compilation("0.5.0", "istanbul"),
           new Compilation(CURRENT_RELEASE, "prague"),
           new Compilation(CURRENT_RELEASE, "istanbul"),
           new Compilation("0.3.0", "prague"),

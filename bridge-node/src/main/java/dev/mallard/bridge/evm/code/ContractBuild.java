@@ -81,7 +81,7 @@ public final class ContractBuild {
     }
   }
 
-  /** Returns every build of the named contract, the newest release first. */
+  /** Returns every build of the named contract, in the order of {@link Compilation#ALL}. */
   public static List<CompiledContract> known(String name) throws IOException {
     return all().stream().filter(contract -> contract.name().equals(name)).toList();
   }
@@ -95,8 +95,8 @@ public final class ContractBuild {
   }
 
   /**
-   * Returns the builds of the named contracts that have the given runtime code, the newest release
-   * first. There are several if a contract did not change between releases.
+   * Returns the builds of the named contracts that have the given runtime code, in the order of
+   * {@link Compilation#ALL}. There are several if a contract did not change between releases.
    */
   public static List<DeployedCode> identify(String runtimeHex, String... names) throws IOException {
     String code = Numeric.cleanHexPrefix(runtimeHex).toLowerCase(Locale.ROOT);
