@@ -31,6 +31,12 @@ public interface GasPoolPort {
 
   GasPoolTerms terms(RsmId remote) throws IOException;
 
+  /** Returns the gas that this pool gives a purchase on its destination. */
+  long arrivalGas(RsmId destination) throws IOException;
+
+  /** Returns whether the sponsor cannot raise the arrival gas, as in a pool of release 0.5.0. */
+  boolean hasFixedArrivalGas() throws IOException;
+
   /**
    * Prices a purchase of another chain's native token.
    *

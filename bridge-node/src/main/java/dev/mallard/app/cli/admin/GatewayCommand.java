@@ -116,8 +116,12 @@ public final class GatewayCommand extends CommandGroup {
     WritableChain end = open(file, key);
     Comparison.requireNoError(DeploymentCheck.run(end));
     if (file.gateway().isPresent() && !isReplaced) {
-      BridgeAddress present = GatewayContract.open(end).address();
-      println(file.title() + " already has the gateway " + Eip55.checksummed(present) + ".");
+      GatewayContract present = GatewayContract.open(end);
+      println(
+          file.title() + " already has the gateway " + Eip55.checksummed(present.address()) + ".");
+      if (present.isOutdated()) {
+        println("It is from before Mallard 0.6.0. To install the current gateway, add --replace.");
+      }
       return ExitCode.OK;
     }
     file.gateway()

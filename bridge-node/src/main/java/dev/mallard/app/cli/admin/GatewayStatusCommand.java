@@ -75,6 +75,8 @@ final class GatewayStatusCommand extends BaseCommand {
       RsmId chain,
       BridgeAddress address,
       boolean sealed,
+      boolean outdated,
+      List<String> warnings,
       Optional<BridgeAddress> admin,
       Optional<BigInteger> credit,
       List<Unpaid> unpaid,
@@ -122,7 +124,7 @@ final class GatewayStatusCommand extends BaseCommand {
     for (EvmDeployment side : chains) {
       Optional<GatewayContract> gateway = GatewayContract.find(side.chain());
       if (gateway.isPresent()) {
-        gateways.add(report(gateway.get(), side.chain()));
+        gateways.add(report(gateway.get(), side.chain(), warnings(gateway.get(), chains)));
       }
     }
     boolean isLinked = links.stream().allMatch(link -> link.state() == GatewayLink.State.LINKED);
@@ -130,7 +132,30 @@ final class GatewayStatusCommand extends BaseCommand {
     return isLinked ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private Gateway report(GatewayContract gateway, DeployedChain chain) throws IOException {
+  /** Names the linked chains on which an outdated gateway's messages lack gas, now or soon. */
+  private static List<String> warnings(GatewayContract gateway, List<EvmDeployment> chains)
+      throws IOException {
+    List<String> warnings = new ArrayList<>();
+    for (EvmDeployment other : chains) {
+      RsmId destination = other.file().id();
+      if (gateway.isOutdated()
+          && gateway.linked(destination).isPresent()
+          && other.chain().chain().node().stateGasAhead().isRepriced()) {
+        warnings.add(
+            String.format(
+                Locale.ROOT,
+                "this gateway is from before Mallard 0.6.0, and allows too little for the current or"
+                    + " scheduled storage costs of %s: add %,d to each message's minGasLimit, or run"
+                    + " `mallard gateway deploy FILE --replace` for all linked chains",
+                chainLabel(destination),
+                GatewayContract.OUTDATED_SHORTFALL_GAS));
+      }
+    }
+    return warnings;
+  }
+
+  private Gateway report(GatewayContract gateway, DeployedChain chain, List<String> warnings)
+      throws IOException {
     Optional<BridgeAddress> admin = gateway.admin();
     json.printText(
         chain.file().title()
@@ -139,6 +164,7 @@ final class GatewayStatusCommand extends BaseCommand {
             + admin
                 .map(one -> "; " + Eip55.checksummed(one) + " can link further chains.")
                 .orElse(", sealed."));
+    warnings.forEach(warning -> json.printText("  Warning: " + warning + "."));
     Optional<BigInteger> credit =
         account == null || app == null
             ? Optional.empty()
@@ -162,6 +188,8 @@ final class GatewayStatusCommand extends BaseCommand {
         gateway.chain(),
         gateway.address(),
         admin.isEmpty(),
+        gateway.isOutdated(),
+        warnings,
         admin,
         credit,
         unpaid.stream()

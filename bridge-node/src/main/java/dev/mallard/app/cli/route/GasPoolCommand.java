@@ -45,7 +45,12 @@ import picocli.CommandLine.Parameters;
     description =
         "Deploy and manage gas pools, in which a sponsor sells one chain's native token on another.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {PoolDeployCommand.class, PoolStatusCommand.class, PoolPauseCommand.class},
+    subcommands = {
+      PoolDeployCommand.class,
+      PoolStatusCommand.class,
+      PoolArrivalGasCommand.class,
+      PoolPauseCommand.class
+    },
     footer = {"", "Start with `mallard gas-pool deploy`; docs/integrate/GAS.md has the guide."})
 public final class GasPoolCommand extends CommandGroup {
   private static final String WITHDRAWAL = "withdraw";

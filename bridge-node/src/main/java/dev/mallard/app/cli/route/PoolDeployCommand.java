@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "The caps and --fund are in native tokens of --to. Once the sale is set up, a repeat changes no cap or rate, and pays nothing.",
+      "The caps and --fund are in native tokens of --to. Once the sale is set up, a repeat changes no cap or rate, and adds no funds. It raises the arrival gas if --to needs more.",
       "For a Safe, run the command with --sponsor SAFE and any --key, and then with --export FOLDER --account SAFE."
     })
 final class PoolDeployCommand extends BaseCommand {

@@ -57,6 +57,14 @@ final class PoolOptions extends CommandSupport {
     return files.chains().wallet(chain, key());
   }
 
+  /** Returns the chains whose files list a pool. */
+  List<RsmId> chainsWithPools() throws IOException {
+    return files.chains().files().stream()
+        .filter(file -> !file.applications().gasPools().isEmpty())
+        .map(ChainFile::id)
+        .toList();
+  }
+
   /**
    * Returns the pools on a chain that {@code --pool} names, or else those of the given sponsors.
    */
@@ -129,13 +137,7 @@ final class PoolOptions extends CommandSupport {
 
   /** Pauses or resumes each chain separately, so that the change takes effect wherever it can. */
   int setPaused(@Nullable Long at, boolean isPaused) throws IOException {
-    List<RsmId> chains =
-        at != null
-            ? List.of(files.known(at))
-            : files.chains().files().stream()
-                .filter(file -> !file.applications().gasPools().isEmpty())
-                .map(ChainFile::id)
-                .toList();
+    List<RsmId> chains = at != null ? List.of(files.known(at)) : chainsWithPools();
     List<BridgeAddress> account = List.of(key().evmAddress());
     List<Integer> codes = new ArrayList<>();
     for (RsmId chain : chains) {

@@ -120,8 +120,10 @@ final class PoolStatusCommand extends BaseCommand {
               + " for payouts, "
               + currency.balance(link.refundsLeft())
               + " for refunds");
-      link.offer()
-          .ifPresent(offer -> json.printText("    sells " + pool.describe(link.chain(), offer)));
+      if (link.offer().isPresent()) {
+        json.printText("    sells " + pool.describe(link.chain(), link.offer().get()));
+        json.printText("    a purchase gets " + link.arrivalGas() + " gas there");
+      }
     }
     StatusText.lines(report.problems(), report.unverified(), report.warnings())
         .forEach(json::printText);

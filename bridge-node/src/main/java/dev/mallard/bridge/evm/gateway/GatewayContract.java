@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.DynamicBytes;
@@ -36,8 +37,13 @@ import org.web3j.utils.Numeric;
  * creation code of a Mallard release, for the Outbox in the chain file.
  */
 public final class GatewayContract {
-  private static final long DEPLOY_GAS = 2_900_000;
-  private static final long CALL_GAS = 70_000;
+  /**
+   * The gas that an application adds to {@code minGasLimit} if its gateway {@link #isOutdated is
+   * outdated}. Under Amsterdam's rules, the largest measured shortfall is 71,236.
+   */
+  public static final long OUTDATED_SHORTFALL_GAS = 75_000;
+
+  private static final Set<String> OUTDATED_RELEASES = Set.of("0.2.0", "0.3.0", "0.4.0", "0.5.0");
   private static final byte[] SALT = new byte[32];
 
   private final DeployedChain side;
@@ -116,8 +122,18 @@ public final class GatewayContract {
    * leaves at most an unused contract.
    */
   public static Step installStep(WritableChain deployment, Recorder recorder) {
-    return new Step(
-        "deploy the ERC-7786 gateway", DEPLOY_GAS, () -> recorder.record(install(deployment)));
+    Step.Task install = () -> recorder.record(install(deployment));
+    Step.Cost cost =
+        () ->
+            deployment
+                .wallet()
+                .gas()
+                .deployment(
+                    "gateway",
+                    GatewayInstaller.BINARY,
+                    List.of(new DynamicBytes(creationCode(deployment))))
+                .estimate();
+    return new Step("deploy the ERC-7786 gateway", install.costing(cost));
   }
 
   /**
@@ -125,12 +141,12 @@ public final class GatewayContract {
    * with the gateway's address added.
    */
   public static ChainFile install(WritableChain deployment) throws IOException {
-    ChainClient chain = deployment.chain();
-    String build = ContractBuild.code(chain.profile().evmVersion(), Gateway.BINARY);
-    byte[] code = creationCode(build, deployment.file(), deployment.wallet().address());
+    byte[] code = creationCode(deployment);
     String installer =
-        chain.deployOnce(
-            deployment.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
+        deployment
+            .chain()
+            .deployOnce(
+                deployment.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
     return deployment.file().withGateway(create2Address(installer, code));
   }
 
@@ -149,6 +165,11 @@ public final class GatewayContract {
     return creationCode(build.creation(), side.file(), admin.toHex());
   }
 
+  private static byte[] creationCode(WritableChain deployment) throws IOException {
+    String build = ContractBuild.code(deployment.chain().profile().evmVersion(), Gateway.BINARY);
+    return creationCode(build, deployment.file(), deployment.wallet().address());
+  }
+
   private static byte[] creationCode(String build, ChainFile file, String admin) {
     return Numeric.hexStringToByteArray(
         build
@@ -159,6 +180,15 @@ public final class GatewayContract {
   private static BridgeAddress create2Address(String installer, byte[] code) {
     return BridgeAddress.fromHex(
         ContractUtils.generateCreate2ContractAddress(installer, SALT, code));
+  }
+
+  /**
+   * Returns whether this gateway is from before release 0.6.0. The messages that it sends lack gas
+   * on a destination that has raised the cost of storage. The receiving gateway's build has no
+   * effect on that.
+   */
+  public boolean isOutdated() {
+    return OUTDATED_RELEASES.contains(build.compilation().release());
   }
 
   public RsmId chain() {
@@ -189,7 +219,7 @@ public final class GatewayContract {
    * Returns the address of the gateway on another chain that this gateway is linked with, or empty
    * if there is no link.
    */
-  Optional<BridgeAddress> linked(RsmId other) throws IOException {
+  public Optional<BridgeAddress> linked(RsmId other) throws IOException {
     BridgeAddress linked = callAddressView(contract.links(BigInteger.valueOf(other.value())));
     return Optional.of(linked).filter(address -> !address.equals(BridgeAddress.ZERO));
   }
@@ -274,7 +304,7 @@ public final class GatewayContract {
   private Plan planCall(
       Wallet payer, String description, BigInteger wei, RemoteFunctionCall<?> call) {
     Step.Task act = payer.transaction(contract, wei, call);
-    return new Plan(payer, wei, List.of(new Step(description, CALL_GAS, act)));
+    return new Plan(payer, wei, List.of(new Step(description, act)));
   }
 
   DeployedChain side() {

@@ -38,8 +38,6 @@ public final class GatewayMessages {
    */
   public static final int LISTED_MAX = 50;
 
-  private static final long PAY_GAS = 120_000;
-  private static final long RETRY_GAS = 2_200_000;
   private static final int ADDRESSES_BYTES = 2 * BridgeAddress.ADDRESS_BYTES;
   private static final ContractErrors ERRORS = new ContractErrors();
 
@@ -150,6 +148,9 @@ public final class GatewayMessages {
       BigInteger fee = callView(contract.quote(due.destination, due.gas, bytes));
       var call = contract.pay(due.sendId, due.destination, due.gas, due.envelope, fee);
       total = total.add(fee);
+      Step.Task payment = () -> sent.accept(idIn(payer.send(contract, fee, call)));
+      Step.Cost cost =
+          payer.gas().call(contract.getContractAddress(), fee, call.encodeFunctionCall());
       steps.add(
           new Step(
               "pay "
@@ -158,8 +159,7 @@ public final class GatewayMessages {
                   + Parties.of(due.envelope)
                   + " on "
                   + chainLabel(due.destination),
-              PAY_GAS,
-              () -> sent.accept(idIn(payer.send(contract, fee, call)))));
+              payment.costing(cost)));
     }
     return new Plan(payer, total, steps);
   }
@@ -190,7 +190,7 @@ public final class GatewayMessages {
           "message " + id + " stays stored, because it would fail again: " + refusal.get());
     }
     String description = "retry message " + id + ", " + Parties.of(failure.envelope);
-    return payer.plan(List.of(new Step(description, RETRY_GAS, payer.transaction(contract, call))));
+    return payer.plan(List.of(new Step(description, payer.transaction(contract, call))));
   }
 
   /**

@@ -29,8 +29,6 @@ import java.util.SequencedMap;
 
 /** A gas pool's contract on one chain, with verified code, and its sponsor when it was read. */
 public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress sponsor) {
-  private static final long CALL_GAS = 60_000;
-  private static final long WITHDRAW_GAS = 100_000;
 
   /** The caps for another chain, in this chain's wei. */
   public record Caps(BigInteger purchaseMax, BigInteger dailyMax) {
@@ -131,6 +129,14 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
         : Optional.of(new Offer(offer.component1(), ChainTime.instant(offer.component2())));
   }
 
+  long arrivalGas(RsmId destination) throws IOException {
+    return new GasPoolContract(chain, address).arrivalGas(destination);
+  }
+
+  boolean hasFixedArrivalGas() throws IOException {
+    return new GasPoolContract(chain, address).hasFixedArrivalGas();
+  }
+
   public BigInteger available() throws IOException {
     return callView(wrapper().available());
   }
@@ -146,7 +152,6 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   Step link(Wallet wallet, PoolEnd other) {
     return new Step(
             "link the pool with " + chainLabel(other.id()),
-            CALL_GAS,
             () -> peer(other.id()).isPresent(),
             wallet.transaction(
                 wrapper(), wrapper().link(number(other.id()), other.address.toHex())))
@@ -156,10 +161,17 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   public Step setCaps(Wallet wallet, RsmId remote, Caps wanted) {
     return new Step(
         "set the caps for " + chainLabel(remote) + " to " + describe(wanted),
-        CALL_GAS,
         () -> caps(remote).equals(wanted),
         wallet.transaction(
             wrapper(), wrapper().setCaps(number(remote), wanted.purchaseMax(), wanted.dailyMax())));
+  }
+
+  Step setArrivalGas(Wallet wallet, RsmId destination, long gas) {
+    return new Step(
+        "give each purchase " + gas + " gas on " + chainLabel(destination),
+        () -> arrivalGas(destination) == gas,
+        wallet.transaction(
+            wrapper(), wrapper().setArrivalGas(number(destination), BigInteger.valueOf(gas))));
   }
 
   public String describe(Caps caps) {
@@ -200,7 +212,6 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
         label + expiry.getEpochSecond(),
         new Step(
             "sell " + describe(destination, new Offer(rate, expiry)),
-            CALL_GAS,
             isDone,
             wallet.transaction(wrapper(), call)));
   }
@@ -218,7 +229,6 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   public Step setPaused(Wallet wallet, boolean isPaused) {
     return new Step(
         (isPaused ? "pause" : "resume") + " the pool's sales, payouts and refunds",
-        CALL_GAS,
         () -> isPaused() == isPaused,
         wallet.transaction(wrapper(), wrapper().setPaused(isPaused)));
   }
@@ -226,7 +236,6 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   public Step setSponsor(Wallet wallet, BridgeAddress successor) {
     return new Step(
             "make " + Eip55.checksummed(successor) + " the pool's sponsor",
-            CALL_GAS,
             () -> callAddressView(wrapper().sponsor()).equals(successor),
             wallet.transaction(wrapper(), wrapper().setSponsor(successor.toHex())))
         .permanent("the present sponsor gives up the pool and its funds");
@@ -234,14 +243,14 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
 
   /** Returns a plan that pays into the pool, each time that it runs. */
   public Plan planFunding(Wallet wallet, BigInteger wei) {
+    Step.Task payment = () -> wallet.chain().transfer(wallet, address.toHex(), wei);
     Step step =
         new Step(
             "send "
                 + chain.currency().exact(wei)
                 + " to the gas pool of the sponsor "
                 + Eip55.checksummed(sponsor),
-            CALL_GAS,
-            () -> wallet.chain().transfer(wallet, address.toHex(), wei));
+            payment.costing(wallet.gas().call(address.toHex(), wei, "0x")));
     return new Plan(wallet, wei, List.of(step.paying("fund " + wei + " " + address.toHex())));
   }
 
@@ -253,7 +262,6 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
                 + chain.currency().exact(wei)
                 + " from the gas pool to "
                 + Eip55.checksummed(to),
-            WITHDRAW_GAS,
             wallet.transaction(wrapper(), wrapper().withdraw(to.toHex(), wei)));
     return wallet.plan(
         List.of(step.paying("withdraw " + wei + " " + address.toHex() + " " + to.toHex())));

@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.issuer;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -39,6 +40,7 @@ public record PoolReport(
    * @param payoutsLeft how much that chain's purchases may still take today
    * @param refundsLeft how much may still be refunded today for purchases of that chain's token
    * @param offer the price of that chain's token, if it is sold here
+   * @param arrivalGas the gas that a purchase gets on that chain
    */
   public record Link(
       RsmId chain,
@@ -47,7 +49,8 @@ public record PoolReport(
       BigInteger dailyMax,
       BigInteger payoutsLeft,
       BigInteger refundsLeft,
-      Optional<PoolEnd.Offer> offer) {}
+      Optional<PoolEnd.Offer> offer,
+      long arrivalGas) {}
 
   /** Reads a pool, and checks it against its peers. */
   public static PoolReport read(KnownChains chains, PoolEnd pool) throws IOException {
@@ -70,7 +73,8 @@ public record PoolReport(
               caps.dailyMax(),
               callView(pool.wrapper().leftToday(PoolEnd.number(remote), false)),
               callView(pool.wrapper().leftToday(PoolEnd.number(remote), true)),
-              pool.offer(remote)));
+              pool.offer(remote),
+              pool.arrivalGas(remote)));
       if (!chains.has(remote)) {
         warnings.add(
             "the linked pool on chain " + remote + " was not verified: give that chain's file");
@@ -161,6 +165,11 @@ public record PoolReport(
                   + " on "
                   + chainLabel(pool.id())
                   + ": see `mallard gas-pool caps`"));
+    }
+    PurchaseGas gas = PurchaseGas.read(pool, peer.chain());
+    if (gas.isShort()) {
+      long neededNow = ArrivalGas.GAS_POOL.needed(peer.chain().chain().node().stateGas());
+      (gas.given() < neededNow ? problems : warnings).add(gas.describeShortfall());
     }
     if (!peer.sponsor().equals(pool.sponsor())) {
       warnings.add("the two pools of " + sale + " have different sponsors");

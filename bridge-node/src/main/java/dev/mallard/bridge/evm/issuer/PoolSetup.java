@@ -31,14 +31,13 @@ import org.web3j.abi.datatypes.Address;
 
 /**
  * Plans what a sponsor still lacks to sell one chain's native token on another. Once the sale has
- * been set up, a repeat changes no cap or rate, and pays nothing.
+ * been set up, a repeat changes no cap or rate, and adds no funds. It only raises the arrival gas.
  */
 public final class PoolSetup {
   /** The factor by which the rate may rise before the source's caps refuse the largest purchase. */
   private static final BigInteger RATE_MARGIN = BigInteger.TWO;
 
   private static final int CAP_BITS = 128;
-  private static final long DEPLOY_GAS = 1_900_000;
   private static final BigInteger ONE_TOKEN = BigInteger.TEN.pow(Amounts.NATIVE_DECIMALS);
 
   private final KnownChains chains;
@@ -105,6 +104,7 @@ public final class PoolSetup {
     }
     setup.verify();
     setup.verifyOrigins(output);
+    setup.requireEnoughGas();
     return setup;
   }
 
@@ -214,6 +214,18 @@ public final class PoolSetup {
     }
   }
 
+  /** Refuses a new sale from a pool whose fixed gas is too low, before it is linked permanently. */
+  private void requireEnoughGas() throws IOException {
+    if (!deployed.containsKey(request.source())) {
+      return;
+    }
+    PoolEnd source = read(request.source());
+    PurchaseGas gas = PurchaseGas.read(source, chains.open(request.destination()));
+    if (gas.isFixed() && gas.isShort() && source.offer(request.destination()).isEmpty()) {
+      throw new Refusal(gas.describeShortfall());
+    }
+  }
+
   private void requireSponsor(PoolEnd pool) throws IOException {
     if (!pool.sponsor().equals(sponsorOn(pool.id()))) {
       throw new Refusal(
@@ -236,14 +248,12 @@ public final class PoolSetup {
       SetupSteps.requireCanCreate(wallet, "--sponsor");
       BridgeAddress sponsor = sponsorOn(chain);
       Address outbox = new Address(chains.file(chain).outbox().toHex());
+      Address owner = new Address(sponsor.toHex());
       Step.Task deploy =
           () -> {
             BridgeAddress pool =
                 BridgeAddress.fromHex(
-                    wallet
-                        .chain()
-                        .deployOnce(
-                            wallet, GasPool.BINARY, List.of(outbox, new Address(sponsor.toHex()))));
+                    wallet.chain().deployOnce(wallet, GasPool.BINARY, List.of(outbox, owner)));
             deployed.put(chain, pool);
             listing.record(chain, pool);
           };
@@ -252,8 +262,10 @@ public final class PoolSetup {
               List.of(
                   new Step(
                       "deploy a gas pool of the sponsor " + Eip55.checksummed(sponsor),
-                      DEPLOY_GAS,
-                      deploy))));
+                      deploy.costing(
+                          wallet
+                              .gas()
+                              .deployment("gas pool", GasPool.BINARY, List.of(outbox, owner)))))));
     }
     return plans;
   }
@@ -289,6 +301,10 @@ public final class PoolSetup {
 
     Wallet seller = chains.wallet(source.id(), key);
     List<Step> selling = new ArrayList<>(List.of(source.link(seller, destination)));
+    PurchaseGas gas = PurchaseGas.read(source, destination.chain());
+    if (!gas.isFixed()) {
+      selling.addAll(gas.raise(seller));
+    }
     if (offer.isEmpty()) {
       // If the opposite sale exists, the source's caps bound its payouts, and must not rise.
       if (destination.offer(source.id()).isEmpty()) {

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.RefusedException;
+import dev.mallard.bridge.evm.code.Compilation;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.transfer.TokenSender;
 import dev.mallard.bridge.family.Access;
@@ -25,13 +26,14 @@ import java.util.Optional;
 
 /** Reads a {@code GasPool}. Thread-safe. */
 public final class GasPoolContract implements GasPoolPort {
+  /** The gas of a purchase at Prague's costs. */
   private static final long BUY_GAS = 250_000;
 
   private final DeployedChain chain;
   private final BridgeAddress address;
   private final GasPool contract;
   private final CachedReads reads;
-  private volatile boolean isVerified;
+  private volatile Optional<Compilation> build = Optional.empty();
 
   /** Creates the reader for a command, without sending a request. */
   public GasPoolContract(DeployedChain chain, BridgeAddress address) {
@@ -63,16 +65,22 @@ public final class GasPoolContract implements GasPoolPort {
 
   @Override
   public boolean isGenuine() throws IOException {
-    if (!isVerified) {
-      isVerified = reads.get("code", this::hasKnownCode);
-    }
-    return isVerified;
+    return build().isPresent();
   }
 
-  private boolean hasKnownCode() throws IOException {
+  private Optional<Compilation> build() throws IOException {
+    if (build.isEmpty()) {
+      build = reads.get("code", this::identify);
+    }
+    return build;
+  }
+
+  private Optional<Compilation> identify() throws IOException {
     return ContractBuild.identify(chain.chain().code(address.toHex()), "GasPool").stream()
         .filter(code -> code.address("outbox").equals(chain.file().outbox()))
-        .anyMatch(code -> code.address("inbox").equals(chain.file().inbox()));
+        .filter(code -> code.address("inbox").equals(chain.file().inbox()))
+        .map(code -> code.contract().compilation())
+        .findFirst();
   }
 
   @Override
@@ -103,12 +111,28 @@ public final class GasPoolContract implements GasPoolPort {
   }
 
   @Override
+  public long arrivalGas(RsmId destination) throws IOException {
+    return reads
+        .call(
+            hasFixedArrivalGas()
+                ? contract.ARRIVAL_GAS()
+                : contract.arrivalGas(number(destination)))
+        .longValueExact();
+  }
+
+  @Override
+  public boolean hasFixedArrivalGas() throws IOException {
+    return build().filter(known -> known.release().equals("0.5.0")).isPresent();
+  }
+
+  @Override
   public Quote.GasOffer quote(RsmId destination, BigInteger amount) throws IOException {
     try {
       var cost = callView(contract.quote(number(destination), amount));
       BigInteger price = cost.component1();
       BigInteger fee = cost.component2();
-      BigInteger gas = chain.chain().feePerGas().multiply(BigInteger.valueOf(BUY_GAS));
+      BigInteger gas =
+          chain.chain().feePerGas().multiply(BigInteger.valueOf(chain.chain().reprice(BUY_GAS)));
       return new Quote.GasOffer(
           address, amount, price, fee, TokenSender.value(fee, price), price.add(fee).add(gas));
     } catch (RefusedException refused) {

@@ -1,0 +1,109 @@
+package dev.mallard.app.cli.route;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.app.cli.ExitCode;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.issuer.KnownChains;
+import dev.mallard.bridge.evm.issuer.PoolEnd;
+import dev.mallard.bridge.evm.issuer.PurchaseGas;
+import dev.mallard.bridge.evm.price.ArrivalGas;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code mallard gas-pool arrival-gas} command. */
+@Command(
+    name = "arrival-gas",
+    description = {
+      "Set the gas that a purchase gets on its destination, as the pools' sponsor. Buyers pay for it.",
+      "Without GAS, raise it to what the destination needs to pay a new account, now or after a scheduled fork."
+    })
+final class PoolArrivalGasCommand extends BaseCommand {
+  @Parameters(arity = "0..1", paramLabel = "GAS", description = "From 120000 to 1000000.")
+  private @Nullable Long gas;
+
+  @Option(
+      names = "--to",
+      paramLabel = "CHAIN",
+      converter = ChainName.class,
+      description = "The destination's name or ID (default: that of every sale).")
+  private @Nullable Long to;
+
+  @Mixin private PoolOptions pools = new PoolOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    long min = ArrivalGas.GAS_POOL.min();
+    long max = ArrivalGas.GAS_POOL.max();
+    require(
+        gas == null || (gas >= min && gas <= max),
+        "GAS " + gas + " is not between " + min + " and " + max);
+    List<PurchaseGas> sales = findSales();
+    if (sales.isEmpty()) {
+      throw new Refusal(
+          "the chain files list no such sale of this account; see `mallard gas-pool status`");
+    }
+    List<Plan> plans = new ArrayList<>();
+    boolean isAnyRefused = false;
+    for (PurchaseGas sale : sales) {
+      try {
+        plan(sale).ifPresent(plans::add);
+      } catch (Refusal refusal) {
+        err().println("mallard: " + refusal.getMessage());
+        isAnyRefused = true;
+      }
+    }
+    int code = ChainPlans.execute(pools.transactions(), plans);
+    return isAnyRefused ? ExitCode.FAILED : code;
+  }
+
+  private List<PurchaseGas> findSales() throws IOException {
+    KnownChains chains = pools.files().chains();
+    Optional<RsmId> only = to == null ? Optional.empty() : Optional.of(pools.files().known(to));
+    List<PurchaseGas> sales = new ArrayList<>();
+    for (RsmId source : pools.chainsWithPools()) {
+      for (PoolEnd pool : pools.find(source, List.of(pools.key().evmAddress()))) {
+        for (RsmId remote : pool.peers().keySet()) {
+          if (!only.orElse(remote).equals(remote) || pool.offer(remote).isEmpty()) {
+            continue;
+          }
+          if (chains.has(remote)) {
+            sales.add(PurchaseGas.read(pools.requireSponsor(pool), chains.open(remote)));
+          } else {
+            warn("the sale to chain " + remote + " was not checked: give that chain's file");
+          }
+        }
+      }
+    }
+    return sales;
+  }
+
+  private Optional<Plan> plan(PurchaseGas sale) throws IOException {
+    Wallet wallet = pools.wallet(sale.pool().id());
+    String destination = chainLabel(sale.destination());
+    List<Step> steps = gas == null ? sale.raise(wallet) : sale.set(wallet, gas);
+    if (gas != null && gas < sale.needed()) {
+      warn(destination + " needs " + sale.needed() + " gas to pay a new account");
+    }
+    if (steps.isEmpty()) {
+      println(
+          ("A purchase from " + chainLabel(sale.pool().id()) + " already gets " + sale.given())
+              + (" gas on " + destination + "."));
+      return Optional.empty();
+    }
+    return Optional.of(wallet.plan(steps));
+  }
+}

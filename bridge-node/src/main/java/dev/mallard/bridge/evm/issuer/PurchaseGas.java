@@ -1,0 +1,74 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.price.ArrivalGas;
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.Step;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The gas that a pool gives a purchase, and the gas that the destination needs to pay a new
+ * account.
+ *
+ * @param needed the need now or after a scheduled fork, whichever is higher
+ * @param isFixed whether the pool is from release 0.5.0, whose sponsor cannot change the gas
+ */
+public record PurchaseGas(
+    PoolEnd pool, RsmId destination, long given, long needed, boolean isFixed) {
+  /** Reads the pool's setting, and measures the destination's costs. */
+  public static PurchaseGas read(PoolEnd pool, DeployedChain destination) throws IOException {
+    return new PurchaseGas(
+        pool,
+        destination.id(),
+        pool.arrivalGas(destination.id()),
+        ArrivalGas.GAS_POOL.needed(destination.chain().node().stateGasAhead()),
+        pool.hasFixedArrivalGas());
+  }
+
+  public boolean isShort() {
+    return given < needed;
+  }
+
+  /**
+   * Returns the step that sets the gas, or no step if the pool has that setting.
+   *
+   * @throws Refusal if the pool's gas is fixed at another value
+   */
+  public List<Step> set(Wallet wallet, long gas) throws Refusal {
+    if (gas == given) {
+      return List.of();
+    }
+    if (isFixed) {
+      throw new Refusal(isShort() ? describeShortfall() : describeReplacement());
+    }
+    return List.of(pool.setArrivalGas(wallet, destination, gas));
+  }
+
+  /** Like {@link #set}, for the needed gas. It never lowers the setting. */
+  public List<Step> raise(Wallet wallet) throws Refusal {
+    return set(wallet, Math.max(given, needed));
+  }
+
+  /** Says that the gas is too low, and how the sponsor fixes that. */
+  String describeShortfall() {
+    return ("a purchase from " + chainLabel(pool.id()) + " gets " + given + " gas, but ")
+        + (chainLabel(destination) + " needs " + needed)
+        + " to pay a new account, now or after a scheduled fork: "
+        + (isFixed
+            ? describeReplacement()
+            : "the sponsor runs `mallard gas-pool arrival-gas --to " + destination + "`");
+  }
+
+  private String describeReplacement() {
+    return ("the pool " + pool.label() + " is from Mallard 0.5.0, and cannot change its gas.")
+        + " To replace it and its linked pools, the sponsor runs"
+        + " `mallard gas-pool withdraw --amount all --at CHAIN` for each of them, then"
+        + (" `mallard gas-pool unlist " + pool.address().toHex() + " --at " + pool.id() + "`,")
+        + " and then `mallard gas-pool deploy` for each sale";
+  }
+}
