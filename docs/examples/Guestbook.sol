@@ -7,7 +7,8 @@ import {MallardApp} from "mallard-contracts/MallardApp.sol";
 
 /// @title A guest book on each chain; whoever is on one writes into that of another, and hears what became of it
 contract Guestbook is MallardApp {
-    uint32 private constant GAS = 150_000; // for the other book; what it needs more makes a message fail
+    /// The other book's gas. It covers the longest text, and a new storage slot at Ethereum's cost of 110,000.
+    uint32 private constant GAS = 250_000;
     uint64 private constant NO_DEADLINE = 0;
 
     address private immutable owner = msg.sender;

@@ -5,7 +5,7 @@ import { compile, log, openChains } from './chains.mjs';
 
 const COIN = ZeroAddress;
 const PRICE = parseEther('0.01');
-const CALL_GAS = 200_000; // for the theatre's code
+const CALL_GAS = 300_000; // the theatre writes up to two new storage slots, at 110,000 each on Ethereum
 
 const [here, there] = await openChains();
 const token = await there.bridge.bridged(here.id, COIN); // what stands there for a coin from here
