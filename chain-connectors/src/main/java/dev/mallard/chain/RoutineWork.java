@@ -105,7 +105,10 @@ public interface RoutineWork {
   /** Releases a payout to its owner, if a simulation shows that this succeeds at a bounded cost. */
   Attempt release(DelayedPayout payout, Budget budget) throws ChainUnavailableException;
 
-  /** Calls a contract, if a simulation shows that this succeeds within {@code gasMax}. */
+  /**
+   * Calls a contract, if a simulation shows that this succeeds within {@code gasMax}. That bound is
+   * for Prague's costs, and rises on a chain that charges more for new state.
+   */
   default Attempt call(BridgeAddress to, Bytes data, long gasMax, Budget budget)
       throws ChainUnavailableException {
     return new Refused("this chain has no such calls");

@@ -20,12 +20,25 @@ public record StateGas(long slot, long account, long codeByte) {
    */
   public static final long EXECUTION_GAS_MAX = 1 << 24;
 
+  /** The base cost of a transaction, and the most that a payment to an existing account costs. */
+  public static final long TRANSACTION_GAS = 21_000;
+
   /** Returns the higher of each cost. */
   public StateGas max(StateGas other) {
     return new StateGas(
         Math.max(slot, other.slot),
         Math.max(account, other.account),
         Math.max(codeByte, other.codeByte));
+  }
+
+  /**
+   * Converts a call's gas at {@link #PRAGUE}'s costs into an upper bound at these costs, by
+   * assuming that all but the base cost is spent on new storage slots. It is too low for a call
+   * that creates a contract.
+   */
+  public long reprice(long pragueGas) {
+    long execution = Math.max(0, pragueGas - TRANSACTION_GAS);
+    return pragueGas - execution + Math.ceilDiv(execution * slot, PRAGUE.slot);
   }
 
   /** Returns whether any cost is higher than in {@link #PRAGUE}. */

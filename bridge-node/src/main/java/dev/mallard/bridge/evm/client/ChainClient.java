@@ -17,6 +17,7 @@ import dev.mallard.chain.evm.EvmReceipt;
 import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.chain.evm.ProbeReport;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.evm.TransactionClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
@@ -321,19 +322,28 @@ public final class ChainClient implements AutoCloseable {
     return new TimedWait(RECEIPT_TIMEOUT, progress, InstantSource.system());
   }
 
+  /**
+   * Estimates a transaction's gas. The result exceeds {@link StateGas#EXECUTION_GAS_MAX} only if
+   * the transaction fails within that. A higher limit forms a reservoir, with which third-party
+   * code could spend far more than the gas limit of its call.
+   */
   long gasNeeded(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
-    Transaction call =
-        new Transaction(from.address(), null, null, null, to.isEmpty() ? null : to, valueWei, data);
-    EthEstimateGas response = new EvmTransactions(from, this).estimate(call);
+    EvmTransactions port = new EvmTransactions(from, this);
+    EthEstimateGas response = port.estimate(to, valueWei, data, null);
     if (response.hasError()) {
       throw new IOException(Reverts.reason(response, currency));
     }
-    return response.getAmountUsed().longValueExact();
+    long gas = response.getAmountUsed().longValueExact();
+    if (gas <= StateGas.EXECUTION_GAS_MAX || to.isEmpty()) {
+      return gas;
+    }
+    response = port.estimate(to, valueWei, data, BigInteger.valueOf(StateGas.EXECUTION_GAS_MAX));
+    return response.hasError() ? gas : response.getAmountUsed().longValueExact();
   }
 
-  /** Converts a call's gas at Prague's costs to this chain's. See {@link GasEstimates#reprice}. */
+  /** Converts a call's gas at Prague's costs to this chain's. See {@link StateGas#reprice}. */
   public long reprice(long pragueGas) throws IOException {
-    return GasEstimates.reprice(pragueGas, node.stateGas());
+    return node.stateGas().reprice(pragueGas);
   }
 
   /** Returns the maximum fee that a transaction would currently offer, in wei per unit of gas. */

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.methods.request.Transaction;
@@ -76,7 +77,10 @@ record EvmTransactions(
     return wallet.isSafe() ? Optional.of(new SafeExport(this)) : Optional.empty();
   }
 
-  EthEstimateGas estimate(Transaction call) throws IOException {
+  EthEstimateGas estimate(String to, BigInteger wei, String data, @Nullable BigInteger gasMax)
+      throws IOException {
+    Transaction call =
+        new Transaction(wallet.address(), null, null, gasMax, to.isEmpty() ? null : to, wei, data);
     @SuppressWarnings("unchecked") // web3j has no overload with a block.
     var request = (Request<Object, EthEstimateGas>) chain.web3j().ethEstimateGas(call);
     if (wallet.isReplacing() || Runner.supersededSlot(sender()).isPresent()) {

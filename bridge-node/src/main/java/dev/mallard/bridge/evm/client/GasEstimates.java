@@ -23,10 +23,6 @@ import org.web3j.utils.Numeric;
  * can. The gas of one that depends on an earlier step is derived from the chain's {@link StateGas}.
  */
 public final class GasEstimates {
-  /**
-   * The gas of a plain transfer to an existing account, and the base cost of other transactions.
-   */
-  static final long TRANSFER_GAS = 21_000;
 
   /** The gas, at Prague's costs, of a call that changes a setting. */
   private static final long SETTING_GAS = 100_000;
@@ -45,15 +41,6 @@ public final class GasEstimates {
   GasEstimates(Wallet payer) {
     this.payer = payer;
     this.chain = payer.chain();
-  }
-
-  /**
-   * Converts a call's gas at Prague's costs into an upper bound at the given costs, by assuming
-   * that it is all spent on new storage slots. It is too low for a call that creates a contract.
-   */
-  public static long reprice(long pragueGas, StateGas costs) {
-    long execution = Math.max(0, pragueGas - TRANSFER_GAS);
-    return pragueGas - execution + Math.ceilDiv(execution * costs.slot(), StateGas.PRAGUE.slot());
   }
 
   /**
@@ -108,7 +95,7 @@ public final class GasEstimates {
       // The payer may lack the amount, which the plan then reports.
       return limit.isPresent()
           ? limit
-          : OptionalLong.of(TRANSFER_GAS + chain.node().stateGas().account());
+          : OptionalLong.of(StateGas.TRANSACTION_GAS + chain.node().stateGas().account());
     };
   }
 
@@ -157,7 +144,7 @@ public final class GasEstimates {
   private long creationGas(String code) throws IOException {
     StateGas costs = chain.node().stateGas();
     long bytes = Numeric.cleanHexPrefix(code).length() / 2;
-    return TRANSFER_GAS
+    return StateGas.TRANSACTION_GAS
         + costs.account()
         + CONSTRUCTOR_SLOTS * costs.slot()
         + bytes * (costs.codeByte() + CALLDATA_BYTE_GAS);

@@ -399,7 +399,7 @@ public final class Wallet implements TransactionPort.Payer {
 
   @Override
   public long reserve(long usualCost) throws IOException {
-    return usualCost == 0 ? 0 : GasEstimates.reprice(usualCost, chain.node().stateGasAhead());
+    return usualCost == 0 ? 0 : chain.node().stateGasAhead().reprice(usualCost);
   }
 
   /**

@@ -6,6 +6,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.isSame;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.DeployedChain;
@@ -207,14 +208,16 @@ public final class FalseCertificates {
    * @param reporter an account on the source, which receives the reward
    */
   public Plan planReport(Wallet reporter) throws IOException {
+    ChainClient chain = reporter.chain();
+    int batch = Math.clamp(chain.gasMax() / chain.reprice(SIGNER_GAS) - 1, 1, SIGNERS_PER_STEP);
     List<Step> steps = new ArrayList<>();
     for (Forgery forgery : forgeries) {
       List<BridgeAddress> keys = slashable(forgery);
       if (!keys.isEmpty()) {
         accumulatorProofStep(reporter, forgery.delivery()).ifPresent(steps::add);
       }
-      for (int from = 0; from < keys.size(); from += SIGNERS_PER_STEP) {
-        int to = Math.min(keys.size(), from + SIGNERS_PER_STEP);
+      for (int from = 0; from < keys.size(); from += batch) {
+        int to = Math.min(keys.size(), from + batch);
         steps.add(slashStep(reporter, forgery, keys.subList(from, to)));
       }
     }

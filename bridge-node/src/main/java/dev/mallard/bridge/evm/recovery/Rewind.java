@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.recovery;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 
+import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -24,14 +25,13 @@ import java.util.OptionalLong;
  */
 public final class Rewind {
   /**
-   * The maximum number of entries in one {@code Inbox.unwind} transaction. Each entry costs a
-   * storage write, and 128 entries fit into the lowest transaction gas limit of any supported
-   * chain.
+   * The maximum number of entries in one {@code Inbox.unwind} transaction. Each entry fills a new
+   * storage slot, and these may take half of a transaction's gas.
    */
   private static final int ENTRIES_PER_STEP = 128;
 
   private static final long ENTRY_GAS = 30_000;
-  private static final long CALL_GAS = 200_000;
+  private static final long UNWIND_GAS = 200_000;
 
   private Rewind() {}
 
@@ -68,9 +68,11 @@ public final class Rewind {
     List<Step> steps = new ArrayList<>();
     if (target.isPresent()) {
       List<AcceptedEntry> held = divergence.accepted().entriesAfter(target.getAsLong());
-      for (int end = held.size(); end > 0; end -= ENTRIES_PER_STEP) {
-        steps.add(
-            unwindStep(divergence, payer, held.subList(Math.max(0, end - ENTRIES_PER_STEP), end)));
+      ChainClient chain = payer.chain();
+      int batch =
+          Math.clamp(chain.gasMax() / 2 / chain.node().stateGas().slot(), 1, ENTRIES_PER_STEP);
+      for (int end = held.size(); end > 0; end -= batch) {
+        steps.add(unwindStep(divergence, payer, held.subList(Math.max(0, end - batch), end)));
       }
     }
     TokenBridge bridge = destination.bridge();
@@ -78,7 +80,6 @@ public final class Rewind {
       steps.add(
           new Step(
               "cancel the void payout " + payout.key() + " to " + payout.owner(),
-              CALL_GAS,
               () -> new DelayedPayouts(destination).isReleasedOrCancelled(payout),
               payer.transaction(bridge, bridge.cancel(payout.key()))));
     }
@@ -99,7 +100,7 @@ public final class Rewind {
             + entries.getLast().entry().index()
             + " from "
             + chainLabel(divergence.source().id()),
-        CALL_GAS + ENTRY_GAS * entries.size(),
+        UNWIND_GAS + ENTRY_GAS * entries.size(),
         payer.transaction(inbox, call));
   }
 }

@@ -18,10 +18,6 @@ import java.util.Optional;
 
 /** Plans the calls with which a route's destination gives up a transfer, so that it is refunded. */
 public record RouteRefunds(WritableChain chain, BridgeAddress route) {
-  private static final long REJECT_GAS = 150_000;
-
-  /** A little more than {@code RoutePayouts.REFUSAL_GAS}, of which most is not used. */
-  private static final long CANCEL_GAS = 2_100_000;
 
   /** The price may rise before the transaction is mined, and the route returns the excess. */
   private static final BigInteger FEE_MULTIPLIER = BigInteger.TWO;
@@ -57,7 +53,7 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
                     + ", so that it is refunded to "
                     + transfer.refundTo().toHex())
                 + (", for a message fee of " + chain.currency().exact(fee)),
-            REJECT_GAS,
+
             // The payout may have been released since its stage was read.
             () -> contract.progress(transfer).state() == RouteTransfer.State.PAID,
             payer.transaction(contract.wrapper(), value, call));
@@ -77,7 +73,6 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
         .map(reason ->
             new Step(
                     "cancel the payout of " + payout.name() + ", which is refused (" + reason + ")",
-                    CANCEL_GAS,
                     payer.transaction(contract, call))
                 .permanent("the recipient will not get this transfer"))
         .map(step -> payer.plan(List.of(step)));

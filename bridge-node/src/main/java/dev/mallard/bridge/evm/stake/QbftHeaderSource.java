@@ -24,8 +24,6 @@ record QbftHeaderSource(ChainClient chain) implements Source {
           + " list: wait for more blocks, and check that the validators are online and take"
           + " turns (not the sticky proposer policy)";
 
-  private static final long SUBMISSION_GAS = 1_000_000;
-
   @Override
   public StakeSource kind() {
     return StakeSource.QBFT_HEADERS;
@@ -77,15 +75,16 @@ record QbftHeaderSource(ChainClient chain) implements Source {
               "the proof of the validator list needs recent blocks: repeat this command once a bridge node has recorded the list");
           payer.send(adapter, BigInteger.ZERO, adapter.submit(proof(recorded(module).size())));
         };
+    Step.Cost cost =
+        () -> payer.gas().call(adapter, adapter.submit(proof(recorded(module).size()))).estimate();
     // A list that cannot be proved yet must not block the command, which may not depend on it.
     return isCurrent.holds() || chain.node().qbftProof(recorded(module).size()).isEmpty()
         ? List.of()
         : List.of(
             new Step(
                 "record the chain's changed validator list",
-                SUBMISSION_GAS,
                 isCurrent,
-                submit.unlessPreempted(isCurrent)));
+                submit.costing(cost).unlessPreempted(isCurrent)));
   }
 
   private Set<BridgeAddress> listed() throws IOException {

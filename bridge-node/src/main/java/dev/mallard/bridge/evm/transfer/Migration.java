@@ -42,9 +42,13 @@ import org.web3j.utils.Numeric;
 public final class Migration {
   /**
    * The gas limit for the call in which the Migrator contract deposits the tokens into the new
-   * bridge. It covers the worst case, in which every storage slot is written for the first time.
+   * bridge. It covers the worst case, in which every storage slot is written for the first time, at
+   * Prague's costs.
    */
   private static final long CALL_GAS = 700_000;
+
+  /** The gas that an entry has left for a call if the old bridge has its highest arrival gas. */
+  private static final long CALL_GAS_MAX = 1_400_000;
 
   private final BridgeSuccession bridges;
   private final MigratorContract migrator;
@@ -87,9 +91,11 @@ public final class Migration {
     }
     this.newToken = minted.get();
     Bytes data = Bytes.fromHexString(TypeEncoder.encode(new Address(recipient.toHex())));
+    long callGas =
+        Math.min(successor.chain().node().stateGasAhead().reprice(CALL_GAS), CALL_GAS_MAX);
     this.request =
         TransferRequest.of(bridges.holder().id(), bridges.origin().id(), wrapped, amount)
-            .withCall(CALL_GAS, data);
+            .withCall(callGas, data);
   }
 
   /** Returns the address of the wrapped token that the new bridge mints. */

@@ -28,8 +28,7 @@ import org.web3j.abi.datatypes.Type;
  * chain. The contract may not be deployed yet.
  */
 public final class MigratorContract {
-  private static final long DEPLOY_GAS = 800_000;
-  private static final long FEE_GAS = 60_000;
+
   private static final String DEPLOYMENT = "migrator";
 
   private final WritableChain origin;
@@ -74,7 +73,6 @@ public final class MigratorContract {
     Step step =
         new Step(
             "withdraw " + origin.currency().exact(prepaid()) + " of prepaid fees from the Migrator",
-            FEE_GAS,
             () -> prepaid().signum() == 0,
             origin.transaction(contract, contract.withdraw()));
     return origin.plan(List.of(step));
@@ -95,15 +93,14 @@ public final class MigratorContract {
       steps.add(
           new Step(
                   "deploy a Migrator at " + address().toHex(),
-                  DEPLOY_GAS,
-                  Runner.labelled(DEPLOYMENT, this::deploy))
+                  Runner.labelled(DEPLOYMENT, this::deploy)
+                      .costing(payer.gas().deployment("Migrator", Migrator.BINARY, arguments())))
               .paying("migrator " + address().toHex()));
     }
     if (wei.signum() > 0) {
       steps.add(
           new Step(
                   "prepay the successor's fee to the Migrator",
-                  FEE_GAS,
                   () ->
                       payer.send(contract, wei, contract.deposit(payer.address(), BigInteger.ZERO)))
               .paying("prepayment"));

@@ -138,32 +138,33 @@ public record TokenSender(DeployedChain source) {
     ContractCall last = transfer.calls().getLast();
     List<Step> steps = new ArrayList<>();
     for (ContractCall approval : transfer.calls().subList(0, transfer.calls().size() - 1)) {
-      steps.add(new Step(approval.what(), approval.gas(), () -> submit(wallet, approval)));
+      steps.add(step(wallet, approval, _ -> {}));
     }
     steps.add(
-        new Step(
-                last.what(),
-                last.gas(),
-                () -> onSent.accept(sentIn(submit(wallet, last)).getFirst()))
+        step(wallet, last, receipt -> onSent.accept(sentIn(receipt).getFirst()))
             .paying(transfer.identity()));
     return new Plan(wallet, last.value(), steps);
   }
 
   /** Returns a plan that makes a gas pool's purchase, and passes on its message. */
   public Plan buyGas(Wallet wallet, ContractCall purchase, Consumer<SentTransfer> onBought) {
-    Step step =
-        new Step(
-            purchase.what(),
-            purchase.gas(),
-            () -> boughtIn(submit(wallet, purchase)).forEach(onBought));
+    Step step = step(wallet, purchase, receipt -> boughtIn(receipt).forEach(onBought));
     return new Plan(
         wallet,
         purchase.value(),
         List.of(step.paying(purchase.to().toHex() + " " + purchase.data())));
   }
 
-  private TransactionReceipt submit(Wallet wallet, ContractCall call) throws IOException {
-    return source.chain().transact(wallet, call.to().toHex(), call.value(), call.data());
+  private interface ReceiptHandler {
+    void accept(TransactionReceipt receipt) throws IOException;
+  }
+
+  private Step step(Wallet wallet, ContractCall call, ReceiptHandler onMined) {
+    String to = call.to().toHex();
+    Step.Task send =
+        () -> onMined.accept(source.chain().transact(wallet, to, call.value(), call.data()));
+    return new Step(
+        call.what(), call.gas(), send.costing(wallet.gas().call(to, call.value(), call.data())));
   }
 
   /** Finds the transfers that a mined transaction sent, including those from nested calls. */

@@ -27,7 +27,7 @@ import java.util.Optional;
 
 /** Reads and claims the fees that a remote chain's Outbox holds for one bridge key. */
 public final class FeeAccount {
-  /** The approximate gas of the first {@code payFees} call for an epoch. */
+  /** The approximate gas of the first {@code payFees} call for an epoch, at Prague's costs. */
   private static final long CLAIM_GAS = 100_000;
 
   /** The number of epochs that are read concurrently. */
@@ -177,7 +177,7 @@ public final class FeeAccount {
 
   /** Returns the cost of claiming one epoch's fees at the current gas price, in wei. */
   public static BigInteger claimCost(ChainClient remote) throws IOException {
-    return remote.feePerGas().multiply(BigInteger.valueOf(CLAIM_GAS));
+    return remote.feePerGas().multiply(BigInteger.valueOf(remote.reprice(CLAIM_GAS)));
   }
 
   /**
@@ -193,17 +193,18 @@ public final class FeeAccount {
               outbox,
               outbox.payFees(
                   localChain, BigInteger.valueOf(fees.epoch()), BigInteger.valueOf(fees.index())));
+      Step.Task claim =
+          () -> {
+            if (!isPaid.holds()) {
+              // Another account may have claimed the fees since the plan was shown.
+              pay.execute();
+            }
+          };
       steps.add(
           new Step(
               "claim the fees of epoch " + fees.epoch() + " for " + key.toHex(),
-              CLAIM_GAS,
               isPaid,
-              () -> {
-                if (!isPaid.holds()) {
-                  // Another account may have claimed the fees since the plan was shown.
-                  pay.execute();
-                }
-              }));
+              claim.costing(pay.cost())));
     }
     return payer.plan(steps);
   }

@@ -105,7 +105,6 @@ public final class Registration implements RegistryPlanner {
     Step updateEndpoint =
         new Step(
             "set the node's endpoint in the registry to " + endpoint,
-            80_000,
             () -> hasEndpoint(endpoint),
             transaction(
                 BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
@@ -308,7 +307,6 @@ public final class Registration implements RegistryPlanner {
     Step leave =
         new Step(
             "remove " + key.toHex() + " from the next epoch",
-            120_000,
             () -> !isListed(),
             transaction(BigInteger.ZERO, registry.resign(key.toHex())));
     return plan(BigInteger.ZERO, List.of(leave));
@@ -338,7 +336,6 @@ public final class Registration implements RegistryPlanner {
     Step heartbeat =
         new Step(
             "send a heartbeat for " + successor,
-            50_000,
             () ->
                 after.isRegistered()
                     || (Runner.executed(nextWallet, label).isPresent() && after.isAwake()),
@@ -402,7 +399,6 @@ public final class Registration implements RegistryPlanner {
             hasStakingModule()
                 ? "deregister " + key.toHex() + ", so that its operator may register another key"
                 : "withdraw the bond of " + key.toHex(),
-            100_000,
             () -> !isRegistered(),
             transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
     Step block = ChainTime.planBlockAt(owner, callView(registry.bondFreeAt(key.toHex())));
@@ -435,13 +431,17 @@ public final class Registration implements RegistryPlanner {
       return transaction(wei, call);
     }
     String to = registry.getContractAddress();
-    return () -> {
-      owner.awaitEarlier();
-      if (hasRisen.holds()
-          || chain.transactUnless(hasRisen, owner, to, wei, call.encodeFunctionCall()).isEmpty()) {
-        throw new IOException("the bond has changed meanwhile: repeat the command");
-      }
-    };
+    Step.Task bond =
+        () -> {
+          owner.awaitEarlier();
+          if (hasRisen.holds()
+              || chain
+                  .transactUnless(hasRisen, owner, to, wei, call.encodeFunctionCall())
+                  .isEmpty()) {
+            throw new IOException("the bond has changed meanwhile: repeat the command");
+          }
+        };
+    return bond.costing(owner.gas().call(to, wei, call.encodeFunctionCall()));
   }
 
   private Step.Task transaction(BigInteger value, RemoteFunctionCall<?> call) {

@@ -9,6 +9,8 @@ import dev.mallard.chain.DelayedPayout;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.StateGas;
+import dev.mallard.chain.evm.internal.probe.EvmTrial;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
@@ -34,8 +36,8 @@ import org.slf4j.LoggerFactory;
 /** Routine work on an EVM chain, for its TokenBridge and its listed token routes. */
 public final class EvmRoutine implements RoutineWork {
   /**
-   * The most gas of a release, which can run the recipient's code at this node's expense. The
-   * TokenBridge and a route demand that 200,000 are available.
+   * The most gas of a release at Prague's costs, which can run the recipient's code at this node's
+   * expense. The TokenBridge and a route demand that 200,000 are available.
    */
   private static final long RELEASE_GAS_MAX = 500_000;
 
@@ -171,13 +173,25 @@ public final class EvmRoutine implements RoutineWork {
     }
     ContractPayouts payouts = holder.get();
     Attempt attempt =
-        sender.send(payouts.contract(), payouts.releaseCall(payout), RELEASE_GAS_MAX, budget);
+        send(payouts.contract(), payouts.releaseCall(payout), RELEASE_GAS_MAX, budget);
     return attempt instanceof Refused && payouts.hasEnded(payout) ? new Needless() : attempt;
   }
 
   @Override
   public Attempt call(BridgeAddress to, Bytes data, long gasMax, Budget budget)
       throws ChainUnavailableException {
-    return sender.send(to, data.toHexString(), gasMax, budget);
+    return send(to, data.toHexString(), gasMax, budget);
+  }
+
+  /** Measures the chain's costs only if the call does not succeed within the bound as it is. */
+  private Attempt send(BridgeAddress to, String data, long pragueGasMax, Budget budget)
+      throws ChainUnavailableException {
+    Attempt attempt = sender.send(to, data, pragueGasMax, budget);
+    if (!(attempt instanceof Refused)) {
+      return attempt;
+    }
+    StateGas costs = pool.read("the gas for new state", EvmTrial::stateGas);
+    long gasMax = Math.min(costs.reprice(pragueGasMax), StateGas.EXECUTION_GAS_MAX);
+    return gasMax > pragueGasMax ? sender.send(to, data, gasMax, budget) : attempt;
   }
 }
