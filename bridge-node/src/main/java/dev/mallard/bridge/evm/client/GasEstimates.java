@@ -112,7 +112,10 @@ public final class GasEstimates {
           ContractBuild.code(chain.profile().evmVersion(), binary)
               + FunctionEncoder.encodeConstructor(arguments);
       OptionalLong simulated = simulate("", BigInteger.ZERO, code);
-      long gas = simulated.isPresent() ? simulated.getAsLong() : creationGas(code);
+      long gas =
+          simulated.isPresent()
+              ? simulated.getAsLong()
+              : creationGas(code, chain.node().stateGas());
       long allowed = chain.profile().transactionGasMax();
       if (gas > allowed) {
         throw refusal(
@@ -140,9 +143,11 @@ public final class GasEstimates {
             + (" needs about " + gas + " gas, and " + obstacle));
   }
 
-  /** Assumes that all of the creation code is stored, which is a few per cent too much. */
-  private long creationGas(String code) throws IOException {
-    StateGas costs = chain.node().stateGas();
+  /**
+   * Returns the gas of a deployment without a simulation. It assumes that all of the creation code
+   * is stored, which is a few per cent too much.
+   */
+  public static long creationGas(String code, StateGas costs) {
     long bytes = Numeric.cleanHexPrefix(code).length() / 2;
     return StateGas.TRANSACTION_GAS
         + costs.account()

@@ -30,8 +30,9 @@ import java.util.Optional;
  */
 public final class ChainCapacity {
   /**
-   * The lowest transaction gas limit that a supported chain may have. Deploying the TokenBridge
-   * needs the most gas; the largest entry with a certificate of 100 validators needs less.
+   * The lowest transaction gas limit that a supported chain may have. At Prague's costs, deploying
+   * the TokenBridge needs the most gas; the largest entry with a certificate of 100 validators
+   * needs less. A plan checks each deployment against the chain's own costs.
    */
   public static final long TRANSACTION_GAS_MIN = 6_000_000;
 

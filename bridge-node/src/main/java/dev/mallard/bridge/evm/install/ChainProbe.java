@@ -2,6 +2,7 @@ package dev.mallard.bridge.evm.install;
 
 import dev.mallard.bridge.evm.account.EvmDetection;
 import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.GasEstimates;
 import dev.mallard.bridge.evm.deploy.ChainPreflight;
 import dev.mallard.bridge.evm.deploy.RegistryRules;
 import dev.mallard.bridge.evm.stake.Sources;
@@ -11,7 +12,9 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.ProbeReport;
 import dev.mallard.chain.evm.ProfileKey;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.contracts.TokenBridge;
 import java.io.IOException;
 import java.net.URI;
 import java.util.HashMap;
@@ -19,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Detects an EVM chain's profile, and whether it can be bridged. */
 public final class ChainProbe {
@@ -37,7 +41,7 @@ public final class ChainProbe {
       throw EvmDetection.classify(probeFailure(node, failed));
     }
     try (ChainClient chain = ChainClient.open(chainId, rpc.toString())) {
-      return assess(chainId, node.probe(true), Sources.detect(chain));
+      return assess(chainId, node.probe(true), node.stateGas(), Sources.detect(chain));
     } catch (IOException failed) {
       throw probeFailure(node, failed);
     }
@@ -47,7 +51,8 @@ public final class ChainProbe {
     return new IOException("could not probe " + node.name() + ": " + cause.getMessage(), cause);
   }
 
-  private static Assessment assess(long chainId, ProbeReport report, Sources.Detection validators) {
+  private static Assessment assess(
+      long chainId, ProbeReport report, StateGas costs, Sources.Detection validators) {
     Map<String, Assessment.Setting> profile = new LinkedHashMap<>();
     for (ProfileKey key : ProfileKey.values()) {
       profile.put(
@@ -68,8 +73,23 @@ public final class ChainProbe {
             validators.advise(RegistryRules.UNBONDING_MIN),
             validators.kind(),
             validators.failure().map(_ -> validators.describe())),
-        report.warnings(),
+        Stream.concat(report.warnings().stream(), deploymentWarning(report, costs).stream())
+            .toList(),
         ChainPreflight.problems(report));
+  }
+
+  /** This is no problem for a bridge that was deployed before the chain raised its costs. */
+  private static Optional<String> deploymentWarning(ProbeReport report, StateGas costs) {
+    long needed = GasEstimates.creationGas(TokenBridge.BINARY, costs);
+    long allowed = report.profile().transactionGasMax();
+    return costs.isRepriced() && needed > allowed
+        ? Optional.of(
+            "deploying the contracts needs about "
+                + needed
+                + " gas in a transaction, and the chain allows "
+                + allowed
+                + ": raise its block gas limit before `mallard deploy`")
+        : Optional.empty();
   }
 
   /** Returns {@code base} with the overrides applied. An invalid override is a usage error. */

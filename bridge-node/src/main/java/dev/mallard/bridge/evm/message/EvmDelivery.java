@@ -18,6 +18,8 @@ import dev.mallard.chain.Delivery;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.StateGas;
+import dev.mallard.chain.evm.WorstCaseGas;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
@@ -62,6 +64,7 @@ public final class EvmDelivery {
   /** Returns a plan after which the target has its outcome. */
   public Plan plan() throws IOException {
     Position start = position();
+    WorstCaseGas worstCase = worstCase();
     long gas = 0;
     int transactions = 0;
     Position at = start;
@@ -70,7 +73,7 @@ public final class EvmDelivery {
         // Only the first transaction can be simulated now; later ones need it to be mined.
         Delivery delivery =
             transactions == 0 ? fetchAndSimulate(at) : fetch(at, /* isSimulated= */ false);
-        gas += Math.min(DeliveryCost.gas(delivery), chain.gasMax());
+        gas += Math.min(worstCase.gas(delivery), chain.gasMax());
         transactions++;
         at = new Position(delivery.lastIndex(), delivery.sequence(), at.epoch());
       }
@@ -123,10 +126,12 @@ public final class EvmDelivery {
   }
 
   private Delivery fetch(Position at, boolean isSimulated) throws IOException {
-    long gasMax = chain.gasMax();
+    // Several bundles must never need a reservoir, which would change what their entries can do.
+    long gasMax = Math.min(chain.gasMax(), StateGas.EXECUTION_GAS_MAX);
+    WorstCaseGas worstCase = worstCase();
     BundleFetch.Capacity capacity =
         (entries, signers) ->
-            entries.stream().mapToLong(entry -> Math.min(DeliveryCost.gas(entry), gasMax)).sum()
+            entries.stream().mapToLong(entry -> Math.min(worstCase.gas(entry), gasMax)).sum()
                     + DeliveryCost.certificateGas(signers.length(), signers.cardinality())
                 <= gasMax;
     return order
@@ -139,6 +144,10 @@ public final class EvmDelivery {
           }
           return delivery;
         });
+  }
+
+  private WorstCaseGas worstCase() throws IOException {
+    return new WorstCaseGas(chain.node().stateGas());
   }
 
   private void requireOpenInbox(Position at) throws IOException {
