@@ -42,6 +42,7 @@ final class CommandTreeTest {
           route arrival-gas, route list, route unlist,
           gas-pool deploy, gas-pool pause, gas-pool resume, gas-pool caps, gas-pool rate,
           gas-pool fund, gas-pool withdraw, gas-pool sponsor, gas-pool list, gas-pool unlist,
+          gas-pool arrival-gas,
           validator authorize, validator join, validator leave, validator rotate-key,
           validator withdraw, validator setup,
           council propose, council call, council approve, recover report, recover unwind, recover dismiss,

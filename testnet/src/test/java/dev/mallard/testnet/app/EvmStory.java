@@ -193,6 +193,7 @@ public final class EvmStory {
     run(bridge, "gas-pool deploy " + sale + admin);
     run(bridge, "gas-pool rate --from 71 --to 72 --rate 3" + admin);
     run(bridge, "gas-pool caps --at 72 --with 71 --purchase-max 0.1 --daily-max 2" + admin);
+    run(bridge, "gas-pool arrival-gas 250000 --to 72" + admin);
     run(bridge, "gas-pool fund --at 72 --amount 1" + admin);
     run(bridge, "gas-pool withdraw --at 72 --amount all" + admin);
     run(bridge, "gas-pool pause" + admin);
