@@ -128,11 +128,12 @@ final class BridgeSetup {
                 new Utf8String("Token of " + chain.chainId()),
                 new Utf8String("T" + chain.chainId())));
     TestToken contract = chain.load(TestToken::load, token);
+    long gas = chain.reprice(MINT_GAS);
     List<String> mints = new ArrayList<>();
     for (int account = 1; account <= TOKEN_HOLDERS; account++) {
       String owner = Wallet.testCredentials(account).getAddress();
       String mint = contract.mint(owner, TOKENS_EACH).encodeFunctionCall();
-      mints.add(chain.send(admin, token, BigInteger.ZERO, mint, MINT_GAS));
+      mints.add(chain.send(admin, token, BigInteger.ZERO, mint, gas));
     }
     for (String mint : mints) {
       chain.awaitReceipt(mint);

@@ -39,7 +39,8 @@ public final class EvmHolder implements TokenHolder {
         user.token(contracts.token())
             .approve(contracts.bridge(), BigInteger.TEN.pow(30))
             .encodeFunctionCall();
-    user.chain().awaitReceipt(user.send(contracts.token(), BigInteger.ZERO, approval, GAS));
+    user.chain()
+        .awaitReceipt(user.send(contracts.token(), BigInteger.ZERO, approval, user.gasLimit(GAS)));
   }
 
   @Override
@@ -84,7 +85,7 @@ public final class EvmHolder implements TokenHolder {
                 RECEIVER,
                 value)
             .encodeFunctionCall();
-    user.send(contracts.bridge(), value, call, GAS);
+    user.send(contracts.bridge(), value, call, user.gasLimit(GAS));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TestToken;
@@ -44,6 +45,7 @@ public final class ChainUser implements AutoCloseable {
   private final ChainClient chain;
   private final Wallet wallet;
   private final List<String> sent = new ArrayList<>();
+  private final StateGas stateGas;
 
   /** Connects through a chain node that no demo kills. */
   public ChainUser(Side side) throws IOException {
@@ -51,6 +53,7 @@ public final class ChainUser implements AutoCloseable {
     this.chain =
         ChainClient.open(side.chainId(), side.chainNodeOf(Victims.spared(side.stakes())).rpcUrl());
     this.wallet = Wallet.open(chain, NetworkPlan.USER);
+    this.stateGas = chain.node().stateGasAhead();
   }
 
   public Side side() {
@@ -77,6 +80,14 @@ public final class ChainUser implements AutoCloseable {
     return chain.load(TestToken::load, address);
   }
 
+  /**
+   * Scales a gas limit that suffices under Prague's rules by this chain's price of storage. The
+   * chain cannot estimate the user's transactions, because they depend on others still in the pool.
+   */
+  public long gasLimit(long underPrague) {
+    return stateGas.reprice(underPrague);
+  }
+
   /** Submits a transaction without waiting for its receipt, and returns its hash. */
   public String send(String to, BigInteger wei, String data, long gas) throws IOException {
     String transaction = chain.send(wallet, to, wei, data, gas);
@@ -89,7 +100,7 @@ public final class ChainUser implements AutoCloseable {
    * the transaction hash without waiting.
    */
   public String sendWithFee(Contract to, RemoteFunctionCall<?> call) throws IOException {
-    return send(to.getContractAddress(), FEE_MAX, call.encodeFunctionCall(), MESSAGE_GAS);
+    return send(to.getContractAddress(), FEE_MAX, call.encodeFunctionCall(), gasLimit(MESSAGE_GAS));
   }
 
   /**

@@ -141,7 +141,8 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
                 REFUND_TO_SENDER,
                 BigInteger.ZERO)
             .encodeFunctionCall();
-    return new TransactionTemplate(bridge.getContractAddress(), value, call, SEND_GAS);
+    return new TransactionTemplate(
+        bridge.getContractAddress(), value, call, user.gasLimit(SEND_GAS));
   }
 
   private String tokenOf(Asset asset, Route route) {
@@ -187,7 +188,11 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
           for (String token : tokens) {
             var approval = user.token(token).approve(user.side().deployed().bridge(), UNLIMITED);
             transactions.add(
-                user.send(token, BigInteger.ZERO, approval.encodeFunctionCall(), SEND_GAS));
+                user.send(
+                    token,
+                    BigInteger.ZERO,
+                    approval.encodeFunctionCall(),
+                    user.gasLimit(SEND_GAS)));
           }
           for (String transaction : transactions) {
             user.chain().awaitReceipt(transaction);

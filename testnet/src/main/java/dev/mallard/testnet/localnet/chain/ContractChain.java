@@ -18,7 +18,6 @@ public abstract class ContractChain extends LocalChain {
   private static final int FUNDER = 19;
 
   private static final BigInteger FUNDS = BigInteger.TEN.pow(21);
-  private static final long TRANSFER_GAS = 21_000;
 
   ContractChain(RsmId id, NetworkFolder folder, OnStarted onStarted) {
     super(id, folder, onStarted);
@@ -30,7 +29,8 @@ public abstract class ContractChain extends LocalChain {
       Wallet payer = Wallet.open(chain, FUNDER);
       List<String> transactions = new ArrayList<>();
       for (String account : accounts) {
-        transactions.add(chain.send(payer, account, FUNDS, "0x", TRANSFER_GAS));
+        long gas = payer.gas().transfer(account, FUNDS).estimate().orElseThrow();
+        transactions.add(chain.send(payer, account, FUNDS, "0x", gas));
       }
       for (String transaction : transactions) {
         chain.awaitReceipt(transaction);
