@@ -21,7 +21,6 @@ import dev.mallard.testnet.localnet.state.NetworkPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -130,10 +129,19 @@ final class DemoCommand extends DevCommand {
     require(hasAlgorand || !isGiven("--messages"), "--messages requires an algorand chain");
     ScenarioRunner.Scenario scenario;
     if (isForgery) {
-      requireOnly("--forgery", plan, 2);
+      require(
+          plan.chains().equals(List.of(ChainFamily.EVM, ChainFamily.EVM)),
+          "--forgery requires --chains evm,evm");
+      refuseWorkloadOptions("--forgery");
       scenario = ForgeryDemo::play;
     } else if (isRoutes) {
-      requireOnly("--routes", plan, 3);
+      // The demo moves the first chain's clock, which only anvil allows.
+      require(
+          plan.chains().size() == 3
+              && plan.chains().getFirst() == ChainFamily.EVM
+              && List.of(ChainFamily.EVM, ChainFamily.ETH).containsAll(plan.chains()),
+          "--routes requires --chains evm,evm,evm, or eth in place of the second or third");
+      refuseWorkloadOptions("--routes");
       scenario = RouteDemo::play;
       plan = plan.withNodeSettings(RouteDemo.NODE_SETTINGS);
     } else if (hasAlgorand) {
@@ -160,10 +168,7 @@ final class DemoCommand extends DevCommand {
   }
 
   /** Checks the options of a demo that has its own script, on a fixed number of anvil chains. */
-  private void requireOnly(String demo, NetworkPlan plan, int chains) {
-    require(
-        plan.chains().equals(Collections.nCopies(chains, ChainFamily.EVM)),
-        demo + " requires --chains " + String.join(",", Collections.nCopies(chains, "evm")));
+  private void refuseWorkloadOptions(String demo) {
     for (String option : List.of("--transfers", "--halt", "--seed")) {
       require(!isGiven(option), "omit " + option + " with " + demo);
     }

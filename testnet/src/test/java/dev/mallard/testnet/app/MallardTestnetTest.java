@@ -80,6 +80,7 @@ final class MallardTestnetTest {
       value = {
         "--forgery | give only one of --routes and --forgery",
         "--chains=evm,evm | --routes requires --chains evm,evm,evm",
+        "--chains=eth,evm,evm | --routes requires --chains evm,evm,evm",
         "--chains=evm,evm,bft | --routes requires --chains evm,evm,evm",
         "--transfers=20 | omit --transfers with --routes"
       })

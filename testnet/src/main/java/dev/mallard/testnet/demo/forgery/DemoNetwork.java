@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs commands on a local network of anvil chains, and finds the validators that can forge. */
+/** Runs commands on a local network, and finds the validators that can forge. */
 record DemoNetwork(LocalNetwork network) {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration POLL = Duration.ofMillis(500);

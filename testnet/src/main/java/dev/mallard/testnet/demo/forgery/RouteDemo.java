@@ -76,7 +76,7 @@ public final class RouteDemo {
     this.view = view;
   }
 
-  /** Runs the demo on a network of three anvil chains. */
+  /** Runs the demo on a network of three chains, of which the first is anvil. */
   public static Report play(LocalNetwork network, ProgressView view) throws IOException {
     return new RouteDemo(network, view).run();
   }
