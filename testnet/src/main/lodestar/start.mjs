@@ -1,26 +1,17 @@
 // Starts Lodestar for a local test network: node start.mjs FOLDER ARGUMENTS…, where npm has installed it in FOLDER.
-import { registerHooks } from 'node:module';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const [folder] = process.argv.splice(2, 1);
 const load = (file) => import(pathToFileURL(path.join(folder, 'node_modules', file)));
 
-// Only the search for peers uses bcrypto, so its C part is not compiled.
-process.env.NODE_BACKEND = 'js';
-
-// blst's bindings do not compile for Node 26, so Lodestar falls back on a BLS library in WebAssembly.
-// One file imports blst itself, for a constant that @chainsafe/bls has too.
-registerHooks({
-  resolve(specifier, context, next) {
-    const isForConstant = specifier === '@chainsafe/blst' && context.parentURL?.endsWith('/lodestar/lib/util/format.js');
-    return next(isForConstant ? '@chainsafe/bls/types' : specifier, context);
-  },
-});
-
-// A block is final after two to three epochs. This must be set before anything else of Lodestar loads.
-const { setActivePreset } = await load('@lodestar/params/lib/setPreset.js');
-setActivePreset('minimal', { SLOTS_PER_EPOCH: 4 });
+// The preset must be chosen and changed before anything else of Lodestar loads.
+process.env.LODESTAR_PRESET = 'minimal';
+const { minimalPreset } = await load('@lodestar/params/lib/presets/minimal.js');
+// A block is final after two to three epochs. Lodestar's native state transition has 8 slots built in, so it is turned off.
+minimalPreset.SLOTS_PER_EPOCH = 4;
+// Otherwise the beacon node reserves gigabytes for the keys of future validators.
+minimalPreset.MAX_PENDING_DEPOSITS_PER_EPOCH = 0;
 
 // After an epoch without blocks Lodestar believes that it is behind, and waits for peers for ever.
 // The only beacon node of a chain is never behind.

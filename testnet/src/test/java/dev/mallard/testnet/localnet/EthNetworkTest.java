@@ -48,6 +48,7 @@ final class EthNetworkTest {
       NodeApi node = network.api(side.nodes().getFirst());
       NetworkProcesses.Controls half =
           new NetworkProcesses(network).find("chain-81001-validators-1");
+      assertTrue(geth.stateGas().isRepriced(), "the chain has Amsterdam's rules");
       BftNetworkTest.send(client, 0, 1);
       BftNetworkTest.send(client, 1, 1);
       await("transfers and their receipts have crossed", () -> executed(client) == 2);

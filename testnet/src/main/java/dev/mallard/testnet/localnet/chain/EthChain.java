@@ -2,7 +2,6 @@ package dev.mallard.testnet.localnet.chain;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.process.OnStarted;
 import dev.mallard.testnet.localnet.process.StartFailedException;
@@ -11,16 +10,16 @@ import dev.mallard.testnet.localnet.state.NetworkState.ChainNode;
 import dev.mallard.testnet.localnet.state.NetworkState.Running;
 import dev.mallard.testnet.localnet.toolchain.EthPrograms;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * A local Ethereum proof-of-stake chain: geth, a Lodestar beacon node, and two validator processes
- * with half of the validators each. If one validator process is down, blocks are still produced but
- * none is finalized.
+ * A local Ethereum proof-of-stake chain with the Amsterdam rules: geth, a Lodestar beacon node, and
+ * two validator processes with half of the validators each. If one validator process is down,
+ * blocks are still produced but none is finalized.
  *
  * <p>geth and the beacon node can be suspended, but cannot be restarted after a kill, because they
  * have no peer from which to recover their newest blocks.
@@ -34,6 +33,7 @@ public final class EthChain extends ContractChain {
   public static final int WAIT_SECONDS_MAX = 60;
 
   private static final List<String> VALIDATOR_RANGES = List.of("0..3", "4..7");
+  private static final Duration EPOCH = Duration.ofSeconds(8);
   private static final String HTTP = "http://" + LOOPBACK;
 
   /**
@@ -42,9 +42,7 @@ public final class EthChain extends ContractChain {
    */
   private static final String LODESTAR_OPTIONS =
       """
-      --network dev --params.SECONDS_PER_SLOT 2 --params.TERMINAL_TOTAL_DIFFICULTY 0
-      --params.ALTAIR_FORK_EPOCH 0 --params.BELLATRIX_FORK_EPOCH 0 --params.CAPELLA_FORK_EPOCH 0
-      --logFileLevel error
+      --network dev --params.SECONDS_PER_SLOT 2 --params.SLOT_DURATION_MS 2000 --logFileLevel error
       """;
 
   private final EthPrograms programs;
@@ -60,48 +58,35 @@ public final class EthChain extends ContractChain {
    */
   @Override
   public void launch() throws IOException {
-    List<Integer> ports = FreePorts.pick(4);
-    startGeth(ports.get(0), ports.get(1));
-    startLodestar(ports.get(1), ports.get(2), ports.get(3));
-  }
-
-  private void startGeth(int rpcPort, int enginePort) throws IOException {
-    Path home = Files.createDirectories(home());
-    Path genesis = Files.writeString(home.resolve("genesis.json"), EthGenesis.json(id()));
-    // Only a configuration file, not a flag, can stop geth from listening for peers.
-    Files.writeString(home.resolve("geth.toml"), "[Node.P2P]\nListenAddr = \"\"\n");
-    String program = programs.geth().toString();
-    CommandResult.runOrThrow(
-        program, "init", "--datadir=" + home, "--state.scheme=hash", genesis.toString());
-    // geth runs as an archive node, because bridge nodes read the state of the finalized block
-    // however old it is.
-    String arguments =
-        String.format(
-            Locale.ROOT,
-            """
-            --datadir . --state.scheme hash --gcmode archive --syncmode full --cache 64 --verbosity 2
-            --config geth.toml --nodiscover --maxpeers 0 --nat none --ipcdisable
-            --http --http.port %1$d --http.corsdomain * --ws --ws.port %1$d
-            --authrpc.addr 127.0.0.1 --authrpc.port %2$d --authrpc.jwtsecret jwt.hex
-            """,
-            rpcPort,
-            enginePort);
-    Running geth = start(name("geth"), command(List.of(program), arguments), home);
-    nodes.add(new ChainNode(HTTP + rpcPort, "ws://" + LOOPBACK + rpcPort, List.of(), geth));
+    GethHome geth = GethHome.create(programs.geth(), home(), id());
+    Running process =
+        start(name("geth"), geth.command(GethHome.AFTER_GENESIS, "eth,net,web3"), home());
+    nodes.add(
+        new ChainNode(
+            geth.rpcUrl().toString(), "ws://" + LOOPBACK + geth.rpcPort(), List.of(), process));
     await("does not respond", _ -> blockNumber("latest") >= 0);
+    List<Integer> ports = FreePorts.pick(2);
+    startLodestar(geth.enginePort(), ports.get(0), ports.get(1));
   }
 
+  /**
+   * Lodestar's development chain activates Gloas, the consensus side of Amsterdam, after one epoch.
+   * Its genesis is backdated by that epoch, so that the first block has the new rules.
+   */
   private void startLodestar(int enginePort, int restPort, int peerPort) throws IOException {
     String first = new EvmNode(rpcUrl()).block("latest").orElseThrow().ref().hash().toHex();
     String beacon =
         String.format(
             Locale.ROOT,
             """
-            dev --dataDir beacon --genesisValidators 8 --genesisEth1Hash %s
-            --execution.urls %s --jwt-secret jwt.hex --rest.port %d
-            --listenAddress 127.0.0.1 --port %d --discv5 false --chain.blsVerifyAllMainThread
+            dev --dataDir beacon --genesisValidators 8 --genesisEth1Hash %s --genesisTime %d
+            --execution.engineMock false --execution.urls %s --jwt-secret jwt.hex --rest.port %d
+            --rest.swaggerUI false --listenAddress 127.0.0.1 --port %d --quic false --discv5 false
+            --chain.blsVerifyAllMainThread --chain.nativeStateTransition false
+            --slotsToSubscribeBeforeProposalDuty 0
             """,
             first,
+            Instant.now().minus(EPOCH).getEpochSecond(),
             HTTP + enginePort,
             restPort,
             peerPort);

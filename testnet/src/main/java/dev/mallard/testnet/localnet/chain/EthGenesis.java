@@ -8,10 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * The genesis of an {@link EthChain}, with proof of stake and the Shanghai rules active from the
- * start.
- */
+/** The genesis of a local chain that runs an Ethereum client. */
 final class EthGenesis {
   private static final List<String> FORKS =
       List.of(
@@ -33,13 +30,6 @@ final class EthGenesis {
   private static final BigInteger WEI_EACH = BigInteger.TEN.pow(24);
 
   private EthGenesis() {}
-
-  /** Returns the genesis file for {@code geth init}, in which the test accounts are funded. */
-  static String json(RsmId id) {
-    ObjectNode genesis = shanghai(id).put("difficulty", "0");
-    genesis.withObject("/config").put("terminalTotalDifficulty", 0);
-    return genesis.toPrettyString();
-  }
 
   /**
    * Returns a genesis file for geth with all forks up to Osaka, in which the test accounts are

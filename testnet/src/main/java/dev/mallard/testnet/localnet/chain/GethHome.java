@@ -3,9 +3,6 @@ package dev.mallard.testnet.localnet.chain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.localnet.process.OnStarted;
-import dev.mallard.testnet.localnet.process.Progress;
-import dev.mallard.testnet.localnet.toolchain.GoProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,16 +12,10 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The data folder and ports of a geth without peers, whose blocks an {@link EngineDriver} adds. */
-public record GethHome(Path program, Path folder, int rpcPort, int enginePort) {
-  private static final GoProgram.Recipe GETH =
-      new GoProgram.Recipe(
-          "geth", "geth", "4 to 15 minutes", "github.com/ethereum/go-ethereum/cmd/geth");
-
-  /** Returns geth's executable, after building it if it is not cached, which takes minutes. */
-  public static Path ensureBuilt(Progress progress, OnStarted onStarted) throws IOException {
-    return GoProgram.ofCheckout(GETH).ensureBuilt(progress, onStarted);
-  }
+/** The data folder and ports of a geth without peers, which a consensus client drives. */
+record GethHome(Path program, Path folder, int rpcPort, int enginePort) {
+  /** A fork time from which every block but the genesis block has the new rules. */
+  static final OptionalLong AFTER_GENESIS = OptionalLong.of(1);
 
   /** Creates the folder with a genesis block, and picks free ports. */
   static GethHome create(Path program, Path folder, RsmId id) throws IOException {
@@ -51,8 +42,9 @@ public record GethHome(Path program, Path folder, int rpcPort, int enginePort) {
    * bridge nodes read the state of the finalized block however old it is.
    *
    * @param amsterdam the time of the Amsterdam fork in seconds, or empty if it is not scheduled
+   * @param apis the namespaces of its HTTP API, separated by commas
    */
-  List<String> command(OptionalLong amsterdam) {
+  List<String> command(OptionalLong amsterdam, String apis) {
     String arguments =
         String.format(
             Locale.ROOT,
@@ -60,14 +52,15 @@ public record GethHome(Path program, Path folder, int rpcPort, int enginePort) {
             --datadir . --state.scheme hash --gcmode archive --syncmode full --cache 64 --verbosity 2
             --config geth.toml --nodiscover --maxpeers 0 --nat none --ipcdisable
             --http --http.addr 127.0.0.1 --http.port %1$d --http.corsdomain *
-            --http.api eth,net,web3,txpool,debug,testing --ws --ws.addr 127.0.0.1 --ws.port %1$d
+            --http.api %5$s --ws --ws.addr 127.0.0.1 --ws.port %1$d
             --authrpc.addr 127.0.0.1 --authrpc.port %2$d --authrpc.jwtsecret jwt.hex
             --miner.gaslimit %3$d --miner.gasprice 1 %4$s
             """,
             rpcPort,
             enginePort,
             EthGenesis.BLOCK_GAS,
-            amsterdam.isPresent() ? "--override.amsterdam " + amsterdam.getAsLong() : "");
+            amsterdam.isPresent() ? "--override.amsterdam " + amsterdam.getAsLong() : "",
+            apis);
     return Stream.concat(
             Stream.of(program.toString()), Stream.of(arguments.strip().split("\\s+", -1)))
         .toList();
@@ -75,12 +68,5 @@ public record GethHome(Path program, Path folder, int rpcPort, int enginePort) {
 
   URI rpcUrl() {
     return URI.create("http://" + LocalChain.LOOPBACK + rpcPort);
-  }
-
-  EngineDriver driver() {
-    return new EngineDriver(
-        rpcUrl(),
-        URI.create("http://" + LocalChain.LOOPBACK + enginePort),
-        folder.resolve("jwt.hex"));
   }
 }

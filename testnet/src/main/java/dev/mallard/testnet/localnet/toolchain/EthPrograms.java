@@ -31,12 +31,17 @@ public record EthPrograms(Path geth, List<String> lodestar) {
    * minutes.
    */
   public static EthPrograms ensureBuilt(Progress progress, OnStarted onStarted) throws IOException {
-    Path geth = GoProgram.ofCheckout(GETH).ensureBuilt(progress, onStarted);
+    Path geth = ensureGethBuilt(progress, onStarted);
     Path cache = GoProgram.cacheFolder(System.getenv());
     Path sources = Checkout.find(LODESTAR).orElseThrow();
     Path installed = installation(sources).ensureFilled(cache, progress, onStarted);
     return new EthPrograms(
         geth, List.of("node", sources.resolve("start.mjs").toString(), installed.toString()));
+  }
+
+  /** Returns geth alone, after building it if it is not cached. */
+  public static Path ensureGethBuilt(Progress progress, OnStarted onStarted) throws IOException {
+    return GoProgram.ofCheckout(GETH).ensureBuilt(progress, onStarted);
   }
 
   /** Describes the npm installation of Lodestar, which runs no install scripts. */
@@ -46,6 +51,6 @@ public record EthPrograms(Path geth, List<String> lodestar) {
         "installing Lodestar",
         Stream.of(".npmrc", "package.json", "package-lock.json").map(sources::resolve).toList(),
         List.of(Downloads.npmCi()),
-        "it needs npm, access to its registry, and 300 MB of disk space");
+        "it needs npm, access to its registry, and 420 MB of disk space");
   }
 }

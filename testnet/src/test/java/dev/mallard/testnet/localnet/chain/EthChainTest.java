@@ -23,8 +23,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class EthChainTest {
   @Test
-  void genesisFundsTheUserAccount() {
-    JsonNode genesis = JsonMapper.shared().readTree(EthGenesis.json(ChainFamily.ETH.id(1)));
+  void genesisFundsTheUserAccountAndKeepsTheSystemContracts() {
+    String development =
+        "{\"config\":{\"blobSchedule\":{}},\"alloc\":{\"0f\":{\"code\":\"0x00\"}}}";
+    JsonNode genesis =
+        JsonMapper.shared().readTree(EthGenesis.osaka(ChainFamily.ETH.id(1), development));
+    assertEquals("0x00", genesis.at("/alloc/0f/code").asString());
     assertEquals(81_002, genesis.at("/config/chainId").asLong());
     assertTrue(genesis.path("alloc").has(Wallet.testCredentials(NetworkPlan.USER).getAddress()));
   }

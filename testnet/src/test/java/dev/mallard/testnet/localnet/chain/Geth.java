@@ -7,6 +7,7 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.toolchain.EthPrograms;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -52,13 +53,13 @@ public final class Geth implements AutoCloseable {
     this.home = home;
     this.forkTime = forkTime;
     this.rpc = new EvmNode(home.rpcUrl());
-    this.driver = home.driver();
+    this.driver = new EngineDriver(home);
     this.process = launch();
   }
 
   /** Starts geth in a new subfolder, after building it if it is not cached. */
   public static Geth start(Path folder, long id, Fork fork) throws IOException {
-    Path program = GethHome.ensureBuilt(BftChainTest::printProgress, _ -> {});
+    Path program = EthPrograms.ensureGethBuilt(BftChainTest::printProgress, _ -> {});
     GethHome home = GethHome.create(program, folder.resolve("geth-" + id), new RsmId(id));
     long now = Instant.now().getEpochSecond();
     Geth geth =
@@ -68,7 +69,7 @@ public final class Geth implements AutoCloseable {
             switch (fork) {
               case UNSCHEDULED -> OptionalLong.empty();
               case SCHEDULED -> OptionalLong.of(now + FORK_NOTICE.toSeconds());
-              case ACTIVE -> OptionalLong.of(1);
+              case ACTIVE -> GethHome.AFTER_GENESIS;
             });
     try {
       geth.mine();
@@ -117,11 +118,15 @@ public final class Geth implements AutoCloseable {
     isMining = isOn;
   }
 
+  public boolean hasPendingTransactions() throws IOException {
+    return driver.hasPendingTransactions();
+  }
+
   /** Makes one block. */
   public synchronized void mine() throws IOException {
     lastMined = Instant.now().getEpochSecond();
     driver.produce(lastMined + secondsAhead);
-    driver.finalizeAtDepth(0);
+    driver.finalizeNewest();
   }
 
   /**
@@ -159,7 +164,7 @@ public final class Geth implements AutoCloseable {
     ChildProcess geth =
         ChildProcess.start(
             "chain-" + id,
-            home.command(forkTime),
+            home.command(forkTime, "eth,net,web3,txpool,debug,testing"),
             home.folder(),
             home.folder().resolve("geth.log"));
     try {

@@ -3,19 +3,15 @@ package dev.mallard.testnet.localnet.chain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -30,34 +26,26 @@ import tools.jackson.databind.json.JsonMapper;
  * Stands in for a consensus client: it has a local geth build blocks, and tells it which are final.
  * Unlike {@code geth --dev}, it leaves timestamps and finality to its caller.
  */
-public final class EngineDriver {
+final class EngineDriver {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int RESPONSE_BYTES_MAX = 1 << 16;
   private static final String ZERO = Bytes32.ZERO.toHexString();
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .proxy(HttpClient.Builder.NO_PROXY)
-          .build();
   private final EvmNode node;
-  private final URI rpc;
-  private final URI engine;
+  private final HttpEndpoint rpc;
+  private final HttpEndpoint engine;
   private final Path secret;
 
-  /**
-   * Creates a driver without contacting geth.
-   *
-   * @param secret the file in which geth keeps the Engine API's JWT secret
-   */
-  public EngineDriver(URI rpc, URI engine, Path secret) {
-    this.node = new EvmNode(rpc);
-    this.rpc = rpc;
-    this.engine = engine;
-    this.secret = secret;
+  EngineDriver(GethHome geth) {
+    this.rpc = new HttpEndpoint(geth.rpcUrl(), TIMEOUT, RESPONSE_BYTES_MAX);
+    this.node = new EvmNode(geth.rpcUrl());
+    URI engineUrl = URI.create("http://" + LocalChain.LOOPBACK + geth.enginePort());
+    this.engine = new HttpEndpoint(engineUrl, TIMEOUT, RESPONSE_BYTES_MAX);
+    this.secret = geth.folder().resolve("jwt.hex");
   }
 
   /** Returns whether the pool holds a transaction that can be executed. */
-  public boolean hasPendingTransactions() throws IOException {
+  boolean hasPendingTransactions() throws IOException {
     return !call(rpc, "txpool_status").path("pending").asString().equals("0x0");
   }
 
@@ -66,7 +54,7 @@ public final class EngineDriver {
    *
    * @param time the block's timestamp in seconds, which is raised to follow its parent's
    */
-  public void produce(long time) throws IOException {
+  void produce(long time) throws IOException {
     var parent = node.block("latest").orElseThrow();
     Map<String, Object> attributes =
         Map.of(
@@ -79,44 +67,26 @@ public final class EngineDriver {
     call(rpc, "testing_commitBlockV1", attributes);
   }
 
-  /** Finalizes the block that is {@code depth} blocks behind the newest. */
-  public void finalizeAtDepth(long depth) throws IOException {
-    var head = node.block("latest").orElseThrow().ref();
-    String finalized =
-        node.block(hex(Math.max(0, head.number() - depth))).orElseThrow().ref().hash().toHex();
+  void finalizeNewest() throws IOException {
+    String head = node.block("latest").orElseThrow().ref().hash().toHex();
     call(
-        engine,
+        engine.withHeader("Authorization", "Bearer " + token()),
         "engine_forkchoiceUpdatedV3",
         Map.of(
-            "headBlockHash", head.hash().toHex(),
-            "safeBlockHash", finalized,
-            "finalizedBlockHash", finalized));
+            "headBlockHash", head,
+            "safeBlockHash", head,
+            "finalizedBlockHash", head));
   }
 
-  private JsonNode call(URI url, String method, Object... params) throws IOException {
+  private static JsonNode call(HttpEndpoint endpoint, String method, Object... params)
+      throws IOException {
     JsonMapper json = JsonMapper.shared();
-    String body =
-        json.writeValueAsString(
-            Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", Arrays.asList(params)));
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(url)
-            .timeout(TIMEOUT)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(body));
-    if (url.equals(engine)) {
-      request.header("Authorization", "Bearer " + token());
+    var request = Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", List.of(params));
+    JsonNode response = json.readTree(endpoint.post(json.writeValueAsBytes(request)));
+    if (!response.has("result")) {
+      throw new IOException(method + ": " + response);
     }
-    try {
-      HttpResponse<String> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      if (response.statusCode() != 200 || !json.readTree(response.body()).has("result")) {
-        throw new IOException(method + ": " + response.body().strip());
-      }
-      return json.readTree(response.body()).path("result");
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException(method + " was interrupted");
-    }
+    return response.path("result");
   }
 
   /** Returns a JSON web token for the Engine API, which geth accepts for a minute. */
