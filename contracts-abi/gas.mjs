@@ -1,4 +1,4 @@
-// What a delivery costs: node gas.mjs [--json FILE]. Needs the compiled contracts (./mvnw package).
+// What a delivery costs: node gas.mjs [--rpc URL] [--json FILE]. Needs the compiled contracts (./mvnw package).
 //
 // 100 validators of equal stake, a certificate of 67, token releases to a holder that exists already; the gas of the whole
 // transaction, from its receipt, divided by the messages it carries. Beside it, what is dearer: each release to a holder of
@@ -8,16 +8,19 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
 import {
   AbiCoder, Interface, SigningKey, computeAddress, concat, dataSlice, getBytes, id, keccak256, solidityPacked, toBeHex, ZeroHash,
-  MaxUint256, ZeroAddress,
+  MaxUint256, Wallet, ZeroAddress,
 } from 'ethers';
 
 const home = import.meta.dirname;
 const abi = AbiCoder.defaultAbiCoder();
 
 const SOURCE = 7001n;
-const DESTINATION = 7002n;
+const ANVIL_CHAIN_ID = 7002;
+// Anvil's first account, which the local test networks fund too.
+const OWNER = Wallet.fromPhrase('test test test test test test test test test test test junk');
 const VALIDATORS = 100;
 const SIGNERS = 67;
 const BATCHES = [1, 8, 32, 128];
@@ -25,7 +28,9 @@ const BATCHES = [1, 8, 32, 128];
 const FLAG_REFUND = 2n;
 const FLAG_SYSTEM = 0x80n;
 const FEE = 10n ** 15n;
-const MESSAGE_GAS_LIMIT = 200_000n;
+const TIP = 10n ** 9n;
+// Enough for a delayed payout under Amsterdam's rules. Unused gas is not measured.
+const MESSAGE_GAS_LIMIT = 750_000n;
 const HOLDER_SEED = 1_000_000;
 const AMOUNT = 1_234_567_890_123_456_789n;
 const TRANSFER_FIELDS = ['uint64', 'address', 'uint256', 'address', 'address'];
@@ -44,15 +49,14 @@ async function findFreePort() {
 async function startChain() {
   const port = await findFreePort();
   const binary = path.join(home, 'node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil');
-  const args = ['--silent', '--port', port, '--chain-id', DESTINATION, '--hardfork', 'prague', '--accounts', '1'];
+  const args = ['--silent', '--port', port, '--chain-id', ANVIL_CHAIN_ID, '--hardfork', 'prague', '--accounts', '1'];
   const child = spawn(binary, args.map(String), { stdio: 'ignore' });
   const stop = () => child.kill();
   process.once('exit', stop);
   const deadline = Date.now() + 20_000;
   for (;;) {
     try {
-      const [owner] = await rpc(port, 'eth_accounts', []);
-      return { owner, rpc: (method, ...params) => rpc(port, method, params), stop };
+      return await connect(`http://127.0.0.1:${port}`, stop);
     } catch (e) {
       if (Date.now() > deadline || child.exitCode !== null) throw new Error('the chain does not answer', { cause: e });
       await sleep(50);
@@ -60,8 +64,13 @@ async function startChain() {
   }
 }
 
-async function rpc(port, method, params) {
-  const response = await fetch(`http://127.0.0.1:${port}`, {
+async function connect(url, stop = () => {}) {
+  const chainId = BigInt(await rpc(url, 'eth_chainId', []));
+  return { chainId, owner: OWNER.address, rpc: (method, ...params) => rpc(url, method, params), stop };
+}
+
+async function rpc(url, method, params) {
+  const response = await fetch(url, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }),
@@ -73,7 +82,17 @@ async function rpc(port, method, params) {
 
 /** Sends a transaction and waits for its receipt. */
 async function transact(chain, to, data) {
-  const hash = await chain.rpc('eth_sendTransaction', { from: chain.owner, to, data });
+  const { baseFeePerGas } = await chain.rpc('eth_getBlockByNumber', 'latest', false);
+  const signed = await OWNER.signTransaction({
+    type: 0,
+    chainId: chain.chainId,
+    nonce: Number(await chain.rpc('eth_getTransactionCount', chain.owner, 'latest')),
+    gasLimit: await chain.rpc('eth_estimateGas', { from: chain.owner, to, data }),
+    gasPrice: 2n * BigInt(baseFeePerGas) + TIP,
+    to,
+    data,
+  });
+  const hash = await chain.rpc('eth_sendRawTransaction', signed);
   const deadline = Date.now() + 20_000;
   while (Date.now() < deadline) {
     const receipt = await chain.rpc('eth_getTransactionReceipt', hash);
@@ -144,10 +163,10 @@ function createEntry(world, index, recipient, fee) {
 
 const ENTRY_WORDS = ['uint64', 'uint64', 'uint64', 'address', 'address', 'uint32', 'uint8', 'uint64', 'uint96', 'bytes32'];
 
-function entryHash(e) {
+function entryHash(world, e) {
   return keccak256(
     abi.encode(ENTRY_WORDS, [
-      SOURCE, DESTINATION, e.index, e.sender, e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, keccak256(e.payload),
+      SOURCE, world.chainId, e.index, e.sender, e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, keccak256(e.payload),
     ]),
   );
 }
@@ -165,7 +184,7 @@ function takeUpTable(world) {
 }
 
 async function submit(world, entries) {
-  for (const e of entries) world.acc = keccak256(concat([world.acc, entryHash(e)]));
+  for (const e of entries) world.acc = keccak256(concat([world.acc, entryHash(world, e)]));
   const sequence = ++world.sequence;
   const header = id(`bundle ${sequence}`);
   const digest = await world.inbox.read('attestationDigest', SOURCE, 1n, sequence, world.count, world.acc, header);
@@ -177,7 +196,7 @@ async function submit(world, entries) {
 }
 
 async function createWorld(chain) {
-  const { owner } = chain;
+  const { owner, chainId } = chain;
   const validators = createValidators();
   const outbox = await deploy(chain, 'Outbox', owner);
   const inbox = await deploy(chain, 'Inbox', outbox.address, owner);
@@ -190,7 +209,7 @@ async function createWorld(chain) {
   const homeToken = dataSlice(id('token on the source'), 12);
   await bridge.send('bindPeer', SOURCE, peer);
   await bridge.send('registerWrapped', SOURCE, homeToken, 'Bridged', 'B', 18);
-  return { owner, validators, outbox, inbox, bridge, peer, homeToken, count: 0n, sequence: 0n, acc: ZeroHash };
+  return { chainId, owner, validators, outbox, inbox, bridge, peer, homeToken, count: 0n, sequence: 0n, acc: ZeroHash };
 }
 
 /**
@@ -231,13 +250,17 @@ async function compareWithRoute(chain) {
     },
     burn: { tokenBridge: await viaBridge(wrapped, AMOUNT), route: await viaRoute(minting, AMOUNT) },
     unlock: {
-      tokenBridge: await arrive(bridge, DESTINATION, token.address, AMOUNT),
+      tokenBridge: await arrive(bridge, world.chainId, token.address, AMOUNT),
       route: await arrive(locking, SOURCE, homeToken, AMOUNT),
     },
   });
   // The first round fills every counter and balance.
   await roundTrip();
   const transferGas = await roundTrip();
+  transferGas.mintToNewHolder = {
+    tokenBridge: await arrive(bridge, SOURCE, homeToken, AMOUNT, holder(1)),
+    route: await arrive(minting, SOURCE, homeToken, AMOUNT, holder(1)),
+  };
 
   // The release comes from another account than the recipient, as a node's does. It reverts unless the payout has waited
   // and was confirmed.
@@ -259,8 +282,8 @@ async function compareWithRoute(chain) {
   return { transferGas, verifierGas: { mint: await viaVerifier(minting), unlock: await viaVerifier(locking) } };
 }
 
-async function measure() {
-  const chain = await startChain();
+async function measure(url) {
+  const chain = await (url ? connect(url).catch((error) => fail(`cannot reach the chain of --rpc: ${error.message}`)) : startChain());
   try {
     const world = await createWorld(chain);
     // Every holder gets something first, and every counter leaves zero: what is measured is the steady state.
@@ -281,10 +304,11 @@ async function measure() {
 }
 
 const share = (gas, messages) => Math.ceil(gas / messages);
-const help = `Usage: mallard gas [--json FILE]
+const help = `Usage: mallard gas [--rpc URL] [--json FILE]
 Measure the delivery gas per message, with a certificate from 67 of 100 equal validators, and the gas for adopting
 the next validator set. Also compare a token route's transfer with the TokenBridge's, and measure the steps of a
 transfer that waits for a route's verifier.
+  --rpc URL     measure on a test chain that funds anvil's first account (default: a new anvil with Prague's rules)
   --json FILE   also write the results as JSON`;
 
 function fail(message) {
@@ -292,15 +316,17 @@ function fail(message) {
   process.exit(2);
 }
 
-/** The file that --json names, if it does; anything else is refused before the long work. */
-function jsonFile(args) {
-  if (args.length === 0) return undefined;
-  if (args[0] !== '--json') fail(`gas does not know '${args[0]}'`);
-  if (args.length !== 2) fail('--json takes one FILE');
-  if (!fs.existsSync(path.dirname(path.resolve(args[1])))) {
-    fail(`cannot write ${args[1]}: its folder does not exist; make it first`);
+/** Returns the options. Wrong ones are refused before the long work. */
+function parseOptions(args) {
+  const { values, tokens } = parseArgs({ args, options: { json: { type: 'string' }, rpc: { type: 'string' } }, strict: false, tokens: true });
+  for (const { name, value, index } of tokens) {
+    if (name !== 'json' && name !== 'rpc') fail(`gas does not know '${args[index]}'`);
+    if (!value) fail(name === 'json' ? '--json takes one FILE' : '--rpc takes one URL');
   }
-  return args[1];
+  if (values.json && !fs.existsSync(path.dirname(path.resolve(values.json)))) {
+    fail(`cannot write ${values.json}: its folder does not exist; make it first`);
+  }
+  return values;
 }
 
 const args = process.argv.slice(2);
@@ -308,8 +334,8 @@ if (args.includes('--help') || args.includes('-h')) {
   console.log(help);
   process.exit(0);
 }
-const json = jsonFile(args);
-const { rows, tableGas, transferGas, verifierGas } = await measure();
+const { json, rpc: url } = parseOptions(args);
+const { rows, tableGas, transferGas, verifierGas } = await measure(url);
 console.log('gas per message (and of the transaction)');
 console.log('messages            to one holder          to many holders               with a fee');
 for (const { messages, ...gas } of rows) {
@@ -319,7 +345,7 @@ for (const { messages, ...gas } of rows) {
 console.log(`a new validator set of ${VALIDATORS} validators: ${tableGas}`);
 console.log('\ngas of one transfer under a rate limit');
 console.log('step               TokenBridge       route');
-const steps = { lock: 'send: lock', mint: 'deliver: mint', burn: 'send: burn', unlock: 'deliver: unlock' };
+const steps = { lock: 'send: lock', mint: 'deliver: mint', burn: 'send: burn', unlock: 'deliver: unlock', mintToNewHolder: 'mint: new holder' };
 for (const [step, { tokenBridge, route }] of Object.entries(transferGas)) {
   console.log(steps[step].padEnd(18) + String(tokenBridge).padStart(12) + String(route).padStart(12));
 }

@@ -12,7 +12,8 @@ import picocli.CommandLine.Unmatched;
  */
 @Command(
     name = "gas",
-    description = "Measure the gas cost of deliveries; --json FILE writes it as JSON.")
+    description =
+        "Measure the gas cost of deliveries; --rpc URL names a test chain, and --json FILE writes JSON.")
 final class GasCommand extends DevCommand {
   @Unmatched private List<String> ignored = new ArrayList<>();
 
