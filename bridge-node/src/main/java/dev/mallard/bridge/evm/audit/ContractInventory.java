@@ -230,6 +230,8 @@ public final class ContractInventory {
 
     /** Adds the listed routes, the tokens that they have created, and the listed gas pools. */
     void addApplications() throws IOException {
+      // The gateway's release says nothing about theirs.
+      preferred = Optional.empty();
       for (BridgeAddress route : pinned.file().applications().routes()) {
         Item item = add("TokenRoute", route, Status.UNKNOWN);
         BridgeAddress created = RouteContract.createdToken(route);
