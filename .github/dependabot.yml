@@ -7,7 +7,6 @@ updates:
       - /bridge-node/picsou/examples/ratis-kv
       - /chain-connectors/examples/jdbc-ledger
       - /config/fuzz
-      - /config/interfaces
       - /testnet/src/main/kafka
     schedule:
       interval: monthly
