@@ -24,8 +24,6 @@ import dev.mallard.chain.generated.etcd.TxnRequest;
 import dev.mallard.chain.generated.etcd.TxnResponse;
 import dev.mallard.chain.generated.etcd.WatchCreateRequest;
 import dev.mallard.chain.generated.etcd.WatchRequest;
-import dev.mallard.chain.proto.ProtoMessage;
-import dev.mallard.chain.proto.ProtoWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -36,7 +34,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * A client for one member of an etcd cluster, for etcd 3.4 to 3.6. Reads are linearizable: they
@@ -45,14 +42,6 @@ import org.apache.tuweni.bytes.Bytes;
 public final class EtcdClient implements AutoCloseable {
   /** The revision argument that selects the latest revision. */
   public static final long NOW = 0;
-
-  /**
-   * A limit on the number of elements of a repeated field, for callers to pass to {@link
-   * ProtoMessage#messages}. This client does not enforce it.
-   *
-   * @deprecated it is useful only with the deprecated {@link ProtoMessage}
-   */
-  @Deprecated public static final int REPEATED_MAX = 1 << 20;
 
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(8);
 
@@ -356,19 +345,6 @@ public final class EtcdClient implements AutoCloseable {
    */
   public <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request) throws IOException {
     return call(method, request, RESPONSE_TIMEOUT);
-  }
-
-  /**
-   * Calls a unary gRPC method by name, such as {@code Auth/RoleList}. If etcd demands
-   * authentication, logs in and retries.
-   *
-   * @throws EtcdException if etcd rejects the request
-   * @deprecated use {@link #call(EtcdMethod, MessageLite)}
-   */
-  @Deprecated
-  public ProtoMessage call(String method, ProtoWriter request) throws IOException {
-    return new ProtoMessage(
-        Bytes.wrap(send(method, request.toBytes().toArrayUnsafe(), RESPONSE_TIMEOUT)));
   }
 
   private <Q extends MessageLite, A> A call(EtcdMethod<Q, A> method, Q request, Duration timeout)

@@ -10,8 +10,6 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
@@ -77,8 +75,7 @@ public final class ConnectionFailure {
     if (ofProxy.isPresent()) {
       return ofProxy(ofProxy.get());
     }
-    if (has(cause, ConnectTimeoutException.class)
-        || has(cause, HttpConnectTimeoutException.class)) {
+    if (has(cause, ConnectTimeoutException.class)) {
       return new NoResponseException(
           Reason.NOT_CONNECTED, "unreachable: HTTP connect timed out", cause);
     }
@@ -91,12 +88,7 @@ public final class ConnectionFailure {
     if (has(cause, NotSslRecordException.class)) {
       return new NoResponseException(Reason.TLS, "it does not use TLS: is its URL http or ws?");
     }
-    Reason reason =
-        switch (cause) {
-          case HttpTimeoutException _ -> Reason.TIMEOUT;
-          case SSLException _ when !isConnected -> Reason.TLS;
-          default -> Reason.DROPPED;
-        };
+    Reason reason = cause instanceof SSLException && !isConnected ? Reason.TLS : Reason.DROPPED;
     Throwable root = causes(cause).toList().getLast();
     String why = Objects.requireNonNullElse(root.getMessage(), root.getClass().getSimpleName());
     // Netty quotes a malformed line in part or in upper case, where a secret would not be found.
@@ -159,16 +151,9 @@ public final class ConnectionFailure {
         : "unreachable: " + message(failure);
   }
 
-  static boolean isUnresolved(Throwable failure) {
+  private static boolean isUnresolved(Throwable failure) {
     return has(failure, UnresolvedAddressException.class)
         || has(failure, UnknownHostException.class);
-  }
-
-  /** Returns whether the connection attempt failed or the HTTP client timed out. */
-  static boolean isNotConnected(Throwable failure) {
-    return has(failure, ConnectException.class)
-        || has(failure, HttpTimeoutException.class)
-        || (failure instanceof NoResponseException none && none.reason() == Reason.TIMEOUT);
   }
 
   private static String message(Throwable failure) {

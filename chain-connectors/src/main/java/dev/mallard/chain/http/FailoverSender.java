@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * responds. All attempts share one deadline; after it, the next request continues with the next
  * address. Thread-safe.
  */
-final class FailoverSender implements Sender {
+final class FailoverSender {
   private final Origin server;
   private final HttpTransport transport;
 
@@ -28,13 +28,13 @@ final class FailoverSender implements Sender {
     this.addresses = new HostAddresses(server);
   }
 
-  @Override
-  public Optional<Proxy> proxy() {
+  /** Returns the proxy that requests go through now. */
+  Optional<Proxy> proxy() {
     return transport.usesProxy() ? ProxySetting.current().proxyFor(server) : Optional.empty();
   }
 
-  @Override
-  public Response send(Request request) throws IOException {
+  /** Returns the response, whatever its status. */
+  Response send(Request request) throws IOException {
     Optional<Proxy> proxy = proxy();
     try {
       return sendToAny(transport.connections(server), proxy, request).decompressed(request);

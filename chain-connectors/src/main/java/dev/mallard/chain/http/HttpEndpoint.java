@@ -2,7 +2,6 @@ package dev.mallard.chain.http;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +10,6 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +29,6 @@ public final class HttpEndpoint {
   private static final String ACCEPT = "accept";
   private static final int PROXY_AUTHENTICATION_REQUIRED = 407;
 
-  static {
-    allowHostHeader();
-  }
-
   private final Server server;
   private final Limits limits;
   private final Map<String, String> headers;
@@ -45,12 +39,12 @@ public final class HttpEndpoint {
    *
    * @param bare the URL without credentials
    */
-  private record Server(URI url, URI bare, Origin origin, Sender sender) {
-    static Server of(URI url, Function<Origin, Sender> sender) {
+  private record Server(URI url, URI bare, Origin origin, FailoverSender sender) {
+    static Server of(URI url, HttpTransport transport) {
       Origin origin = Origin.of(url);
       URI ascii = URI.create(url.toASCIIString());
       URI bare = URI.create(ascii.toString().replace("//" + ascii.getRawUserInfo() + "@", "//"));
-      return new Server(url, bare, origin, sender.apply(origin));
+      return new Server(url, bare, origin, new FailoverSender(origin, transport));
     }
   }
 
@@ -67,29 +61,12 @@ public final class HttpEndpoint {
    */
   public HttpEndpoint(
       URI url, HttpTransport transport, Duration responseTimeout, int responseBytesMax) {
-    this(
-        Server.of(url, origin -> new FailoverSender(origin, transport)),
-        new Limits(responseTimeout, responseBytesMax));
+    this(Server.of(url, transport), new Limits(responseTimeout, responseBytesMax));
   }
 
   /** Creates an endpoint that uses the process's shared transport for RPCs. */
   public HttpEndpoint(URI url, Duration responseTimeout, int responseBytesMax) {
     this(url, HttpTransport.SHARED, responseTimeout, responseBytesMax);
-  }
-
-  /**
-   * Creates an endpoint that sends with a JDK client. To reach every address of a host name, this
-   * class adds {@code host} to the system property {@code jdk.httpclient.allowRestrictedHeaders}. A
-   * program that uses the JDK's client before this class is loaded must set that property itself.
-   *
-   * @deprecated pass an {@link HttpTransport}, which also supports proxy passwords, gzip and
-   *     WebSockets
-   */
-  @Deprecated
-  public HttpEndpoint(URI url, HttpClient http, Duration responseTimeout, int responseBytesMax) {
-    this(
-        Server.of(url, _ -> new JdkSender(url, http, responseTimeout)),
-        new Limits(responseTimeout, responseBytesMax));
   }
 
   private HttpEndpoint(Server server, Limits limits) {
@@ -106,11 +83,6 @@ public final class HttpEndpoint {
     this.limits = limits;
     this.headers = headers;
     this.rateLimit = rateLimit;
-  }
-
-  @SuppressWarnings("deprecation")
-  private static void allowHostHeader() {
-    HostRoute.allowHostHeader();
   }
 
   /**
@@ -144,21 +116,6 @@ public final class HttpEndpoint {
   public HttpEndpoint throttled(Duration waitMax) {
     Throttle throttle = new Throttle(name(), System::nanoTime, Thread::sleep);
     return new HttpEndpoint(server, limits, headers, Optional.of(new RateLimit(throttle, waitMax)));
-  }
-
-  /**
-   * Returns a builder for a JDK client that trusts the JVM's CAs and those added with {@link
-   * ServerTrust#addRpcCas}.
-   *
-   * @deprecated use {@link HttpTransport#forRpcs}
-   */
-  @Deprecated
-  public static HttpClient.Builder client(Duration connectTimeout) {
-    return HttpClient.newBuilder()
-        .version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(connectTimeout)
-        .sslContext(ServerTrust.forRpcs())
-        .followRedirects(HttpClient.Redirect.NEVER);
   }
 
   /**

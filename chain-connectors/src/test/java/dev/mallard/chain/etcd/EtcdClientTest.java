@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.proto.ProtoWriter;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -64,14 +63,6 @@ final class EtcdClientTest {
       assertEquals(expected, watch.take());
       assertFalse(watch.hasMoreOf(changed));
     }
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void deprecatedUntypedCallStillWorks() throws IOException {
-    long revision = put(etcd, "by-hand", 1);
-    ProtoWriter range = new ProtoWriter().text(1, "by-hand");
-    assertEquals(revision, etcd.call("KV/Range", range).message(2).number(3));
   }
 
   @Test

@@ -15,9 +15,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -182,24 +180,6 @@ final class HttpTransportTest {
         })) {
       assertThrows(NoResponseException.class, endpoint(server)::openWebSocket);
       waitFor("the connection is closed", () -> server.openConnections() == 0);
-    }
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void aProgramsOwnJdkClientIsStillUsed() throws IOException {
-    List<String> bodies = List.of("ok", "x".repeat(BYTES_MAX + 1));
-    try (ScriptedServer server =
-            new ScriptedServer(request -> request.respond(200, bodies.get(request.number() - 1)));
-        HttpClient jdk = HttpEndpoint.client(LONG).build()) {
-      URI url = URI.create("http://ann:pw@127.0.0.1:" + server.port());
-      HttpEndpoint endpoint = new HttpEndpoint(url, jdk, LONG, BYTES_MAX);
-      assertEquals("ok", new String(endpoint.post("/a", new byte[] {'7'}), US_ASCII));
-      Exchange request = server.requests().getFirst();
-      assertEquals("7", request.body());
-      assertEquals("Basic YW5uOnB3", request.header("authorization"));
-      assertTrue(request.header("user-agent").startsWith("Java"), request::toString);
-      assertThrows(HttpEndpoint.TooLongException.class, () -> endpoint.get("/b"));
     }
   }
 }

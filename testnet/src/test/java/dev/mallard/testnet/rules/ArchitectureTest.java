@@ -184,14 +184,10 @@ final class ArchitectureTest {
         .check(all);
   }
 
-  /** The exempt classes serve the released, deprecated methods that expose the JDK's client. */
   @Test
   void thereIsOneHttpTransport() {
     noClasses()
         .that(not(resideInAnyPackage("dev.mallard.rest..")))
-        .and()
-        .haveNameNotMatching(
-            ".*[.]chain[.]http[.](AddressFailover|HostRoute|JdkSender|HttpEndpoint|ConnectionFailure)([$].*)?")
         .should()
         .dependOnClassesThat()
         .haveNameMatching(
@@ -525,7 +521,7 @@ final class ArchitectureTest {
 
   /**
    * Public types of {@code chain} and {@code stake}, outside their internal packages, are not
-   * counted: they are released API, so they cannot be moved to another package.
+   * counted: moving them to another package would break users' plug-ins.
    */
   @Test
   void noPackageHasMoreThanThirtyFiles() {

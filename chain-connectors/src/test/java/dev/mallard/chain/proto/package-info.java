@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.chain.proto;
-
-import org.jspecify.annotations.NullMarked;
