@@ -221,7 +221,8 @@ paths:
         The node polls once a minute, or every 10 s while a proposal can be executed, and trusts the endpoint.
         A `replacement` notice warns token holders to exit. So does a
         `price_range` notice, which is shown for 30 days after a change of the range of message prices. A `message_gas`
-        notice means that the configured message gas is more than twice, or less than half, what the validator sets need.
+        notice means that the configured message gas is more than twice, or less than half, what the validator sets need,
+        or is too low for the chain's cost of storage.
         An `expiry` notice concerns either the remote chain's validator set, or this chain's last set that the remote chain
         has confirmed; the expiry of that set closes deposits.
       responses:

@@ -6,6 +6,7 @@ import dev.mallard.bridge.family.model.connect.SourceLimits;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
 import dev.mallard.bridge.family.model.price.GasCosts;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.trust.SetHistory;
 import dev.mallard.bridge.family.model.trust.SetTrust;
@@ -44,6 +45,16 @@ public interface InboxPort {
 
   /** Returns what a delivery costs on this chain now. */
   GasCosts gasCosts() throws IOException;
+
+  /** Returns the gas figures that follow from this chain's present cost of new state. */
+  default GasNeeds gasNeeds() throws IOException {
+    return GasNeeds.DEFAULT;
+  }
+
+  /** Like {@link #gasNeeds}, but also covers the hard forks that the chain node has scheduled. */
+  default GasNeeds gasNeedsAhead() throws IOException {
+    return gasNeeds();
+  }
 
   /**
    * Returns the present gas price for a message price to follow. On a chain with a fee market, it

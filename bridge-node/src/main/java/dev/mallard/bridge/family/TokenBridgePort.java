@@ -33,6 +33,11 @@ public interface TokenBridgePort extends TokenCarrier {
   /** Returns the token bridge that this chain has bound for another. */
   Optional<BridgePeer> peer(RsmId remote) throws IOException;
 
+  /**
+   * Returns the gas that each transfer to a chain gets there. Without a peer, it is the default.
+   */
+  long arrivalGas(RsmId destination) throws IOException;
+
   /** Returns the native token, the chain file's tokens, and the registered original tokens. */
   List<BridgeAddress> originals() throws IOException;
 

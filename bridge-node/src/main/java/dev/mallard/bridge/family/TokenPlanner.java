@@ -5,6 +5,7 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
@@ -25,8 +26,15 @@ import java.util.function.Consumer;
 /** Plans one key's calls of the TokenBridge, and sends nothing. */
 public interface TokenPlanner {
 
-  /** Plans the binding of a remote token bridge, as the administrator. */
-  Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) throws IOException;
+  /**
+   * Plans the binding of a remote token bridge, as the administrator. Transfers to it get at least
+   * the given arrival gas from the start, and also if it is bound already.
+   */
+  Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description)
+      throws IOException;
+
+  /** Returns the call that sets the gas of each transfer to a chain. */
+  Change setArrivalGas(RsmId destination, ArrivalTarget target) throws IOException;
 
   /** Returns the call that creates a wrapped token. */
   Change registerWrapped(TokenId token, Wrapping wrapping, String description) throws IOException;

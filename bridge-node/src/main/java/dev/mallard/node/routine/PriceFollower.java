@@ -1,5 +1,6 @@
 package dev.mallard.node.routine;
 
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.price.Price;
 import dev.mallard.bridge.family.model.price.PriceCouncil;
 import dev.mallard.bridge.family.model.price.PriceTerms;
@@ -58,10 +59,22 @@ final class PriceFollower {
     Ballot ballot() throws IOException;
 
     /**
-     * Returns the price that covers gas on both chains, or empty if the remote chain is under a
-     * notice. Fails if any input is missing or stale.
+     * Returns the costs on both chains, or empty if the remote chain is under a notice. Fails if
+     * any input is missing or stale.
      */
-    Optional<BigInteger> weiPerGas(Instant now) throws IOException;
+    Optional<Costs> costs(Instant now) throws IOException;
+  }
+
+  /**
+   * What a stream's price must cover. The needs are those of the present rules, because validators
+   * must agree, and not every chain node shows a scheduled fork.
+   */
+  record Costs(BigInteger weiPerGas, GasNeeds source, GasNeeds destination) {
+    Price target(PriceTerms terms) {
+      return new Price(
+          weiPerGas.min(Price.WEI_PER_GAS_MAX),
+          terms.covering(source, destination).usualMessageGas());
+    }
   }
 
   /** The result of the last poll, and whether the price cannot follow without an operator. */
@@ -110,10 +123,10 @@ final class PriceFollower {
   }
 
   private void vote(Round round) throws IOException {
-    Optional<BigInteger> wei = Optional.empty();
+    Optional<Costs> costs = Optional.empty();
     String hold = "a replacement of a validator set is announced";
     try {
-      wei = reader.weiPerGas(round.now());
+      costs = reader.costs(round.now());
       staleSince = Optional.empty();
     } catch (IOException | RuntimeException stale) {
       staleSince = staleSince.or(() -> Optional.of(round.now()));
@@ -123,8 +136,7 @@ final class PriceFollower {
     Ballot ballot = reader.ballot();
     PriceTerms terms = ballot.terms();
     Optional<Price> target =
-        wei.filter(_ -> !ballot.isUnderNotice())
-            .map(known -> new Price(known.min(Price.WEI_PER_GAS_MAX), terms.usualMessageGas()));
+        costs.filter(_ -> !ballot.isUnderNotice()).map(known -> known.target(terms));
     PriceVote.Action action = PriceVote.next(terms, ballot.council().open(), target, round.now());
     report =
         target.isEmpty()

@@ -3,6 +3,7 @@ package dev.mallard.node.routine;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.price.FeedAnswer;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.price.PriceCouncil;
 import dev.mallard.bridge.family.model.price.PriceTerms;
 import dev.mallard.bridge.flow.connect.MessagePrice;
@@ -129,7 +130,7 @@ final class RoutineChains implements AutoCloseable {
   }
 
   /** One endpoint's state of a chain's side of a connection. */
-  private record Side(BigInteger gasPrice, boolean isUnderNotice) {}
+  private record Side(BigInteger gasPrice, GasNeeds needs, boolean isUnderNotice) {}
 
   private static Side side(Deployment chain, RsmId other, Instant now) throws IOException {
     Instant newest = chain.time();
@@ -142,7 +143,7 @@ final class RoutineChains implements AutoCloseable {
           ("the contracts on " + chain.label() + " are younger than the ")
               + (PriceTarget.GAS_PERIOD.toHours() + " hours over which gas prices are measured"));
     }
-    return new Side(price.get(), PriceTarget.isUnderNotice(chain, other));
+    return new Side(price.get(), chain.inbox().gasNeeds(), PriceTarget.isUnderNotice(chain, other));
   }
 
   /**
@@ -159,6 +160,16 @@ final class RoutineChains implements AutoCloseable {
               + " wei, with no majority for either: repair an RPC, or add one");
     }
     return high;
+  }
+
+  /** Returns the needs that more than half of all endpoints report. */
+  static GasNeeds agreed(List<GasNeeds> responses, int endpoints) throws IOException {
+    return responses.stream()
+        .filter(needs -> 2 * Collections.frequency(responses, needs) > endpoints)
+        .findFirst()
+        .orElseThrow(() ->
+            new IOException(
+                "remote.price-rpc-urls disagree on the cost of storage: repair an RPC, or add one"));
   }
 
   private final class Prices implements PriceFollower.Reader {
@@ -196,7 +207,7 @@ final class RoutineChains implements AutoCloseable {
 
     /** Takes the median of the remote endpoints, of which more than half must respond. */
     @Override
-    public Optional<BigInteger> weiPerGas(Instant chainTime) throws IOException {
+    public Optional<PriceFollower.Costs> costs(Instant chainTime) throws IOException {
       if (!isLocatable) {
         throw new IOException("set remote.registry, or list that chain's file in api.chain-files");
       }
@@ -221,7 +232,11 @@ final class RoutineChains implements AutoCloseable {
       BigInteger gasPrice = median(sides.stream().map(Side::gasPrice).toList(), endpoints.size());
       Side own = local.read(chain -> side(chain, remote, now));
       BigDecimal rate = BigDecimal.ONE.divide(coinValue(price, now), MathContext.DECIMAL128);
-      return Optional.of(MessagePrice.covering(own.gasPrice(), gasPrice, rate).onFirst());
+      return Optional.of(
+          new PriceFollower.Costs(
+              MessagePrice.covering(own.gasPrice(), gasPrice, rate).onFirst(),
+              own.needs(),
+              agreed(sides.stream().map(Side::needs).toList(), endpoints.size())));
     }
   }
 

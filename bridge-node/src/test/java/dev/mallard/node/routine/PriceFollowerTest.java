@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.price.Price;
 import dev.mallard.bridge.family.model.price.PriceCouncil;
+import dev.mallard.bridge.family.model.price.PriceTerms;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.DelayedPayout;
 import dev.mallard.chain.RoutineWork;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a validator that backs a proposal which has no quorum yet. */
 final class PriceFollowerTest {
   private static final Price WANTED = PriceVoteTest.price(150);
+  private static final GasNeeds REPRICED = new GasNeeds(600_000, 200_000, 400_000);
 
   private final Chain chain = new Chain();
   private Instant now = PriceVoteTest.NOW;
@@ -48,8 +51,9 @@ final class PriceFollowerTest {
     }
 
     @Override
-    public Optional<BigInteger> weiPerGas(Instant time) {
-      return Optional.of(isMalformed ? new BigInteger("0xzz") : WANTED.weiPerGas());
+    public Optional<PriceFollower.Costs> costs(Instant time) {
+      BigInteger weiPerGas = isMalformed ? new BigInteger("0xzz") : WANTED.weiPerGas();
+      return Optional.of(new PriceFollower.Costs(weiPerGas, GasNeeds.DEFAULT, GasNeeds.DEFAULT));
     }
 
     @Override
@@ -116,6 +120,32 @@ final class PriceFollowerTest {
     assertEquals(List.of(), chain.approvals);
     run(2);
     assertEquals(List.of(false), chain.approvals);
+  }
+
+  @Test
+  void aForkLeadsToAProposalAlthoughGasPricesStay() {
+    PriceTerms terms = PriceVoteTest.terms(100);
+    Price present = terms.price();
+    Price target =
+        new PriceFollower.Costs(present.weiPerGas(), REPRICED, GasNeeds.DEFAULT).target(terms);
+    assertEquals(
+        new PriceVote.Action(
+            PriceVote.Kind.PROPOSE,
+            0,
+            new Price(present.weiPerGas(), present.messageGas() + REPRICED.receiptGas())),
+        PriceVote.next(terms, List.of(), Optional.of(target), now));
+    assertEquals(
+        present.messageGas() + REPRICED.failureGas(),
+        new PriceFollower.Costs(present.weiPerGas(), GasNeeds.DEFAULT, REPRICED)
+            .target(terms)
+            .messageGas());
+  }
+
+  @Test
+  void onlyAMajorityOfEndpointsDecidesTheCostOfStorage() throws IOException {
+    assertEquals(REPRICED, RoutineChains.agreed(List.of(GasNeeds.DEFAULT, REPRICED, REPRICED), 3));
+    assertThrows(
+        IOException.class, () -> RoutineChains.agreed(List.of(GasNeeds.DEFAULT, REPRICED), 3));
   }
 
   private static long median(int endpoints, long... prices) throws IOException {

@@ -14,10 +14,12 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.web3j.abi.datatypes.Utf8String;
@@ -47,6 +49,7 @@ final class AlgorandTokenBridge implements AutoCloseable {
 
   final List<NodeConfig> configs = new ArrayList<>();
 
+  private final boolean isAnvil;
   private final List<Runnable> closers = new ArrayList<>();
 
   /** Connects the chains with further options for {@code connect}. No node runs yet. */
@@ -61,12 +64,33 @@ final class AlgorandTokenBridge implements AutoCloseable {
 
   AlgorandTokenBridge(Path folder, DevAlgod algod, Generation generation, String... options)
       throws IOException {
+    this(folder, algod, generation, Optional.empty(), options);
+  }
+
+  /**
+   * Uses a running chain with the ID {@link #EVM}, which makes its own blocks, in place of anvil.
+   */
+  AlgorandTokenBridge(Path folder, URI evmRpc) throws IOException {
+    this(
+        folder,
+        AlgorandSetupChain.startAlgod(folder.resolve("algod")),
+        Generation.CURRENT,
+        Optional.of(evmRpc));
+  }
+
+  private AlgorandTokenBridge(
+      Path folder, DevAlgod algod, Generation generation, Optional<URI> evmRpc, String... options)
+      throws IOException {
+    this.isAnvil = evmRpc.isEmpty();
     this.algod = algod;
     this.folder = folder;
     boolean isReady = false;
     try {
       closers.add(algod::close);
-      evm = new SetupChain(folder, EVM.value(), 0);
+      evm =
+          evmRpc.isPresent()
+              ? new SetupChain(folder, EVM.value(), 0, evmRpc.get())
+              : new SetupChain(folder, EVM.value(), 0);
       closers.add(evm::close);
       algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 0, generation);
       asset = TestAsset.create(algod.client(), algorand.admin.signer(), "GOLD");
@@ -160,7 +184,9 @@ final class AlgorandTokenBridge implements AutoCloseable {
         Waiter.EXPENSIVE_POLL_INTERVAL,
         () -> {
           algod.makeBlock();
-          evm.rpc.order("anvil_mine", 1);
+          if (isAnvil) {
+            evm.rpc.order("anvil_mine", 1);
+          }
           return condition.call();
         });
   }

@@ -264,7 +264,7 @@ abstract class FamilyConformance {
       BridgeAddress peer = remote.chain.tokenBridge().address();
       register(local, remote, firstSet(remote));
       local.admin().outbox().setFirstPrice(remote.chain, PRICE).remaining().execute();
-      apply(local, admin -> admin.tokenBridge().bindPeer(remote.id(), peer, "bind"));
+      apply(local, admin -> admin.tokenBridge().bindPeer(remote.id(), peer, 150_000, "bind"));
 
       Opening opening = local.chain.outbox().opening(remote.id()).orElseThrow();
       assertEquals(remote.chain.file().outbox(), opening.remoteOutbox());

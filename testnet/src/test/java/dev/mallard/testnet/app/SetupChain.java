@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
 
@@ -40,7 +41,8 @@ import org.web3j.tx.gas.DefaultGasProvider;
  * An anvil chain with instant finality, its administrator account, and one deployment at a time.
  */
 final class SetupChain implements AutoCloseable {
-  private final AnvilChain anvil;
+  private final URI url;
+  private final Runnable stop;
   private final int account;
   final BridgeKey validator = BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
   final BigInteger id;
@@ -50,18 +52,35 @@ final class SetupChain implements AutoCloseable {
   final String key;
 
   SetupChain(Path folder, long id, int account) throws IOException {
+    this(
+        folder,
+        id,
+        account,
+        AnvilChain.start(new RsmId(id), FreePorts.pick(1).getFirst(), 0, 2, folder));
+  }
+
+  private SetupChain(Path folder, long id, int account, AnvilChain anvil) throws IOException {
+    this(folder, id, account, anvil.rpcUrl(), anvil::close);
+  }
+
+  /** Uses a running chain, which the caller stops. Only anvil supports {@link #advanceTime}. */
+  SetupChain(Path folder, long id, int account, URI url) throws IOException {
+    this(folder, id, account, url, () -> {});
+  }
+
+  private SetupChain(Path folder, long id, int account, URI url, Runnable stop) throws IOException {
     this.id = BigInteger.valueOf(id);
     this.account = account;
     this.path = folder.resolve(id + ".toml");
     this.key = TestCli.account(folder, "admin" + id, account);
-    int port = FreePorts.pick(1).getFirst();
-    this.anvil = AnvilChain.start(new RsmId(id), port, 0, 2, folder);
-    this.rpc = new EvmNode(anvil.rpcUrl());
-    this.client = ChainClient.connect(anvil.rpcUrl());
+    this.url = url;
+    this.stop = stop;
+    this.rpc = new EvmNode(url);
+    this.client = ChainClient.connect(url);
   }
 
   URI rpcUrl() {
-    return anvil.rpcUrl();
+    return url;
   }
 
   /** Deletes the chain file, so that the next deployment starts from scratch. */
@@ -71,7 +90,7 @@ final class SetupChain implements AutoCloseable {
 
   String[] deployCommand(String... options) {
     return Stream.concat(
-            Stream.of("deploy", "--rpc=" + anvil.rpcUrl(), "--key", key, "--out=" + path, "--yes"),
+            Stream.of("deploy", "--rpc=" + url, "--key", key, "--out=" + path, "--yes"),
             Stream.of(options))
         .toArray(String[]::new);
   }
@@ -99,8 +118,7 @@ final class SetupChain implements AutoCloseable {
    * with them.
    */
   ChainFile plan() throws IOException {
-    ChainFile file =
-        ContractDeployment.predictChainFile(client, anvil.rpcUrl(), admin(), List.of());
+    ChainFile file = ContractDeployment.predictChainFile(client, url, admin(), List.of());
     Files.writeString(path, file.toToml());
     return file;
   }
@@ -126,7 +144,7 @@ final class SetupChain implements AutoCloseable {
 
   /** Returns the validator's endpoint: anvil's own port, where a probe finds no bridge node. */
   Endpoint endpoint() {
-    return new Endpoint("127.0.0.1", anvil.rpcUrl().getPort());
+    return new Endpoint("127.0.0.1", url.getPort());
   }
 
   ChainFile file() throws IOException {
@@ -172,27 +190,52 @@ final class SetupChain implements AutoCloseable {
    * signed by this chain's single validator.
    */
   void deliverFirst(SetupChain to) throws Exception {
-    var sent =
-        Outbox.getSentEventFromLog(
-            client.logs(file().outbox().toHex(), Outbox.SENT_EVENT, 0).getFirst());
+    deliver(to, sent().subList(0, 1));
+  }
+
+  /** Delivers all waiting entries in one bundle. There must be at least one. */
+  TransactionReceipt deliverAll(SetupChain to) throws Exception {
+    int delivered = to.inbox().stream(id).send().component1().intValueExact();
+    return deliver(to, sent().stream().skip(delivered).toList());
+  }
+
+  private List<Outbox.SentEventResponse> sent() throws IOException {
+    return client.logs(file().outbox().toHex(), Outbox.SENT_EVENT, 0).stream()
+        .map(Outbox::getSentEventFromLog)
+        .toList();
+  }
+
+  private TransactionReceipt deliver(SetupChain to, List<Outbox.SentEventResponse> bundle)
+      throws Exception {
     BigInteger one = BigInteger.ONE;
+    BigInteger sequence = to.inbox().stream(id).send().component2().add(one);
     byte[] header = new byte[Hash32.HASH_BYTES];
-    byte[] digest = to.inbox().attestationDigest(id, one, one, one, sent.acc, header).send();
+    var last = bundle.getLast();
+    byte[] digest =
+        to.inbox().attestationDigest(id, one, sequence, last.index, last.acc, header).send();
     byte[] signature = validator.sign(Hash32.of(digest)).compact().toArray();
     byte[] signers = {(byte) (signature[32] < 0 ? 0xc0 : 0x80)};
     signature[32] = (byte) (signature[32] & 0x7f);
-    Inbox.Entry entry =
-        new Inbox.Entry(
-            one,
-            sent.sender,
-            sent.recipient,
-            sent.gasLimit,
-            sent.flags,
-            sent.deadline,
-            sent.fee,
-            sent.payload);
-    Inbox.Certificate certificate = new Inbox.Certificate(one, one, header, signers, signature);
-    to.send(to.inbox(), to.inbox().deliver(id, List.of(entry), certificate));
+    List<Inbox.Entry> entries =
+        bundle.stream()
+            .map(sent ->
+                new Inbox.Entry(
+                    sent.index,
+                    sent.sender,
+                    sent.recipient,
+                    sent.gasLimit,
+                    sent.flags,
+                    sent.deadline,
+                    sent.fee,
+                    sent.payload))
+            .toList();
+    Inbox.Certificate certificate =
+        new Inbox.Certificate(one, sequence, header, signers, signature);
+    return to.client.transact(
+        to.admin(),
+        to.file().inbox().toHex(),
+        BigInteger.ZERO,
+        to.inbox().deliver(id, entries, certificate).encodeFunctionCall());
   }
 
   Outbox outbox() throws IOException {
@@ -218,6 +261,6 @@ final class SetupChain implements AutoCloseable {
   @Override
   public void close() {
     client.close();
-    anvil.close();
+    stop.run();
   }
 }

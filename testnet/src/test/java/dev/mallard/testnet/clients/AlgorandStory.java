@@ -143,6 +143,7 @@ public final class AlgorandStory {
             TestToken.BINARY,
             List.of(new Utf8String("Test"), new Utf8String("T")));
     commands.run("token add " + token + " --from 31337 --limit 100" + admin);
+    commands.run("token arrival-gas 160000 --to 31337" + admin);
     commands.run("token slots 64" + admin);
     commands.run(
         "validator fees --claim --include-small --bridge-key "

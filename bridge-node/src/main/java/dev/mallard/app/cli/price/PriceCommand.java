@@ -84,7 +84,7 @@ public final class PriceCommand extends BaseCommand {
       paramLabel = "N",
       description =
           "The target gas overhead charged per message, on top of its own gas limit (default: what"
-              + " the two validator sets need). It is fixed for messages from Algorand.")
+              + " the two validator sets and the chains' cost of storage need). It is fixed for messages from Algorand.")
   private @Nullable Long messageGas;
 
   @Option(

@@ -73,7 +73,7 @@ final class PriceText {
         ("  range: " + Amounts.gwei(range.min()) + " to " + Amounts.gwei(range.max()) + " per gas")
             + (stream.rules().isMessageGasFixed()
                 ? "; the messageGas is fixed"
-                : "; the validator sets need a messageGas of " + stream.terms().usualMessageGas()));
+                : "; deliveries need a messageGas of " + stream.terms().usualMessageGas()));
     String unit = unit(stream.source()).label();
     lines.add(
         ("  a message with " + MessagePrice.EXAMPLE_GAS + " gas pays about ")

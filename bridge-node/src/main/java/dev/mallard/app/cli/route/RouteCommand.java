@@ -11,10 +11,12 @@ import dev.mallard.bridge.evm.issuer.LinkedRoute;
 import dev.mallard.bridge.evm.issuer.RouteEnd;
 import dev.mallard.bridge.evm.issuer.RouteRequest;
 import dev.mallard.bridge.evm.issuer.RouteSearch;
+import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
@@ -46,11 +48,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Start with `mallard route deploy`; docs/integrate/ROUTES.md has the guide."})
 public final class RouteCommand extends CommandGroup {
-  /** The contract's {@code ARRIVAL_GAS} and {@code ARRIVAL_GAS_MAX}. */
-  private static final long ARRIVAL_GAS_MIN = 200_000;
-
-  private static final long ARRIVAL_GAS_MAX = 1_000_000;
-
   @Command(
       name = "list",
       description = {
@@ -251,31 +248,49 @@ public final class RouteCommand extends CommandGroup {
   @Command(
       name = "arrival-gas",
       description = {
-        "Set the gas that a transfer gets on a chain whose token needs more, as the route's issuer.",
-        "Senders pay for it."
+        "Give each transfer the gas that its destination needs, now and after a scheduled hard fork.",
+        "The route's issuer sets it, and senders pay for it."
       },
       mixinStandardHelpOptions = true)
   int arrivalGas(
       @Parameters(
               paramLabel = "GAS",
-              description = "From 200000, which is the default, to 1000000.")
-          long gas,
+              arity = "0..1",
+              description =
+                  "From 200000 to 1000000; needs --to. Give it if the token needs more, if the"
+                      + " destination's RPC does not show a coming fork, or to lower the value"
+                      + " (default: what the destination needs, unless more is set).")
+          @Nullable Long gas,
       @Option(
               names = "--to",
               paramLabel = "CHAIN",
-              required = true,
               converter = ChainName.class,
-              description = "The destination's name or ID.")
-          Long to,
+              description = "The destination's name or ID (default: all).")
+          @Nullable Long to,
       @Mixin RouteOptions route)
       throws IOException {
+    ArrivalGas bounds = ArrivalGas.ROUTE;
     require(
-        gas >= ARRIVAL_GAS_MIN && gas <= ARRIVAL_GAS_MAX,
-        "GAS " + gas + " is not between " + ARRIVAL_GAS_MIN + " and " + ARRIVAL_GAS_MAX);
+        gas == null || (gas >= bounds.min() && gas <= bounds.max()),
+        "GAS " + gas + " is not between " + bounds.min() + " and " + bounds.max());
+    require(gas == null || to != null, "GAS is for one destination: name it with --to");
     route.requireLink("--to", to);
-    return route.applyAsIssuer((end, wallet) ->
-        RouteOptions.remotes(end, to).stream()
-            .map(remote -> end.setArrivalGas(wallet, remote, gas))
-            .toList());
+    return route.applyAsIssuer((end, wallet) -> {
+      List<Step> steps = new ArrayList<>();
+      for (RsmId remote : RouteOptions.remotes(end, to)) {
+        RouteEnd peer = route.route().byChain().get(remote);
+        if (gas != null) {
+          steps.add(end.setArrivalGas(wallet, remote, ArrivalTarget.exactly(gas)));
+        } else if (peer != null) {
+          steps.add(end.setArrivalGas(wallet, remote, RouteEnd.neededOn(peer.chain())));
+        } else {
+          route.fail(
+              "cannot tell what "
+                  + chainLabel(remote)
+                  + " needs: give its file and a working RPC, or GAS");
+        }
+      }
+      return steps;
+    });
   }
 }

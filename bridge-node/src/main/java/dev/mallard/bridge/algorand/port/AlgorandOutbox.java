@@ -114,9 +114,10 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   @Override
   public long messageGas(Deployment remote, List<Candidates> sets) throws IOException {
     return AlgorandPrices.messageGas(
-        limitsTo(remote.id()).validatorsMax(),
-        remote.outbox().limitsTo(deployment.id()).validatorsMax(),
-        remote.inbox().gasCosts());
+            limitsTo(remote.id()).validatorsMax(),
+            remote.outbox().limitsTo(deployment.id()).validatorsMax(),
+            remote.inbox().gasCosts())
+        + remote.inbox().gasNeedsAhead().failureGas();
   }
 
   @Override

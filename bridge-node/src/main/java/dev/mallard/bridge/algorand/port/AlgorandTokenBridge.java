@@ -19,6 +19,7 @@ import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.RateLimit;
@@ -39,6 +40,7 @@ import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.stake.BridgeAddress;
@@ -68,6 +70,15 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
         .tokens()
         .peer(remote)
         .map(box -> new BridgePeer(box.bridge(), OptionalLong.of(box.freeSlots())));
+  }
+
+  @Override
+  public long arrivalGas(RsmId destination) throws IOException {
+    return deployment
+        .tokens()
+        .peer(destination)
+        .map(PeerBox::arrivalGas)
+        .orElse(GasNeeds.ARRIVAL_GAS_MIN);
   }
 
   @Override

@@ -16,6 +16,8 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -42,27 +44,41 @@ import java.util.function.Consumer;
 /** Plans calls of the TokenBridge of an Algorand network. */
 record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
     implements TokenPlanner {
-  /** The EVM TokenBridge's {@code ARRIVAL_GAS}. A sender can add to it. */
-  private static final long ARRIVAL_GAS = 150_000;
-
   /** An estimate of a group's fees in microALGO. */
   private static final long GROUP_FEES = 10_000;
 
   /** One group binds the peer and pays for its slots, so no interruption can separate them. */
   @Override
-  public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) throws IOException {
+  public Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description)
+      throws IOException {
+    if (deployment.tokenBridge().peer(remote).isPresent()) {
+      return setArrivalGas(remote, ArrivalTarget.atLeast(arrivalGas)).call().asAdmin();
+    }
+    String gas =
+        arrivalGas > GasNeeds.ARRIVAL_GAS_MIN
+            ? ", " + ArrivalTarget.atLeast(arrivalGas).describe(remote)
+            : "";
     List<Transaction> calls =
-        new ArrayList<>(client().bindPeer(wallet.signer(), remote, bridge, ARRIVAL_GAS));
+        new ArrayList<>(client().bindPeer(wallet.signer(), remote, bridge, arrivalGas));
     calls.addAll(client().addSlots(wallet.signer(), remote, FIRST_SLOTS));
     return byAdmin(
             step(
-                    description + ", and " + describeSlots(FIRST_SLOTS),
+                    description + gas + ", and " + describeSlots(FIRST_SLOTS),
                     () -> deployment.tokenBridge().peer(remote).isPresent(),
                     calls)
                 .permanent(PermanentEffects.PEER)
                 .permanent(PermanentEffects.SLOTS))
         .call()
         .asAdmin();
+  }
+
+  @Override
+  public Change setArrivalGas(RsmId destination, ArrivalTarget target) throws IOException {
+    return byAdmin(
+        step(
+            target.describe(destination),
+            () -> target.isMetBy(deployment.tokenBridge().arrivalGas(destination)),
+            List.of(client().setArrivalGas(wallet.signer(), destination, target.gas()))));
   }
 
   @Override

@@ -467,7 +467,8 @@ public final class AdminCalls {
     }
     String label = "call " + target + " " + data;
     Step.Task task =
-        Runner.labelled(label, () -> chain.transact(caller, target, BigInteger.ZERO, data));
+        Runner.labelled(label, () -> chain.transact(caller, target, BigInteger.ZERO, data))
+            .costing(caller.gas().call(target, BigInteger.ZERO, data));
     // An interrupted run's call counts only until the account's next transaction, which may undo
     // it.
     Step.Check isMade =

@@ -45,9 +45,8 @@ public final class AdminChange implements Change {
       WritableChain deployment,
       RemoteFunctionCall<?> encoded,
       String description,
-      long gas,
       Step.Check isDone) {
-    this(deployment, "TokenBridge", encoded, description, gas, isDone);
+    this(deployment, "TokenBridge", encoded, description, isDone);
   }
 
   /**
@@ -60,13 +59,12 @@ public final class AdminChange implements Change {
       String contract,
       RemoteFunctionCall<?> encoded,
       String description,
-      long gas,
       Step.Check isDone) {
     this.deployment = deployment;
     this.target = Objects.requireNonNull(deployment.guarded().get(contract));
     this.data = encoded.encodeFunctionCall();
     this.call = CouncilCall.bySelector(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
-    this.step = new Step(description, gas, isDone, deployment.transaction(target, encoded));
+    this.step = new Step(description, isDone, deployment.transaction(target, encoded));
     this.prerequisite = Optional.empty();
   }
 
@@ -89,6 +87,13 @@ public final class AdminChange implements Change {
         this,
         deployment.wallet().following(() -> earlier.call().isDone(), step, target, data),
         Optional.of(earlier));
+  }
+
+  /** Returns this change with its gas at Prague's costs, in case the chain cannot simulate it. */
+  public AdminChange usually(long gas) {
+    Step costed =
+        new Step(step.description(), gas, step.isDone(), step.task(), step.permanentEffects());
+    return new AdminChange(this, costed, prerequisite);
   }
 
   /** Returns this change with an effect that its plans show as permanent. */

@@ -15,6 +15,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.connect.FirstSet;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.price.Price;
 import dev.mallard.bridge.family.model.stream.Opening;
 import dev.mallard.bridge.flow.connect.Comparison;
@@ -158,7 +159,7 @@ public final class ChainConnection {
             planOpening(
                 BridgeAddress.ZERO, SigningDomain.ofLedger(ledger).inbox(), Notation.HEX, ""));
     steps.add(planRegistration(new FirstSet(remote, BigInteger.ZERO), ""));
-    steps.add(planPrice(remote.table(), weiPerGas));
+    steps.add(planPrice(remote.table(), GasNeeds.DEFAULT, weiPerGas));
     return local.plan(steps);
   }
 
@@ -179,7 +180,6 @@ public final class ChainConnection {
             + limits.payloadBytesMax()
             + " payload bytes (every validator of this chain must run a node version that supports"
             + " bundle limits)",
-        60_000,
         () -> ChainCapacity.recordedLimits(local, remoteId).equals(limits),
         local.transaction(
             local.outbox(),
@@ -196,10 +196,15 @@ public final class ChainConnection {
    * Returns the step that sets the message price. Its description shows an example fee so that the
    * user can spot a wrong price, which the Outbox later allows to be changed only gradually.
    */
-  public Step planPrice(StakeTable remote, BigInteger weiPerGas) throws IOException {
+  public Step planPrice(StakeTable remote, GasNeeds remoteNeeds, BigInteger weiPerGas)
+      throws IOException {
     long signers =
         MessageGas.signersMax(local.finalRegistry().table()) + MessageGas.signersMax(remote);
-    BigInteger messageGas = callView(local.outbox().messageGasFor(BigInteger.valueOf(signers)));
+    long extra =
+        MessageGas.needs(local.chain().node().stateGasAhead()).extraMessageGas(remoteNeeds);
+    BigInteger messageGas =
+        callView(local.outbox().messageGasFor(BigInteger.valueOf(signers)))
+            .add(BigInteger.valueOf(extra));
     String fee = MessagePrice.exampleFee(weiPerGas, messageGas.longValueExact());
     if (weiPerGas.compareTo(Price.WEI_PER_GAS_MAX) > 0) {
       throw MessagePrice.tooHigh(remote.rsm(), weiPerGas, local.currency());
@@ -215,7 +220,6 @@ public final class ChainConnection {
                 + Amounts.gwei(weiPerGas)
                 + " per gas, and ")
             + (messageGas + " gas of overhead per message)"),
-        80_000,
         () -> ContractState.priceBounds(local.outbox(), remoteId).setAt().signum() > 0,
         local.transaction(
             local.outbox(), local.outbox().setPrice(remoteId, weiPerGas, messageGas)));

@@ -168,20 +168,21 @@ public final class CouncilClient {
             + ("; the TokenBridge's guardian remains " + callView(deployment.bridge().guardian()));
     String code = creationCode(deployment.version());
     Address registry = new Address(deployment.file().registry().toHex());
+    Step.Task deploy =
+        () -> deployment.chain().deploy(deployment.wallet(), code, List.of(registry));
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
             "deploy the Council at " + councilAddress,
-            1_600_000,
             () -> deployment.chain().hasCode(councilAddress),
             Runner.labelled(
                 label,
-                () -> deployment.chain().deploy(deployment.wallet(), code, List.of(registry)))));
+                deploy.costing(
+                    deployment.wallet().gas().deployment("Council", code, List.of(registry))))));
     administered.forEach((name, contract) ->
         steps.add(
             new Step(
                     "let the validators administer the " + name,
-                    50_000,
                     () -> isSame(callView(contract.admin()), councilAddress),
                     deployment.transaction(contract, contract.setAdmin(councilAddress)))
                 .permanent(effect)));

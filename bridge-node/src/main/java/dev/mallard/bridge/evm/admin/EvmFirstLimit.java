@@ -22,7 +22,6 @@ import org.web3j.utils.Numeric;
  * was never set.
  */
 public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
-  private static final long GAS = 100_000;
 
   /** Returns the call, which the contract accepts only after the token's registration. */
   public Change set(WritableChain sender, Change registration, Rate rate, String description)
@@ -35,7 +34,6 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
             sender,
             to.bridge().setLimit(token.toHex(), from, rate.capacity(), rate.perSecond()),
             description,
-            GAS,
             () ->
                 to.limit(token, from).isPresent()
                     || (rate.isNone() && !calls(token).since(planningBlock).all().isEmpty()))

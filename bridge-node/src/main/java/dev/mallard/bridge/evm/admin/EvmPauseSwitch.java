@@ -36,7 +36,6 @@ public final class EvmPauseSwitch {
    */
   private static final long PAUSE_GAS = 250_000;
 
-  private static final long RESUME_GAS = 60_000;
   private static final int SELECTOR_BYTES = 4;
 
   /**
@@ -100,7 +99,6 @@ public final class EvmPauseSwitch {
             : List.of(
                 new Step(
                     "resume the " + part + " for " + chainLabel(remote),
-                    RESUME_GAS,
                     () -> !isPaused(),
                     wallet.transaction(guarded, setPausedCall(false)))));
   }
@@ -133,18 +131,20 @@ public final class EvmPauseSwitch {
    */
   private List<Step> planPause(Wallet wallet) throws IOException {
     ChainClient chain = deployment.chain();
+    Step.Task call =
+        wallet.confirmedTransaction(
+            guarded, setPausedCall(true), Contention.REPEATABLE, this::isPaused);
+    Step.Task task =
+        () -> {
+          if (!isPaused()) {
+            call.execute();
+          }
+        };
     Step pause =
         new Step(
             "pause the " + part + " for " + chainLabel(remote) + ": " + part.effect(),
             PAUSE_GAS,
-            () -> {
-              if (!isPaused()) {
-                wallet
-                    .confirmedTransaction(
-                        guarded, setPausedCall(true), Contention.REPEATABLE, this::isPaused)
-                    .execute();
-              }
-            });
+            task.costing(call.cost()));
     Optional<RefusedException> refusal = simulatePause(wallet.address());
     if (refusal.isEmpty()) {
       return List.of(pause);

@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 
 /** The roles on an EVM chain, which the Outbox, the Inbox and the TokenBridge each store. */
 public record EvmRoles(DeployedChain deployment) implements RolePort {
-  private static final long ASSIGN_GAS = 50_000;
 
   /** The most owners of a Safe that a description names. */
   private static final int OWNERS_SHOWN = 20;
@@ -137,7 +136,6 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
               name,
               role == Role.ADMIN ? contract.setAdmin(to) : contract.setGuardian(to),
               "make " + account.text() + " the " + role.title() + " of the " + name,
-              ASSIGN_GAS,
               isDone);
       changes.add(role == Role.ADMIN ? change.permanent(Role.HAND_OVER) : change);
     }

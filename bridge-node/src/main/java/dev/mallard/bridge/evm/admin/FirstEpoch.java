@@ -146,12 +146,11 @@ public final class FirstEpoch {
     Step.Task close = deployment.transaction(registry, registry.closeRegistration());
     if (callView(registry.canClose())) {
       return new Step(
-          "close registration for an hour", 60_000, () -> !callView(registry.canClose()), close);
+          "close registration for an hour", () -> !callView(registry.canClose()), close);
     }
     Wallet admin = deployment.wallet();
     return new Step(
         "read the chain's time with an empty transfer, and close registration again if possible",
-        81_000,
         deployment::hasEpoch,
         () -> {
           deployment.chain().transact(admin, admin.address(), BigInteger.ZERO, "0x");

@@ -7,9 +7,11 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -36,7 +38,6 @@ public record RouteEnd(
     RouteRoles roles,
     SequencedMap<RsmId, RouteLink> links) {
   private static final long LINK_GAS = 220_000;
-  private static final long CALL_GAS = 80_000;
 
   /** Returns empty if the address is not a release's route on the chain's Outbox. */
   static Optional<RouteEnd> read(DeployedChain chain, BridgeAddress address) throws IOException {
@@ -168,7 +169,6 @@ public record RouteEnd(
   public Step setLimit(Wallet issuer, RsmId remote, Rate rate) {
     return new Step(
         "set the limit for " + chainLabel(remote) + " to " + describe(rate),
-        CALL_GAS,
         () -> rate(remote).equals(rate),
         issuer.transaction(
             wrapper(), wrapper().setLimit(number(remote), rate.capacity(), rate.perSecond())));
@@ -179,18 +179,40 @@ public record RouteEnd(
         (isPaused ? "pause" : "resume")
             + " the route's transfers to and from "
             + chainLabel(remote),
-        CALL_GAS,
         () -> callView(wrapper().isPaused(number(remote))) == isPaused,
         guardian.transaction(wrapper(), wrapper().setPaused(number(remote), isPaused)));
   }
 
-  public Step setArrivalGas(Wallet issuer, RsmId remote, long gas) {
-    return new Step(
-        "give each transfer to " + chainLabel(remote) + " " + gas + " gas there",
-        CALL_GAS,
-        () -> contract.link(remote).filter(link -> link.arrivalGas() == gas).isPresent(),
-        issuer.transaction(
-            wrapper(), wrapper().setArrivalGas(number(remote), BigInteger.valueOf(gas))));
+  /**
+   * Returns a step that sets the gas of each transfer to a chain. It may follow that chain's link.
+   */
+  public Step setArrivalGas(Wallet issuer, RsmId remote, ArrivalTarget target) {
+    var call = wrapper().setArrivalGas(number(remote), BigInteger.valueOf(target.gas()));
+    Step step =
+        new Step(
+            target.describe(remote),
+            () ->
+                target.isMetBy(
+                    contract
+                        .link(remote)
+                        .map(RouteLink::arrivalGas)
+                        .orElse(ArrivalGas.ROUTE.min())),
+            issuer.transaction(wrapper(), call));
+    return issuer.following(
+        () -> contract.link(remote).isPresent(), step, wrapper(), call.encodeFunctionCall());
+  }
+
+  /** Returns the arrival gas that a chain needs, now and after its scheduled forks. */
+  public static ArrivalTarget neededOn(DeployedChain destination) throws IOException {
+    return ArrivalTarget.atLeast(
+        ArrivalGas.ROUTE.needed(destination.chain().node().stateGasAhead()));
+  }
+
+  /** Describes the step that follows a new link, unless the default arrival gas suffices. */
+  static Optional<String> describeRaise(DeployedChain destination) throws IOException {
+    return Optional.of(neededOn(destination))
+        .filter(target -> !target.isMetBy(ArrivalGas.ROUTE.min()))
+        .map(target -> target.describe(destination.id()));
   }
 
   public Step setRoles(Wallet issuer, RouteRoles wanted) {
@@ -201,7 +223,6 @@ public record RouteEnd(
     Step step =
         new Step(
             "set the route's roles to " + describe(wanted),
-            CALL_GAS,
             () -> contract.roles().equals(wanted),
             issuer.transaction(wrapper(), call));
     return wanted.issuer().equals(roles.issuer())
@@ -224,7 +245,6 @@ public record RouteEnd(
             + format(payout.amount())
             + " to "
             + payout.owner(),
-        CALL_GAS,
         () -> contract.causeOf(payout).isEmpty(),
         caller.transaction(wrapper(), wrapper().cancel(payout.key())));
   }

@@ -57,7 +57,11 @@ public final class RouteSetup {
 
   private final Map<RsmId, RoleFunding> funding = new LinkedHashMap<>();
 
-  private record Link(RsmId chain, RsmId remote, Rate rate) {}
+  private record Link(RsmId chain, RsmId remote, Rate rate) {
+    boolean joins(RouteEnd end, RouteEnd peer) {
+      return chain.equals(end.id()) && remote.equals(peer.id());
+    }
+  }
 
   private RouteSetup(
       KnownChains chains, RouteRequest request, AccountKey key, Consumer<String> warnings) {
@@ -514,13 +518,11 @@ public final class RouteSetup {
   /** Describes the steps that follow the deployments, for a dry run. */
   public List<String> describeLaterSteps() throws IOException {
     List<String> steps = new ArrayList<>();
-    links.forEach(link ->
-        steps.add(
-            "on "
-                + chainLabel(link.chain())
-                + ", link "
-                + chainLabel(link.remote())
-                + " permanently"));
+    for (Link link : links) {
+      String place = "on " + chainLabel(link.chain()) + ", ";
+      steps.add(place + "link " + chainLabel(link.remote()) + " permanently");
+      RouteEnd.describeRaise(chains.open(link.remote())).ifPresent(gas -> steps.add(place + gas));
+    }
     for (Map.Entry<RsmId, RoleFunding> one : funding.entrySet()) {
       String balance = chains.file(one.getKey()).currency().exact(one.getValue().target());
       for (String recipient : one.getValue().recipients().values()) {
@@ -547,7 +549,7 @@ public final class RouteSetup {
     return planLinks(funding);
   }
 
-  /** Returns the contracts that lack a link or their reserve. Gas for a role does not count. */
+  /** Returns the contracts that lack a link, a setting or their reserve, apart from role funds. */
   public Set<RouteEnd> incompleteEnds() throws IOException {
     return planLinks(Map.of()).keySet();
   }
@@ -561,11 +563,15 @@ public final class RouteSetup {
     for (RouteEnd end : route.ends()) {
       Wallet wallet = chains.wallet(end.id(), key);
       List<Step> steps = new ArrayList<>();
-      for (Link link : links.stream().filter(one -> one.chain().equals(end.id())).toList()) {
-        requireIssuer(link.remote());
-        steps.add(
-            end.link(
-                wallet, Objects.requireNonNull(route.byChain().get(link.remote())), link.rate()));
+      for (RouteEnd peer : route.ends()) {
+        Optional<Link> link = links.stream().filter(one -> one.joins(end, peer)).findFirst();
+        if (link.isPresent()) {
+          requireIssuer(peer.id());
+          steps.add(end.link(wallet, peer, link.get().rate()));
+        }
+        if (link.isPresent() || end.names(peer)) {
+          steps.add(end.setArrivalGas(wallet, peer.id(), RouteEnd.neededOn(peer.chain())));
+        }
       }
       // A payment to the reserve ends a Safe's batch, so it comes last.
       RoleFunding gas = topUps.get(end.id());

@@ -18,8 +18,6 @@ public final class SetupSteps {
   /** The start of the label that {@link ChainClient#deployOnce} gives its transaction. */
   private static final String CREATION_LABEL = "deploy ";
 
-  private static final long FUNDING_GAS = 40_000;
-
   private SetupSteps() {}
 
   /** Lists a contract in its chain's file, unless it is listed. */
@@ -65,10 +63,7 @@ public final class SetupSteps {
     BigInteger before = level.read();
     BigInteger missing = target.subtract(before).max(BigInteger.ZERO);
     Step.Check hasRisen = () -> level.read().compareTo(before) > 0;
-    return new Step(
-        "send " + chain.currency().exact(missing) + " to " + purpose,
-        FUNDING_GAS,
-        () -> level.read().compareTo(target) >= 0,
+    Step.Task payment =
         () -> {
           wallet.awaitEarlier();
           if (hasRisen.holds()
@@ -77,7 +72,12 @@ public final class SetupSteps {
                   .isEmpty()) {
             throw new IOException("the balance has changed meanwhile: repeat the command");
           }
-        },
+        };
+    return new Step(
+        "send " + chain.currency().exact(missing) + " to " + purpose,
+        0,
+        () -> level.read().compareTo(target) >= 0,
+        payment.costing(wallet.gas().call(contract.toHex(), missing, "0x")),
         missing,
         List.of(),
         "");

@@ -13,6 +13,7 @@ import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Type;
 
 /**
  * The contract that an issuer wants on one chain, after its token has been inspected.
@@ -20,8 +21,6 @@ import org.web3j.abi.datatypes.Address;
  * @param custody its token is zero if the contract creates one
  */
 record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRoles roles) {
-  private static final long DEPLOY_GAS = 5_200_000;
-  private static final long TOKEN_GAS = 1_000_000;
 
   boolean createsToken() {
     return custody.mode() == RouteMode.ERC7802 && custody.isNative();
@@ -40,32 +39,28 @@ record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRo
         : RouteEnd.describe(custody, token, /* isCreated= */ false);
   }
 
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   Step deployment(DeployedChain deployed, Wallet wallet, SetupSteps.Recorder recorder) {
+    List<Type> arguments =
+        List.of(
+            new Address(deployed.file().outbox().toHex()),
+            new Address(roles.issuer().toHex()),
+            new Address(RouteEnd.orZero(roles.guardian())),
+            new Address(RouteEnd.orZero(roles.verifier())),
+            new TokenRoute.Custody(
+                BigInteger.valueOf(custody.mode().code()),
+                custody.token().toHex(),
+                BigInteger.valueOf(custody.decimals()),
+                createsToken() ? token.name() : "",
+                createsToken() ? token.symbol() : ""));
     Step.Task deploy =
         () -> {
-          String address =
-              deployed
-                  .chain()
-                  .deployOnce(
-                      wallet,
-                      TokenRoute.BINARY,
-                      List.of(
-                          new Address(deployed.file().outbox().toHex()),
-                          new Address(roles.issuer().toHex()),
-                          new Address(RouteEnd.orZero(roles.guardian())),
-                          new Address(RouteEnd.orZero(roles.verifier())),
-                          new TokenRoute.Custody(
-                              BigInteger.valueOf(custody.mode().code()),
-                              custody.token().toHex(),
-                              BigInteger.valueOf(custody.decimals()),
-                              createsToken() ? token.name() : "",
-                              createsToken() ? token.symbol() : "")));
+          String address = deployed.chain().deployOnce(wallet, TokenRoute.BINARY, arguments);
           recorder.record(chain, BridgeAddress.fromHex(address));
         };
     return new Step(
             "deploy the route's contract, with " + RouteEnd.describe(roles),
-            DEPLOY_GAS + (createsToken() ? TOKEN_GAS : 0),
-            deploy)
+            deploy.costing(wallet.gas().deployment("route", TokenRoute.BINARY, arguments)))
         .permanent("the contract " + describeCustody());
   }
 }

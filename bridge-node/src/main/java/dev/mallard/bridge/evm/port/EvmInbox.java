@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.TrustReader;
 import dev.mallard.bridge.evm.deploy.ChainCapacity;
 import dev.mallard.bridge.evm.price.GasHistory;
+import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.evm.transfer.MessageQuote;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.InboxPort;
@@ -17,6 +18,7 @@ import dev.mallard.bridge.family.model.connect.SourceLimits;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
 import dev.mallard.bridge.family.model.price.GasCosts;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.trust.SetHistory;
 import dev.mallard.bridge.family.model.trust.SetTrust;
@@ -84,6 +86,16 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
   @Override
   public GasCosts gasCosts() throws IOException {
     return new GasCosts(chain.chain().feePerGasWithMinimum(), BigInteger.ZERO, SIGNER_GAS);
+  }
+
+  @Override
+  public GasNeeds gasNeeds() throws IOException {
+    return MessageGas.needs(chain.chain().node().stateGas());
+  }
+
+  @Override
+  public GasNeeds gasNeedsAhead() throws IOException {
+    return MessageGas.needs(chain.chain().node().stateGasAhead());
   }
 
   @Override

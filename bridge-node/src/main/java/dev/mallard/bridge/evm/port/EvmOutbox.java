@@ -117,7 +117,8 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
             .map(set -> set.included().stream().map(Candidates.Candidate::stake).toList())
             .mapToLong(MessageGas::signersMax)
             .sum();
-    return callView(chain.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact();
+    return callView(chain.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact()
+        + new EvmInbox(chain).gasNeedsAhead().extraMessageGas(remote.inbox().gasNeedsAhead());
   }
 
   @Override

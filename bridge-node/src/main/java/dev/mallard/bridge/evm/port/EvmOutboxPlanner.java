@@ -38,10 +38,6 @@ import java.util.Optional;
 
 /** Plans calls of the Outbox of an EVM chain. */
 record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
-  private static final long CANCELLATION_GAS = 200_000;
-
-  private static final long PRICE_STEP_GAS = 100_000;
-  private static final long RANGE_MOVE_GAS = 200_000;
 
   @Override
   public Plan open(Deployment remote, BigInteger weiPerGas) throws IOException {
@@ -53,7 +49,8 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     return chain.plan(
         List.of(
             new ChainConnection(chain, remote.id())
-                .planPrice(remote.registry().finalSet(), weiPerGas)));
+                .planPrice(
+                    remote.registry().finalSet(), remote.inbox().gasNeedsAhead(), weiPerGas)));
   }
 
   @Override
@@ -92,7 +89,6 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
             "Outbox",
             OutboxTerms.setPrice(chain.outbox(), number(destination.id()), step.price()),
             description,
-            step.movesRange() ? RANGE_MOVE_GAS : PRICE_STEP_GAS,
             () -> later.newest().map(PriceHistory::priceIn).equals(Optional.of(step.price())));
     // A change is simulated at the newest block, which on an idle chain may be too old to allow it.
     Step block =
@@ -122,7 +118,7 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     }
 
     Step.Task send = chain.transaction(outbox, outbox.sendCancellation(remote, cause));
-    Step step = new Step(description, CANCELLATION_GAS, isSent, send.unlessPreempted(isSent));
+    Step step = new Step(description, isSent, send.unlessPreempted(isSent));
     return Optional.of(
         new Claimable.Due(chain.plan(List.of(step)), () -> List.of(ClaimText.thenClaim(source))));
   }

@@ -61,6 +61,11 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   }
 
   @Override
+  public long arrivalGas(RsmId destination) throws IOException {
+    return callView(chain.bridge().arrivalGas(number(destination))).longValueExact();
+  }
+
+  @Override
   public List<BridgeAddress> originals() throws IOException {
     Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
     tokens.addAll(chain.file().tokens());

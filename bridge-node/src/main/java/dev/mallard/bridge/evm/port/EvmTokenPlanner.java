@@ -17,6 +17,8 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
@@ -38,21 +40,34 @@ import java.util.function.Consumer;
 
 /** Plans calls of the TokenBridge of an EVM chain. */
 record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
-  private static final long CALL_GAS = 100_000;
   private static final long WRAP_GAS = 900_000;
-  private static final long BIND_GAS = 60_000;
 
   @Override
-  public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) {
+  public Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description) {
     var call = chain.bridge().bindPeer(number(remote), bridge.toHex());
-    return chain.plan(
-        List.of(
-            new Step(
-                    description,
-                    BIND_GAS,
-                    () -> !chain.peer(EvmDeployment.number(remote)).equals(BridgeAddress.ZERO),
-                    chain.transaction(chain.bridge(), call))
-                .permanent(PermanentEffects.PEER)));
+    Plan binding =
+        chain.plan(
+            List.of(
+                new Step(
+                        description,
+                        () -> !chain.peer(EvmDeployment.number(remote)).equals(BridgeAddress.ZERO),
+                        chain.transaction(chain.bridge(), call))
+                    .permanent(PermanentEffects.PEER)));
+    return arrivalGas <= GasNeeds.ARRIVAL_GAS_MIN
+        ? binding
+        : setArrivalGas(remote, ArrivalTarget.atLeast(arrivalGas)).call().asAdmin().and(binding);
+  }
+
+  @Override
+  public Change setArrivalGas(RsmId destination, ArrivalTarget target) {
+    BigInteger remote = number(destination);
+    return new AdminChange(
+        chain,
+        chain.bridge().setArrivalGas(remote, BigInteger.valueOf(target.gas())),
+        target.describe(destination),
+        () ->
+            target.isMetBy(
+                ContractViews.callView(chain.bridge().arrivalGas(remote)).longValueExact()));
   }
 
   @Override
@@ -67,8 +82,8 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
                 .registerWrapped(
                     origin, token.address().toHex(), metadata.name(), metadata.symbol(), decimals),
             description,
-            WRAP_GAS,
             () -> chain.wrapped(origin, token.address()).isPresent())
+        .usually(WRAP_GAS)
         .permanent(PermanentEffects.WRAPPED_TOKEN);
   }
 
@@ -78,7 +93,6 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
             chain,
             chain.bridge().registerHome(token.toHex()),
             description,
-            CALL_GAS,
             () -> ContractViews.callView(chain.bridge().isHome(token.toHex())))
         .permanent(PermanentEffects.DEPOSITS);
   }
@@ -92,7 +106,6 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
                 .bridge()
                 .setLimit(token.address().toHex(), number(from), rate.capacity(), rate.perSecond()),
             description,
-            CALL_GAS,
             () -> rate.matches(chain.limit(token.address(), EvmDeployment.number(from))));
     return rate.isNone() ? change.permanent(PermanentEffects.LIMIT_REMOVAL) : change;
   }

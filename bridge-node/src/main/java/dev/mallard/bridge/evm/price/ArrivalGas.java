@@ -1,5 +1,6 @@
 package dev.mallard.bridge.evm.price;
 
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.chain.evm.StateGas;
 
 /**
@@ -11,7 +12,7 @@ public enum ArrivalGas {
    * The first delayed payout fills five slots. The sixth stands for the higher cost of its other
    * writes, for which the default has too little to spare.
    */
-  TOKEN_BRIDGE(150_000, 600_000, 6, 0),
+  TOKEN_BRIDGE(GasNeeds.ARRIVAL_GAS_MIN, GasNeeds.ARRIVAL_GAS_MAX, 6, 0),
 
   /** The first delayed payout fills six slots. A reserve's first payout fills two. */
   ROUTE(200_000, 1_000_000, 6, 2),

@@ -5,6 +5,9 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.RemoteSet;
+import dev.mallard.bridge.family.model.price.GasNeeds;
+import dev.mallard.bridge.family.model.price.Price;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
@@ -16,12 +19,31 @@ import java.util.Optional;
 /**
  * Computes a suitable {@code messageGas}, the fixed amount of gas that every message pays for. Part
  * of it pays for verifying the certificates of the message and of its receipt, so it grows with the
- * validator sets of both chains.
+ * validator sets of both chains. Another part pays for the state that a failed message creates.
  */
 public final class MessageGas {
   private static final int UNUSUAL_FACTOR = 2;
 
+  /**
+   * A failure fills one slot on the destination, outside the message's gas limit. The second stands
+   * for the higher cost of the delivery's other writes.
+   */
+  private static final int FAILURE_SLOTS = 2;
+
+  /**
+   * On the source, a response that its sender refuses fills one slot, and an epoch's first fee
+   * fills two. The fourth stands for the other writes.
+   */
+  private static final int RECEIPT_SLOTS = 4;
+
   private MessageGas() {}
+
+  /** Returns the needs of a chain with these costs. The Outbox's figures assume Prague's. */
+  public static GasNeeds needs(StateGas costs) {
+    long rise = Math.max(0, costs.slot() - StateGas.PRAGUE.slot());
+    return new GasNeeds(
+        ArrivalGas.TOKEN_BRIDGE.needed(costs), FAILURE_SLOTS * rise, RECEIPT_SLOTS * rise);
+  }
 
   /**
    * Returns the largest number of signatures that a certificate can need, which is the case when
@@ -67,10 +89,14 @@ public final class MessageGas {
   }
 
   /**
-   * Returns whether {@code messageGas} is more than twice or less than half of {@code usual}, the
-   * value that the Outbox recommends.
+   * Returns whether {@code messageGas} is far from the recommended value, or cannot pay for the
+   * receipt of a failed message even without signatures.
+   *
+   * @param usual the value that the Outbox recommends
    */
-  static boolean isUnusual(long messageGas, long usual) {
-    return messageGas > UNUSUAL_FACTOR * usual || UNUSUAL_FACTOR * messageGas < usual;
+  static boolean isUnusual(long messageGas, long usual, GasNeeds source) {
+    return messageGas > UNUSUAL_FACTOR * (usual + source.receiptGas())
+        || UNUSUAL_FACTOR * messageGas < usual
+        || messageGas < Price.MESSAGE_GAS_MIN + source.receiptGas();
   }
 }

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.family.model.guide.Governance.Kind;
 import dev.mallard.bridge.family.model.guide.Governance.Notice;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.price.Price;
 import dev.mallard.bridge.family.model.price.PriceBounds;
 import dev.mallard.bridge.family.model.price.PriceRange;
@@ -120,10 +121,16 @@ public final class PriceNotices {
     try {
       Optional<Long> gas = history.currentPrice(bounds).map(Price::messageGas);
       Optional<Long> usual = MessageGas.usual(source, destination);
-      if (gas.isPresent() && usual.isPresent() && MessageGas.isUnusual(gas.get(), usual.get())) {
+      GasNeeds needs = MessageGas.needs(source.chain().node().stateGas());
+      if (gas.isPresent()
+          && usual.isPresent()
+          && MessageGas.isUnusual(gas.get(), usual.get(), needs)) {
         String text =
             (stream + " are each charged a messageGas of " + gas.get())
-                + (", but the two validator sets need about " + usual.get());
+                + (", but the two validator sets need about " + (usual.get() + needs.receiptGas()))
+                + (needs.receiptGas() == 0
+                    ? ""
+                    : " at this chain's cost of storage; see `mallard price`");
         notices.add(new Notice(Kind.MESSAGE_GAS, Optional.of(remote), Optional.empty(), text));
       }
     } catch (IOException unavailable) {

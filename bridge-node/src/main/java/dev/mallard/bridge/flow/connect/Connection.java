@@ -406,6 +406,11 @@ public final class Connection {
           "Still to do on " + limit.call().chain().label() + ": " + limit.call().description());
       dialog.println("  Next: its administrator or council runs `mallard token add` for it.");
     }
+    for (Change gas : tokens.missingArrivalGas()) {
+      dialog.println(
+          "Still to do on " + gas.call().chain().label() + ": " + gas.call().description());
+      dialog.println("  Next: its administrator or council runs `mallard token arrival-gas`.");
+    }
     Deployment here = administered.getFirst().chain();
     Deployment there = administered.getFirst().remote();
     List<Finding> findings = compare(administered.getFirst());

@@ -49,7 +49,7 @@ public record StreamPrice(
     return new StreamPrice(
         source,
         destination,
-        terms,
+        terms.covering(source.inbox().gasNeedsAhead(), destination.inbox().gasNeedsAhead()),
         destination.history().deliveryCosts(source.id(), DELIVERIES_MAX, blocks),
         terms.hasExitPrice()
             && (hasAnnounced(source, destination.id()) || hasAnnounced(destination, source.id())));

@@ -82,6 +82,7 @@ public final class TokenLink {
             .bindPeer(
                 remote.id(),
                 bridge,
+                remote.inbox().gasNeedsAhead().arrivalGas(),
                 "bind the TokenBridge "
                     + TokenText.write(remote, bridge)
                     + " of "
@@ -109,6 +110,18 @@ public final class TokenLink {
         if (isBound && !change.call().isDone()) {
           missing.add(change);
         }
+      }
+    }
+    return missing;
+  }
+
+  /** Returns the calls that the chains with a bound peer still need to raise their arrival gas. */
+  public List<Change> missingArrivalGas() throws IOException {
+    List<Change> missing = new ArrayList<>();
+    for (Planner chain : List.of(left.admin(), right.admin())) {
+      Deployment remote = remote(chain.id()).admin().deployment();
+      if (chain.deployment().tokenBridge().peer(remote.id()).isPresent()) {
+        TokenSetup.raiseArrivalGas(chain, remote).ifPresent(missing::add);
       }
     }
     return missing;

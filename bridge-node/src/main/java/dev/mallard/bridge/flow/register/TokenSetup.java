@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.RateLimit;
@@ -36,8 +37,8 @@ public final class TokenSetup {
   /**
    * The planned registration of a token.
    *
-   * @param changes the calls that create the wrapped token on each destination, then the calls that
-   *     register the token on its origin chain
+   * @param changes for each destination, the calls that raise too low an arrival gas and create the
+   *     wrapped token; then the calls that register the token on its origin chain
    */
   public record Addition(BridgedAsset asset, List<Change> changes) {
     public Addition {
@@ -68,12 +69,26 @@ public final class TokenSetup {
     List<Change> changes = new ArrayList<>();
     Map<String, Change> deposits = new LinkedHashMap<>();
     for (Planner destination : destinations) {
+      raiseArrivalGas(origin, destination.deployment()).ifPresent(changes::add);
+      raiseArrivalGas(destination, origin.deployment()).ifPresent(changes::add);
       changes.add(asset.registerWrapped(destination));
       Change allowance = asset.allowDeposits(destination.id());
       deposits.putIfAbsent(allowance.call().description(), allowance);
     }
     changes.addAll(deposits.values());
     return new Addition(asset, changes);
+  }
+
+  /**
+   * Returns the call that gives transfers the gas that a destination needs, now and after its
+   * scheduled forks. Returns empty if they get at least that much.
+   */
+  static Optional<Change> raiseArrivalGas(Planner source, Deployment destination)
+      throws IOException {
+    ArrivalTarget target = ArrivalTarget.atLeast(destination.inbox().gasNeedsAhead().arrivalGas());
+    return target.isMetBy(source.deployment().tokenBridge().arrivalGas(destination.id()))
+        ? Optional.empty()
+        : Optional.of(source.tokenBridge().setArrivalGas(destination.id(), target));
   }
 
   private static void requirePeer(Deployment local, Deployment remote) throws IOException {

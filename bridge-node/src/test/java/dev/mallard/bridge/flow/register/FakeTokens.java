@@ -8,6 +8,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
@@ -143,7 +144,15 @@ public final class FakeTokens {
             Map.of("tokenRules", rules)));
   }
 
-  public Plan bindPeer(RsmId remote, BridgeAddress bridge, String description) {
+  public GasNeeds gasNeedsAhead() {
+    return GasNeeds.DEFAULT;
+  }
+
+  public long arrivalGas(RsmId destination) {
+    return GasNeeds.ARRIVAL_GAS_MIN;
+  }
+
+  public Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description) {
     return FakePlan.of(description, () -> peer.isPresent(), () -> peer = Optional.of(bridge));
   }
 

@@ -29,6 +29,26 @@ public record PriceTerms(
     notices = List.copyOf(notices);
   }
 
+  /**
+   * Returns these terms with a {@link #usualMessageGas} that also covers both chains' cost of new
+   * state, unless the {@code messageGas} is fixed.
+   */
+  public PriceTerms covering(GasNeeds source, GasNeeds destination) {
+    long extra =
+        bounds.range().rules().isMessageGasFixed() ? 0 : source.extraMessageGas(destination);
+    return new PriceTerms(
+        block,
+        now,
+        price,
+        bounds,
+        stage,
+        usualMessageGas + extra,
+        byteGas,
+        share,
+        hasExitPrice,
+        notices);
+  }
+
   /** Returns the time from which the Outbox accepts the next change. */
   public Instant nextChangeAt() {
     return stage == PriceSchedule.Stage.STARTED
