@@ -27,8 +27,8 @@ export interface Call {
   to: Address;
   data: Hex;
   value?: bigint;
-  /** The wallet's estimate, if it is left out. */
-  gas?: bigint;
+  /** The gas that the contract demands in any case. Without it, the wallet chooses the gas limit. */
+  gasMin?: bigint;
   /** Whether the account must be the transaction's origin, which rules out a batch. */
   needsEoa?: true;
   /** May be left out if only an externally owned account can make the call. */
@@ -149,7 +149,7 @@ export function gatewayRetryCall(gateway: Address, source: number, index: number
 }
 
 export function withRetryGas(to: Address, data: Hex): Call {
-  return { to, data, needsEoa: true, gas: RETRY_GAS + (BYTE_GAS * BigInt(data.length - 2)) / 2n };
+  return { to, data, needsEoa: true, gasMin: RETRY_GAS + (BYTE_GAS * BigInt(data.length - 2)) / 2n };
 }
 
 /** An entry among the logs of the transaction that sent it. */

@@ -8,8 +8,11 @@ import type { Chain, NativeToken } from './types.js';
 
 /** Some wallets never respond to a method that they do not know. */
 const CAPABILITIES_MILLIS_MAX = 3_000;
-/** For a transfer whose gas the chain cannot estimate. */
+/** For a transfer whose gas the chain cannot estimate, if `SLOT_TRIAL` returns `SLOT_GAS`, as it does before Amsterdam. */
 const TRANSFER_GAS = 300_000n;
+/** Creation code that returns the gas of filling a new storage slot. */
+const SLOT_TRIAL = '0x5a60016000555a900360005260206000f3';
+const SLOT_GAS = 22_108n;
 /** Wallets raise both the estimated gas and its price, and the balance must cover their product. */
 const GAS_MARGIN = 4n;
 /** The margin for gas that has to be bought, which is smaller because gas pools cap their purchases. */
@@ -164,7 +167,7 @@ export class WalletChain implements Rpc {
   async requireFunds(from: Address, call: Call): Promise<void> {
     await this.#check(from, call, false);
     const [gas, price, balance] = await Promise.all([
-      call.gas ?? this.#estimate(from, call),
+      this.#gasLimit(from, call).then((limit) => limit ?? this.#estimate(from, call)),
       this.ask<Hex>('eth_gasPrice').then(BigInt),
       this.ask<Hex>('eth_getBalance', from, 'latest').then(BigInt),
     ]);
@@ -176,7 +179,19 @@ export class WalletChain implements Rpc {
   }
 
   #estimate(from: Address, call: Call): Promise<bigint> {
-    return this.ask<Hex>('eth_estimateGas', requestOf(from, call)).then(BigInt, () => TRANSFER_GAS);
+    return this.ask<Hex>('eth_estimateGas', requestOf(from, call)).then(BigInt, async () => {
+      const slot = await this.ask<Hex>('eth_call', { data: SLOT_TRIAL }, 'latest')
+        .then(BigInt)
+        .catch(() => SLOT_GAS);
+      return slot > SLOT_GAS ? (TRANSFER_GAS * slot) / SLOT_GAS : TRANSFER_GAS;
+    });
+  }
+
+  /** For a call with a minimum: that gas, or the chain's estimate with a margin if the estimate is higher. */
+  async #gasLimit(from: Address, call: Call): Promise<bigint | undefined> {
+    if (!call.gasMin) return undefined;
+    const needed = await this.ask<Hex>('eth_estimateGas', requestOf(from, call)).then(BigInt, () => 0n);
+    return needed > call.gasMin ? needed + needed / 8n : call.gasMin;
   }
 
   /**
@@ -198,9 +213,10 @@ export class WalletChain implements Rpc {
     for (let place = 0; ; place++) {
       const next = calls[place] as Call;
       if (place > 0) await this.tryOut(from, next);
+      const gas = await this.#gasLimit(from, next);
       const pending = await this.#expect(from, next);
       onStep?.(place);
-      const id = await this.ask<string>('eth_sendTransaction', requestOf(from, next)).catch(failSending);
+      const id = await this.ask<string>('eth_sendTransaction', requestOf(from, next, gas)).catch(failSending);
       onStep?.(place, id);
       const waiting = pending.wait(id, false, next === call ? findElsewhere : undefined);
       const mined = await this.#explained(waiting, from, next, true);
@@ -273,6 +289,6 @@ function failSending(error: MallardError): never {
   throw error.kind === 'chain-away' ? unknownOutcome(error.message, { cause: error.cause }) : error;
 }
 
-function requestOf(from: Address, { to, data, value = 0n, gas }: Call) {
+function requestOf(from: Address, { to, data, value = 0n }: Call, gas?: bigint) {
   return { from, to, data, value: numberToHex(value), ...(gas && { gas: numberToHex(gas) }) };
 }

@@ -30,9 +30,10 @@ function odd(answers) {
 const connect = (answers = {}) => client.connect(node.url, { wallet: odd(answers) });
 
 /** The call that a wallet is asked to send. */
-async function callOf(mallard, act) {
+async function callOf(mallard, act, answers = {}) {
   let call;
   const wallet = odd({
+    ...answers,
     eth_sendTransaction([given]) {
       call = given;
       throw { code: 4001 };
@@ -83,6 +84,23 @@ test('what is run again gets the gas that the Inbox wants', async () => {
   const message = await (await mallard.transfer(TRANSFER)).now();
   const { gas } = await callOf(mallard, (own) => own.retry(message));
   assert.ok(Number(gas) >= 2_200_000, gas);
+});
+
+test('a retry gets more gas if the chain estimates more', async () => {
+  const mallard = await connect();
+  const message = await (await mallard.transfer(TRANSFER)).now();
+  const { gas } = await callOf(mallard, (own) => own.retry(message), { eth_estimateGas: () => '0x4c4b40' });
+  assert.ok(Number(gas) > 5_000_000, gas);
+});
+
+test('without an estimate, the reserve for gas follows the cost of a new storage slot', async () => {
+  const request = { from: TRANSFER.from, to: TRANSFER.to, token: zeroAddress };
+  const maxAmount = async (slotGas) => {
+    const eth_call = () => `0x${slotGas.toString(16).padStart(64, '0')}`;
+    const eth_estimateGas = () => Promise.reject(new Error('no estimate'));
+    return (await connect({ eth_call, eth_estimateGas, eth_gasPrice: () => '0x1' })).maxAmount(request);
+  };
+  assert.equal((await maxAmount(22_108)) - (await maxAmount(5 * 22_108)), 4n * 4n * 300_000n);
 });
 
 test('an answer that was not taken runs again where the message came from', async () => {
