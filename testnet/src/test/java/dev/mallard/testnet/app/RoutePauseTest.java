@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.route.RouteGuard;
 import dev.mallard.bridge.family.model.pause.CooldownException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -262,8 +264,11 @@ final class RoutePauseTest {
   @Test
   void pausesInFlightCountAgainstTheTokenBridgesReserve() throws Exception {
     bridgeGuardian(A).requireReady();
+    WritableChain guardian = new WritableChain(net.file(B), chain, Wallet.open(chain, 0));
+    long pause =
+        new RouteGuard(guardian, address(routes.getFirst()), new RsmId(A)).planPause().cost();
     withoutMining(() -> {
-      setFundsFor(340_000); // The reserve, and one and a half pauses of a route.
+      setFundsFor(250_000 + pause * 3 / 2); // The reserve, and one and a half pauses of a route.
       Future<?> affordable = startPause(routeGuardian(0));
       waitForProcess("the first pause", TIMEOUT, () -> affordable.isDone() || pool().size() == 1);
       Future<?> excess = startPause(routeGuardian(1));

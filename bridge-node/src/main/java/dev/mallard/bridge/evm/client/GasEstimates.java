@@ -76,15 +76,16 @@ public final class GasEstimates {
     return () -> chain.hasCode(to) ? limit(to, wei, data) : OptionalLong.empty();
   }
 
-  /** Returns the cost of a call that is skipped, and so costs nothing, if it exceeds a bound. */
+  /**
+   * Returns the cost of a call that is skipped if it exceeds a bound. It is unknown in that case.
+   */
   public Step.Cost bounded(Contract to, RemoteFunctionCall<?> call, Wallet.GasBound bound) {
     return () -> {
       OptionalLong gas =
           simulate(to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
-      return gas.isEmpty()
-          ? gas
-          : OptionalLong.of(
-              gas.getAsLong() > bound.gasMax() ? 0 : withMargin(chain, gas.getAsLong()));
+      return gas.isEmpty() || gas.getAsLong() > bound.gasMax()
+          ? OptionalLong.empty()
+          : OptionalLong.of(withMargin(chain, gas.getAsLong()));
     };
   }
 
