@@ -458,8 +458,10 @@ public final class MessageLifecycle {
         (name, value) -> lines.add("  " + name + ": " + display.getOrDefault(name, value)));
     untakenAnswer.ifPresent(answer ->
         lines.add(
-            "  its response failed in the sending contract: once that is fixed, any account may"
-                + " retry "
+            (facts.has(MessageFacts.Flag.TRANSFER) && !facts.isExecuted()
+                    ? "  its refund reverted or ran out of gas:"
+                    : "  its response failed in the sending contract: once that is fixed,")
+                + " any account may retry "
                 + answer
                 + " with `mallard retry "
                 + id

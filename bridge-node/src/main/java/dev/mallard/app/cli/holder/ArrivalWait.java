@@ -207,9 +207,11 @@ final class ArrivalWait {
         out.println(
             (isRouted ? "  the recipient was not paid" : "  it will be refunded automatically")
                 + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
-        if (isRouted) {
-          out.println("To get a refund:  mallard claim " + id);
-        }
+        // The Inbox gives a refund a fixed amount of gas, and keeps one that needs more.
+        out.println(
+            (isRouted ? "To get a refund" : "If the refund fails or is delayed")
+                + ":  mallard claim "
+                + id);
         yield State.FAILED;
       }
       case PENDING, UNKNOWN -> {

@@ -58,7 +58,7 @@ public final class ReleaseCommand extends BaseCommand {
       arity = "0..1",
       description =
           "A transfer, as in 31337-31338-7, or a payout's number (default: all that are ready,"
-              + " except those that need over 1,000,000 gas).")
+              + " except those that need over 1,000,000 gas, or 4,895,000 under Amsterdam).")
   private @Nullable String text;
 
   @Option(
