@@ -49,7 +49,10 @@ public record StreamPrice(
     return new StreamPrice(
         source,
         destination,
-        terms.covering(source.inbox().gasNeedsAhead(), destination.inbox().gasNeedsAhead()),
+        // Without the destination's validator set, the terms recommend the present messageGas.
+        source.inbox().stream(destination.id()).isConnected()
+            ? terms.covering(source.inbox().gasNeedsAhead(), destination.inbox().gasNeedsAhead())
+            : terms,
         destination.history().deliveryCosts(source.id(), DELIVERIES_MAX, blocks),
         terms.hasExitPrice()
             && (hasAnnounced(source, destination.id()) || hasAnnounced(destination, source.id())));
