@@ -14,6 +14,9 @@ import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainListing;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.chain.ListingFile;
+import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
@@ -37,19 +40,21 @@ class ReleasedFilesTest {
   private static final Path WITH_CHAIN_SETTINGS = FIXTURES.resolve("46f7d67f");
   private static final Path WITH_ALGORAND = FIXTURES.resolve("01c387d3");
   private static final Path RELEASE_040 = FIXTURES.resolve("f25eae4b4");
+  private static final Path RELEASE_050 = FIXTURES.resolve("5c1ed1e79");
 
   @TempDir Path folder;
 
   static List<Path> releases() {
-    return List.of(FIXTURES.resolve("1b2c32ae"), WITH_CHAIN_SETTINGS, WITH_ALGORAND, RELEASE_040);
+    return List.of(
+        FIXTURES.resolve("1b2c32ae"), WITH_CHAIN_SETTINGS, WITH_ALGORAND, RELEASE_040, RELEASE_050);
   }
 
   static List<Path> releasesWithAlgorand() {
-    return List.of(WITH_ALGORAND, RELEASE_040);
+    return List.of(WITH_ALGORAND, RELEASE_040, RELEASE_050);
   }
 
   static List<Path> releasesWithChainSettings() {
-    return List.of(WITH_CHAIN_SETTINGS, WITH_ALGORAND, RELEASE_040);
+    return List.of(WITH_CHAIN_SETTINGS, WITH_ALGORAND, RELEASE_040, RELEASE_050);
   }
 
   @ParameterizedTest
@@ -120,6 +125,31 @@ class ReleasedFilesTest {
     assertEquals(other.inbox(), remote.inbox());
     assertEquals(List.of(chain(2), other), ConfiguredChains.read(config));
     assertEquals(List.of(), ConfiguredChains.errors(config));
+  }
+
+  @Test
+  void listedRoutesAndGasPoolsAreReadInFullAndCanBeUnlisted() throws IOException {
+    Path file = file(Files.readString(RELEASE_050.resolve("chain-7.toml")));
+    assertEquals(chain(7).with(ListingSample.LISTED), ChainFile.read(file));
+    new ListingFile(file).write(ListedApplications.NONE);
+    assertEquals(chain(7), ChainFile.read(file));
+  }
+
+  @Test
+  void aCopiedChainFileIsRecognizedByItsRecordedFingerprints() throws IOException {
+    for (String name : List.of("chain-5.toml", "chain-5.rpc", ".chain-5.toml.copied")) {
+      Files.copy(RELEASE_050.resolve("copied").resolve(name), folder.resolve(name));
+    }
+    assertEquals(
+        List.of(folder.resolve("chain-5.toml"), folder.resolve("chain-5.rpc")),
+        new CopiedChainFile(folder, ChainSettingsSample.chain().id()).deleteIfUnused());
+  }
+
+  @Test
+  void anAuthorizationKeepsItsSignature() throws IOException {
+    assertEquals(
+        ListingSample.authorization(),
+        Authorization.read(RELEASE_050.resolve("authorization.json")));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static dev.mallard.node.store.ReleasedStores.INDEXED_BY_BUNDLE;
 import static dev.mallard.node.store.ReleasedStores.JOURNAL_2;
 import static dev.mallard.node.store.ReleasedStores.WITH_FINALIZED_STATE;
 import static dev.mallard.node.store.ReleasedStores.WITH_HISTORY;
+import static dev.mallard.node.store.ReleasedStores.WITH_ROUTES;
 import static dev.mallard.node.store.ReleasedStores.assertComplete;
 import static dev.mallard.node.store.ReleasedStores.files;
 import static dev.mallard.node.store.ReleasedStores.open;
@@ -13,12 +14,14 @@ import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.body;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.index.IndexCorrection;
 import dev.mallard.node.store.index.IndexColumns;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
@@ -57,11 +60,15 @@ class ReleasedStoreTest {
   @TempDir Path folder;
 
   static List<Path> releases() {
-    return List.of(JOURNAL_2, WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE, WITH_HISTORY);
+    return List.of(JOURNAL_2, WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE, WITH_HISTORY, WITH_ROUTES);
+  }
+
+  static List<Path> releasesWithHistory() {
+    return List.of(WITH_HISTORY, WITH_ROUTES);
   }
 
   static List<Path> releasesWithFinalizedState() {
-    return List.of(WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE, WITH_HISTORY);
+    return List.of(WITH_FINALIZED_STATE, INDEXED_BY_BUNDLE, WITH_HISTORY, WITH_ROUTES);
   }
 
   @ParameterizedTest
@@ -127,18 +134,19 @@ class ReleasedStoreTest {
     assertSameRecords(released, fresh, BridgeStore.FAMILIES);
   }
 
-  @Test
-  void theIndexWithLookUpsIsEncodedAsTheReleaseEncodedIt() throws Exception {
+  @ParameterizedTest
+  @MethodSource("releasesWithHistory")
+  void theIndexWithLookUpsIsEncodedAsTheReleaseEncodedIt(Path release) throws Exception {
     Path fresh = folder.resolve("fresh");
     FinalizedStateSample.main(
         new String[] {fresh.toString(), folder.resolve("messages.txt").toString()});
-    assertSameRecords(
-        unpack(WITH_HISTORY, folder.resolve("released")), fresh, BridgeStore.FAMILIES);
+    assertSameRecords(unpack(release, folder.resolve("released")), fresh, BridgeStore.FAMILIES);
   }
 
-  @Test
-  void theReleasedHistoryIsReadInFull() throws Exception {
-    Path release = WITH_HISTORY.resolve("history");
+  @ParameterizedTest
+  @MethodSource("releasesWithHistory")
+  void theReleasedHistoryIsReadInFull(Path fixtures) throws Exception {
+    Path release = fixtures.resolve("history");
     try (BridgeStore store = open(unpack(release, folder))) {
       MessageIndex index = store.messages();
       assertEquals(
@@ -154,6 +162,27 @@ class ReleasedStoreTest {
           index.write(facts ->
               facts.inBlock(41).onDelayEnded(OUT, id, TransferDelay.State.RELEASED, true)));
       assertEquals(Map.of(), index.delayed(OUT, true), "the stored delay is found by its ID");
+    }
+  }
+
+  @Test
+  void theReleasedTransfersOfARouteAreReadInFull() throws Exception {
+    Path release = WITH_ROUTES.resolve("routes");
+    try (BridgeStore store = open(unpack(release, folder))) {
+      IndexCorrection correction = RouteIndexSample.list(store);
+      assertEquals(
+          Map.of(IN.source(), RouteIndexSample.BRIDGE),
+          correction.earlier(List.of(IN), /* onlyFromContracts= */ true));
+      assertFalse(correction.run(/* isLocalAssumed= */ false), "the listing is unchanged");
+      assertEquals(
+          Files.readAllLines(release.resolve("messages.txt")), StoreSample.messages(store));
+      for (int index = 1; index <= RouteIndexSample.DELAYS.size(); index++) {
+        MessageRecord message = store.messages().find(IN, index).orElseThrow();
+        assertEquals(MessageRecord.Route.LISTED, message.route());
+        assertEquals(
+            RouteIndexSample.entry(index).payload(), message.transfer().orElseThrow().head());
+        assertEquals(Optional.of(RouteIndexSample.DELAYS.get(index - 1)), message.status().delay());
+      }
     }
   }
 

@@ -45,6 +45,7 @@ final class ReleasedStores {
   static final Path WITH_FINALIZED_STATE = Path.of("src/test/fixtures/46f7d67f");
   static final Path INDEXED_BY_BUNDLE = Path.of("src/test/fixtures/01c387d3");
   static final Path WITH_HISTORY = Path.of("src/test/fixtures/f25eae4b4");
+  static final Path WITH_ROUTES = Path.of("src/test/fixtures/5c1ed1e79");
   static final Map<RsmId, BridgeAddress> INBOXES = Map.of(OUT.destination(), StoreSample.INBOX);
 
   private ReleasedStores() {}

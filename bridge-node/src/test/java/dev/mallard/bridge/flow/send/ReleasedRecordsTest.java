@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reads the transaction records that a release wrote through {@link RecordsSample}. */
 final class ReleasedRecordsTest {
   @ParameterizedTest
-  @ValueSource(strings = "f25eae4b4")
+  @ValueSource(strings = {"f25eae4b4", "5c1ed1e79"})
   void theReleasedRecordsAreReadInFull(String release) throws IOException {
     Path root = Path.of("src/test/fixtures", release, "transactions");
     List<IOException> unreadable = new ArrayList<>();
