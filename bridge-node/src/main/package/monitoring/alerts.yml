@@ -156,6 +156,14 @@ groups:
           summary: "The deliveries of stream {{ $labels.stream }} cost more than they earn."
           remedy: "Check the price with `mallard price --coin-value N`, and tell the source chain's administrator."
 
+      - alert: MallardArrivalGasLow
+        expr: mallard_arrival_gas < mallard_arrival_gas_needed
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Payouts of {{ $labels.contract }} on stream {{ $labels.stream }} can run out of gas, now or after a scheduled fork."
+          remedy: "`mallard doctor` names the command that raises the arrival gas, and who must run it. For the TokenBridge it is `mallard token arrival-gas`."
+
       - alert: MallardFeesUnclaimed
         expr: mallard_fees_unclaimed_coins > 100 * mallard_fees_claim_cost_coins
         for: 1d

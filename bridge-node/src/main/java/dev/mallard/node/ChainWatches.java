@@ -19,6 +19,7 @@ record ChainWatches(
     Optional<ContractServices> contracts,
     BridgeTraits traits,
     GovernanceWatch governance,
+    ArrivalGasWatch arrivalGas,
     FeeWatch fees,
     CoverageWatch coverage,
     List<TransferWatch> transfers,
@@ -38,6 +39,7 @@ record ChainWatches(
         Optional.of(contracts),
         ContractServices.traits(config),
         new GovernanceWatch(contracts.governance()),
+        new ArrivalGasWatch(config.chain().id(), contracts.polled(), config.streams()),
         new FeeWatch(contracts.fees()),
         new CoverageWatch(contracts.coverage(), InstantSource.system()),
         TransferWatch.attach(contracts.transfers(), index, config.chain().id(), config.streams()),
@@ -46,7 +48,7 @@ record ChainWatches(
   }
 
   void start(LiveView view) {
-    governance.start();
+    governance.start(() -> arrivalGas.poll(new StoredArrivals(view)));
     fees.start();
     transfers.forEach(TransferWatch::start);
     routes.start();

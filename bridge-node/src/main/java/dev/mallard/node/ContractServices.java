@@ -38,6 +38,7 @@ public final class ContractServices implements AutoCloseable {
   private final List<NodeChain> remotes;
   private final List<WatchedChain> watched = new CopyOnWriteArrayList<>();
   private final Optional<WatchedChain> forFacts;
+  private final SequencedMap<RsmId, WatchedChain> polled = new LinkedHashMap<>();
 
   /** Creates the services without sending a request. */
   public ContractServices(NodeConfig config, List<ChainDescriptor> files) {
@@ -49,6 +50,14 @@ public final class ContractServices implements AutoCloseable {
             .sorted(Comparator.comparingInt(chain -> Families.all().indexOf(chain.family())))
             .toList();
     this.forFacts = local.map(this::watch);
+    chains()
+        .filter(chain -> !chain.endpoints().isEmpty())
+        .forEach(chain -> polled.put(chain.id(), watch(chain)));
+  }
+
+  /** Returns the chains that have an RPC, for the thread that polls their governance. */
+  public Map<RsmId, WatchedChain> polled() {
+    return Map.copyOf(polled);
   }
 
   /** Returns the local chain for the reader of {@code ContractFacts}; empty without contracts. */
@@ -70,8 +79,7 @@ public final class ContractServices implements AutoCloseable {
   public SequencedMap<RsmId, ReadLimit.Read<Governance>> governance() {
     RsmId own = config.chain().id();
     SequencedMap<RsmId, ReadLimit.Read<Governance>> readers = new LinkedHashMap<>();
-    for (WatchedChain chain :
-        chains().filter(known -> !known.endpoints().isEmpty()).map(this::watch).toList()) {
+    for (WatchedChain chain : polled.values()) {
       List<RsmId> others =
           chain.id().equals(own)
               ? config.remotes().stream().map(NodeConfig.Remote::id).toList()

@@ -57,13 +57,14 @@ final class GovernanceWatch implements AutoCloseable {
     sources.keySet().forEach(chain -> statuses.add(GovernanceStatus.unread(chain)));
   }
 
-  void start() {
+  /** Starts to poll. The thread also runs {@code eachMinute}, after each regular poll. */
+  void start(Runnable eachMinute) {
     if (!sources.isEmpty()) {
-      Thread.ofPlatform().daemon().name("governance").start(this::run);
+      Thread.ofPlatform().daemon().name("governance").start(() -> run(eachMinute));
     }
   }
 
-  private void run() {
+  private void run(Runnable eachMinute) {
     try {
       long ticks = 0;
       do {
@@ -72,6 +73,9 @@ final class GovernanceWatch implements AutoCloseable {
           if (isRegular || hasExecutableProposal(statuses.get(i))) {
             statuses.set(i, poll(statuses.get(i), sources.get(i), LOG::warn));
           }
+        }
+        if (isRegular) {
+          eachMinute.run();
         }
       } while (!stop.tryAcquire(tick.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException stopped) {

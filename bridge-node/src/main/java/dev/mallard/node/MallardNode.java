@@ -176,6 +176,7 @@ public final class MallardNode implements AutoCloseable, Reloadable {
         List.of(
             provided,
             samples -> health.watches().routine().ifPresent(routine -> routine.writeTo(samples)),
+            samples -> health.watches().arrivalGas().writeTo(samples),
             new EmptyBlocksMetric(chain::hasEmptyBlocks),
             new RebuildsMetric(watchdog::rebuilds),
             new TrafficMetrics(this::traffic),

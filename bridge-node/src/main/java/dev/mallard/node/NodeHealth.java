@@ -106,6 +106,7 @@ final class NodeHealth {
     governance.forEach(status -> health.add(GovernanceWatch.health(status)));
     governance.forEach(status -> health.addAll(GovernanceWatch.priceHealth(status)));
     health.addAll(watches.fees().health());
+    health.addAll(watches.arrivalGas().health());
     health.addAll(watches.routes().health());
     watches.routine().ifPresent(routine -> health.addAll(routine.health()));
     return health;

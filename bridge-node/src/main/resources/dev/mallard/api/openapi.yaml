@@ -239,7 +239,7 @@ paths:
       summary: The current cost of a transfer or a message, with warnings about expected problems.
       description: |
         For a transfer of a native token, an ERC-20 token or an asset, pass `token` and `amount`. Add `account` and `recipient` if
-        they are known, and `callGas` with `dataBytes` if the recipient is to be called. For a message from your own
+        they are known, and `callGas` with `data` or `dataBytes` if the recipient is to be called. For a message from your own
         contract, pass `gas` and `payloadBytes`. For a transfer over a token route, add `route`; it cannot call its recipient.
 
         On Algorand, `token` may be an asset's decimal id, or 0 for ALGO. A transfer's accounts there must be given as Algorand
@@ -267,9 +267,13 @@ paths:
           in: query
           description: The gas limit for the call to a transfer's recipient; 0 for no call.
           schema: { type: integer, minimum: 0, maximum: 1850000, default: 0 }
+        - name: data
+          in: query
+          description: The data that is passed to a transfer's recipient. With it and `account`, the quote simulates the call. The request line may have 2,048 bytes.
+          schema: { type: string, pattern: "^0x([0-9a-fA-F]{2})*$" }
         - name: dataBytes
           in: query
-          description: The length of the data that is passed to a transfer's recipient.
+          description: The length of that data, in place of `data`. Unless it is 0, the quote simulates the payout without the call.
           schema: { type: integer, minimum: 0, maximum: 8192, default: 0 }
         - name: gas
           in: query
@@ -308,6 +312,10 @@ paths:
           required: true
           description: In the destination's wei.
           schema: { $ref: "#/components/schemas/Amount" }
+        - name: recipient
+          in: query
+          description: The account that gets the gas. Without it, the payout is simulated for a new account, which needs the most gas.
+          schema: { $ref: "#/components/schemas/Address" }
       responses:
         "200":
           description: The offer in `gas`, or the warning `no-gas-offer`.
@@ -890,6 +898,9 @@ components:
             - token-limit
             - token-refuses
             - no-gas-offer
+            - arrival-gas
+            - call-gas
+            - call-fails
         text: { type: string, description: A human-readable sentence. }
         remedy: { type: string, description: How to fix the problem. }
         isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }

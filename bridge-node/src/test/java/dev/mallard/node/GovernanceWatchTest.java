@@ -89,7 +89,7 @@ final class GovernanceWatchTest {
           });
     }
     try (GovernanceWatch watch = new GovernanceWatch(sources, Duration.ofMillis(1))) {
-      watch.start();
+      watch.start(() -> {});
       Waiter.waitFor("five reads", () -> reads.size() >= 5);
     }
     assertEquals(List.of(0, 1, 0, 0, 1), List.copyOf(reads).subList(0, 5));

@@ -81,6 +81,7 @@ class LiveViewTest {
                     Optional.empty(),
                     BridgeTraits.DEFAULT,
                     new GovernanceWatch(new LinkedHashMap<>()),
+                    new ArrivalGasWatch(Blocks.STREAM.source(), Map.of(), List.of()),
                     new FeeWatch(Map.of()),
                     new CoverageWatch(Optional.empty(), InstantSource.system()),
                     List.of(),

@@ -45,6 +45,16 @@ public interface GasPoolPort {
    */
   Quote.GasOffer quote(RsmId destination, BigInteger amount) throws IOException;
 
+  /**
+   * Simulates this pool's payout of a purchase from its peer, with the gas that the peer gives it.
+   *
+   * @param recipient empty for a new account
+   * @throws Refusal if the payout would fail
+   */
+  void requirePayout(
+      RsmId source, GasPoolPort peer, Optional<BridgeAddress> recipient, BigInteger amount)
+      throws IOException;
+
   /** Returns the call that accepts an offer for a recipient, at no higher price. */
   ContractCall purchase(
       Quote.GasOffer offer, ChainDescriptor destination, AccountAddress recipient);

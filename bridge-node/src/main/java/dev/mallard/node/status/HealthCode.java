@@ -47,6 +47,7 @@ public enum HealthCode {
   GOVERNANCE("governance"),
   PRICE("price"),
   FEES("fees"),
+  ARRIVAL_GAS("arrival-gas"),
   PAYOUTS("payouts"),
   PRICE_VOTE("price-vote"),
   CONNECTOR("connector"),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
@@ -98,8 +99,27 @@ final class QuoteRoutesTest {
     }
     rest.json("/v1/gas?from=2&to=1&amount=10");
     assertEquals(
-        new QuoteRequest.OfPurchase(FakeNodeView.REMOTE, FakeNodeView.LOCAL, BigInteger.TEN),
+        new QuoteRequest.OfPurchase(
+            FakeNodeView.REMOTE, FakeNodeView.LOCAL, BigInteger.TEN, Optional.empty()),
         guide.quoteRequests().getFirst());
+    rest.json("/v1/gas?from=2&to=1&amount=10&recipient=" + FakeGuide.CONTRACT.toHex());
+    assertEquals(
+        Optional.of(FakeGuide.CONTRACT),
+        ((QuoteRequest.OfPurchase) guide.quoteRequests().getLast()).recipient());
+  }
+
+  @Test
+  void aCallsDataIsKnownOnlyIfItIsGiven() throws Exception {
+    String call = NATIVE_QUOTE + "&callGas=50000&";
+    for (String query : new String[] {"data=0x1", "data=01", "data=0x01&dataBytes=1"}) {
+      assertEquals(400, rest.get(call + query).statusCode(), query);
+    }
+    rest.json(call + "data=0x01ff");
+    TransferRequest known = (TransferRequest) guide.quoteRequests().getLast();
+    assertEquals("0x01ff", known.data().toHexString());
+    assertTrue(known.isDataKnown());
+    rest.json(call + "dataBytes=2");
+    assertFalse(((TransferRequest) guide.quoteRequests().getLast()).isDataKnown());
   }
 
   @Test

@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.guide.Governance.Kind;
+import dev.mallard.bridge.family.model.transfer.Carrier;
+import dev.mallard.bridge.flow.node.ArrivalGasCheck.Reading;
 import dev.mallard.fixture.InstalledPrograms;
+import dev.mallard.node.ArrivalGasWatch;
 import dev.mallard.node.api.FakeNodeView;
 import dev.mallard.node.routine.Rounds;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.picsou.internal.kv.StoreMetrics;
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -56,12 +60,16 @@ final class MonitoringTest {
     PeerTraffic traffic = new PeerTraffic(Map.of("ack", 1L), 0, 0, 0, 0);
     FakeNodeView view = new FakeNodeView();
     view.setOverdue(true);
-    view.setGaps(IndexStatus.StreamIndex.unread(new StreamId(new RsmId(1), new RsmId(2))));
+    StreamId stream = new StreamId(new RsmId(1), new RsmId(2));
+    view.setGaps(IndexStatus.StreamIndex.unread(stream));
+    Reading arrivalGas =
+        new Reading(new Carrier(Carrier.Kind.ROUTE, stream, BridgeAddress.ZERO), 1, 2, false);
     return new NodeMetrics(
             view,
             List.of(
                 store,
                 Rounds.allMetrics(data),
+                samples -> ArrivalGasWatch.write(samples, arrivalGas),
                 new RebuildsMetric(() -> Map.of("follower", 0L)),
                 new EmptyBlocksMetric(() -> true),
                 new TrafficMetrics(() -> traffic)),
@@ -130,6 +138,9 @@ final class MonitoringTest {
             + steadyCase("mallard_submitter_time_left_seconds=1200000", "MallardKeyRunningOut")
             + steadyCase("mallard_submitter_time_left_seconds=1300000", "")
             + steadyCase("mallard_fees_loss=1", "MallardDeliveriesAtALoss")
+            + steadyCase(
+                "mallard_arrival_gas=1 mallard_arrival_gas_needed=2", "MallardArrivalGasLow")
+            + steadyCase("mallard_arrival_gas=2 mallard_arrival_gas_needed=2", "")
             + steadyCase("mallard_price_following_blocked=1", "MallardPriceNotFollowing")
             + steadyCase("mallard_configuration_outdated=1", "MallardConfigurationOutdated")
             + steadyCase(

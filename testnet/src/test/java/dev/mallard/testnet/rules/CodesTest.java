@@ -22,7 +22,7 @@ final class CodesTest {
         stream-cannot-deliver stream-halted stream-restored forgery forgery-restored history
         events overdue governance price fees connector service stream-no-quorum
         remote-missing settings
-        payouts price-vote routes
+        payouts price-vote routes arrival-gas
         """,
         Stream.of(HealthCode.values()).map(HealthCode::id),
         "Health checks");
@@ -37,7 +37,7 @@ final class CodesTest {
         stake-module council connect-unfinished not-compared same-chain remote-address
         digest-version trusted-set trusting-period accumulator source-rules free-messages
         chain-setting bridge-key registry membership balance inbox peer node remote-missing
-        routes price-feed
+        routes price-feed arrival-gas
         """,
         Stream.of(Finding.Code.values()).map(Finding.Code::id),
         "Configuration checks");

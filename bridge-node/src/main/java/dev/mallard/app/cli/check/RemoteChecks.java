@@ -7,6 +7,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.bridge.flow.connect.Comparison;
+import dev.mallard.bridge.flow.node.ArrivalGasCheck;
 import dev.mallard.bridge.flow.node.ListingCheck;
 import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.config.NodeConfig;
@@ -92,6 +93,8 @@ final class RemoteChecks {
     Deployment there = open(other.get(), files, chains);
     add(Comparison.compare(local, there));
     add(ListingCheck.check(there));
+    add(ArrivalGasCheck.check(local, there));
+    add(ArrivalGasCheck.check(there, local));
   }
 
   /**

@@ -51,8 +51,10 @@ record GasOrder(Optional<BigInteger> amount) {
   }
 
   /** Asks the pools for the named amount. */
-  GasQuote quote(Deployment source, Deployment destination) throws IOException {
-    return GasQuote.read(source, destination, amount.orElseThrow());
+  GasQuote quote(Deployment source, Deployment destination, AccountAddress recipient)
+      throws IOException {
+    return GasQuote.read(
+        source, destination, amount.orElseThrow(), Optional.of(recipient.address()));
   }
 
   /** Returns the fatal warning of an order that no pool can fill. */

@@ -78,7 +78,7 @@ record TransferCheck(
     quote.route().ifPresent(report::route);
     GasQuote gas =
         order.flatMap(GasOrder::amount).isPresent()
-            ? order.get().quote(source, chains.open(destination))
+            ? order.get().quote(source, chains.open(destination), request.recipient().orElseThrow())
             : new GasQuote(quote.gas(), List.of());
     boolean buys = order.isPresent() && gas.offer().isPresent();
 
@@ -135,7 +135,7 @@ record TransferCheck(
    */
   Optional<ContractCall> runForGas(GasOrder order, AccountAddress recipient) throws IOException {
     Deployment other = chains.open(destination);
-    GasQuote gas = order.quote(source, other);
+    GasQuote gas = order.quote(source, other, recipient);
     List<Quote.Warning> warnings = new ArrayList<>();
     if (gas.offer().isEmpty()) {
       warnings.add(GasOrder.unavailable(gas.obstacles()));

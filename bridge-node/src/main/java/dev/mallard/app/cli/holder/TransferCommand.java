@@ -69,7 +69,6 @@ public final class TransferCommand extends BaseCommand {
       Stream.concat(TOKEN_OPTIONS.stream(), Stream.of("--recipient", "--to", ONLY_GAS)).toList();
 
   private static final long MILLIS_PER_SECOND = 1000;
-  private static final long CALL_GAS = 150_000;
 
   private final TokenChoice choice = new TokenChoice(this);
 
@@ -133,8 +132,8 @@ public final class TransferCommand extends BaseCommand {
       names = "--gas",
       paramLabel = "N",
       description = {
-        "Call the recipient with this gas limit, even without --data (default: 150000 with --data,"
-            + " otherwise no call)."
+        "Call the recipient with this gas limit, even without --data (default with --data: the"
+            + " TokenBridge's arrival gas, which is 150000 unless it was raised; otherwise no call)."
       })
   private @Nullable Long gas;
 
@@ -547,9 +546,19 @@ public final class TransferCommand extends BaseCommand {
         Optional.of(account),
         Optional.of(receiver),
         deadline == 0 ? 0 : now + deadline,
-        gas != null ? gas : call.isEmpty() ? 0 : CALL_GAS,
+        callGas(source, chains.getLast(), call),
         call,
-        start.map(end -> end.route().address()));
+        start.map(end -> end.route().address()),
+        /* isDataKnown= */ true);
+  }
+
+  /** The arrival gas follows the destination's costs, and is known without that chain's RPC. */
+  private long callGas(Deployment source, ChainDescriptor destination, Bytes call)
+      throws IOException {
+    if (gas != null) {
+      return gas;
+    }
+    return call.isEmpty() ? 0 : source.tokenBridge().arrivalGas(destination.id());
   }
 
   private Bytes callData() {

@@ -141,6 +141,13 @@ public final class GasPoolContract implements GasPoolPort {
   }
 
   @Override
+  public void requirePayout(
+      RsmId source, GasPoolPort peer, Optional<BridgeAddress> recipient, BigInteger amount)
+      throws IOException {
+    new PoolPayout(chain, address, source, peer).require(recipient, amount);
+  }
+
+  @Override
   public ContractCall purchase(
       Quote.GasOffer offer, ChainDescriptor destination, AccountAddress recipient) {
     return new ContractCall(

@@ -3,10 +3,15 @@ package dev.mallard.bridge.evm.route;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.ArrivalSimulation;
+import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
+import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
+import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.transfer.EvmOutbound;
 import dev.mallard.bridge.evm.transfer.EvmRecipient;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
+import dev.mallard.bridge.evm.transfer.GasShortage;
 import dev.mallard.bridge.evm.transfer.TokenSender;
 import dev.mallard.bridge.family.TokenCarrier;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -18,6 +23,7 @@ import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.token.TokenId;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.Inbound;
 import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
@@ -76,20 +82,14 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
         sent.originUnits()
             .multiply(BigInteger.TEN.pow(custody.decimals()))
             .divide(BigInteger.TEN.pow(link.get().decimals()));
-    Optional<BridgeAddress> payable =
-        request
-            .recipient()
-            .map(AccountAddress::address)
-            .filter(account -> refusal(account, custody).isEmpty());
-    Optional<Warning> obstacle =
-        new TokenChecks(route, custody).paying(payable, received, sent.arrivalGas());
     Inbound.Payment payment =
         new EvmRecipient(
                 chain,
                 custody.token(),
                 custody.needsApproval(),
-                () -> route.reads().call(route.wrapper().quote(remote)))
-            .check(request, sent, obstacle.stream().toList(), account -> refusal(account, custody));
+                () -> route.reads().call(route.wrapper().quote(remote)),
+                terms::stateGas)
+            .check(request, sent, () -> payout(request, sent, received).stream().toList());
     return Optional.of(
         new Inbound(
             custody.token(),
@@ -106,15 +106,53 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
             payment));
   }
 
+  /**
+   * Returns the obstacle to the payout. The token is asked first, because an arrival that must wait
+   * does not run its code.
+   */
+  private Optional<Warning> payout(TransferRequest request, Outbound sent, BigInteger received)
+      throws IOException {
+    RouteCustody custody = route.custody().orElseThrow();
+    Optional<BridgeAddress> named = request.recipient().map(AccountAddress::address);
+    BridgeAddress recipient = named.orElse(ArrivalSimulation.NEW_ACCOUNT);
+    if (isForbidden(recipient, custody)) {
+      return Optional.of(
+          EvmRecipient.notAllowed(
+              "the route does not pay " + recipient.toHex() + ", where tokens would be lost"));
+    }
+    Optional<Warning> obstacle = new TokenChecks(route, custody).paying(named, received);
+    if (obstacle.isPresent()
+        || received.signum() == 0
+        || sent.originUnits().bitLength() > TokenChecks.AMOUNT_BITS) {
+      return obstacle;
+    }
+    ArrivalSimulation simulation =
+        new ArrivalSimulation(
+            route.chain(),
+            request.from(),
+            sent.bridge(),
+            route.address(),
+            /* readsRemoteSet= */ true);
+    Carrier carrier = new Carrier(Carrier.Kind.ROUTE, request.stream(), sent.bridge());
+    long gas = sent.arrivalGas().longValueExact();
+    return switch (simulation.run(sent.payload(sent.originUnits(), recipient), gas)) {
+      case Succeeds _ -> Optional.empty();
+      case LacksGas(long needed) ->
+          Optional.of(
+              new GasShortage(route.chain(), carrier, gas, needed).warning(named.isPresent()));
+      // The route's limit and an expired validator set have their own warnings.
+      case Refused refused ->
+          Optional.of(EvmRecipient.notAllowed(refused.reason()))
+              .filter(_ -> refused.error().equals("PaymentFailed"));
+    };
+  }
+
   /** The accounts are those of {@code TokenRoute._checkRecipient}. */
-  private Optional<String> refusal(BridgeAddress recipient, RouteCustody custody) {
+  private boolean isForbidden(BridgeAddress recipient, RouteCustody custody) {
     ChainFile file = route.chain().file();
     return List.of(
-                BridgeAddress.ZERO, route.address(), custody.token(), file.inbox(), file.outbox())
-            .contains(recipient)
-        ? Optional.of(
-            "the route does not pay " + recipient.toHex() + ", where tokens would be lost")
-        : Optional.empty();
+            BridgeAddress.ZERO, route.address(), custody.token(), file.inbox(), file.outbox())
+        .contains(recipient);
   }
 
   @Override

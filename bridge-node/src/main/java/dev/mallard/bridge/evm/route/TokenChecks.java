@@ -1,19 +1,20 @@
 package dev.mallard.bridge.evm.route;
 
+import dev.mallard.bridge.evm.client.ArrivalSimulation;
+import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.RefusedException;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.transfer.Outbound;
-import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
@@ -23,14 +24,7 @@ import org.web3j.utils.Numeric;
  * stand in for a simulation that would need the sender's approval.
  */
 record TokenChecks(RouteContract route, RouteCustody custody) {
-  /** Stands for an account that the request does not name. It has no code and no known key. */
-  private static final BridgeAddress ANY_ACCOUNT =
-      BridgeAddress.of("any token's holder..".getBytes(StandardCharsets.US_ASCII));
-
-  /** The gas for simulating a call whose sender chooses its gas limit. */
-  private static final BigInteger SIMULATION_GAS = BigInteger.valueOf(1_000_000);
-
-  private static final int AMOUNT_BITS = 128;
+  static final int AMOUNT_BITS = 128;
   private static final int WORD_DIGITS = 64;
   private static final int SELECTOR_DIGITS = 10;
   private static final String ASK_ISSUER = "Ask the token's issuer.";
@@ -52,7 +46,7 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     // A route that holds the tokens can pay them back.
     return custody.isNative() || custody.mode() == RouteMode.LOCK
         ? List.of()
-        : paying(sender, amount, SIMULATION_GAS).stream()
+        : paying(sender, amount).stream()
             .map(refusal ->
                 new Warning(
                     Warning.REFUND_LIMIT,
@@ -62,25 +56,19 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
             .toList();
   }
 
-  /**
-   * Returns why an account could not be paid now.
-   *
-   * @param gas the gas of an arrival. The simulation's intrinsic gas stands for the route's checks
-   */
-  Optional<Warning> paying(Optional<BridgeAddress> account, BigInteger amount, BigInteger gas)
-      throws IOException {
+  /** Returns why an account could not be paid now, even with the most gas. */
+  Optional<Warning> paying(Optional<BridgeAddress> account, BigInteger amount) throws IOException {
     if (amount.signum() == 0) {
       return Optional.empty();
     }
     if (amount.bitLength() > AMOUNT_BITS) {
       return Optional.of(tooLarge());
     }
-    BridgeAddress to = account.orElse(ANY_ACCOUNT);
+    BridgeAddress to = account.orElse(ArrivalSimulation.NEW_ACCOUNT);
     // The route may call this function on itself, and it pays as an arrival does.
     String data =
         route.wrapper().payRefund(Hash32.ZERO.toBytes(), to.toHex(), amount).encodeFunctionCall();
-    Optional<String> refusal =
-        chain().revertReason(route.address().toHex(), route.address().toHex(), data, gas);
+    Optional<Refused> refusal = simulate(route.address(), route.address(), data);
     if (refusal.isEmpty()) {
       return Optional.empty();
     }
@@ -96,7 +84,7 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
                 to.toHex() + " refuses the native token on " + label() + ".",
                 "Choose another recipient.",
                 true)
-            : refuses("pay this amount", route.address(), route.address(), data));
+            : refuses("pay this amount", refusal.get()));
   }
 
   private Optional<Warning> taking(BridgeAddress sender, BigInteger amount, Outbound.Cost funds)
@@ -115,15 +103,12 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
         selector(function + "(address,uint256)")
             + word(isPulled ? route.address() : sender)
             + Numeric.toHexStringNoPrefixZeroPadded(amount, WORD_DIGITS);
-    if (chain()
-        .revertReason(caller.toHex(), custody.token().toHex(), data, SIMULATION_GAS)
-        .isEmpty()) {
+    Optional<Refused> refusal = simulate(caller, custody.token(), data);
+    if (refusal.isEmpty()) {
       return Optional.empty();
     }
     Optional<Warning> known = block(sender, "sender-frozen");
-    return known.isPresent()
-        ? known
-        : Optional.of(refuses("take this amount", caller, custody.token(), data));
+    return known.isPresent() ? known : Optional.of(refuses("take this amount", refusal.get()));
   }
 
   private Optional<Warning> burnLimit(BigInteger amount) throws IOException {
@@ -228,21 +213,16 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
         : Optional.empty();
   }
 
-  /**
-   * Repeats a failed simulation without its gas limit, which tells a refusal from a lack of gas.
-   */
-  private Warning refuses(String action, BridgeAddress from, BridgeAddress to, String data)
+  private Optional<Refused> simulate(BridgeAddress from, BridgeAddress to, String data)
       throws IOException {
-    String reason = "it needs more gas than the route provides";
-    try {
-      String _ = chain().call(from.toHex(), to.toHex(), data);
-    } catch (RefusedException refused) {
-      String error = new ContractErrors().nameOf(refused.revertData());
-      reason =
-          error.startsWith("0x")
-              ? "it reverts with the error " + error
-              : String.valueOf(refused.getMessage());
-    }
+    return ArrivalSimulation.refusal(chain(), from, to, Bytes.fromHexString(data));
+  }
+
+  private Warning refuses(String action, Refused refused) {
+    String reason =
+        refused.error().startsWith("0x")
+            ? "it reverts with the error " + refused.error()
+            : refused.reason();
     return new Warning(
         Warning.TOKEN_REFUSES,
         "The token on " + label() + " does not let the route " + action + ": " + reason + ".",

@@ -4,13 +4,13 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.RefusedException;
-import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.transfer.Inbound.Payment;
 import dev.mallard.bridge.family.model.transfer.Outbound;
+import dev.mallard.chain.evm.StateGas;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -25,65 +25,65 @@ import java.util.Optional;
  *
  * @param needsApproval whether sending the token back needs an ERC-20 approval
  * @param returnFee reads the fee of sending it back
+ * @param stateGas reads the chain's costs
  */
 public record EvmRecipient(
     DeployedChain destination,
     BridgeAddress token,
     boolean needsApproval,
-    ReadLimit.Read<BigInteger> returnFee) {
+    ReadLimit.Read<BigInteger> returnFee,
+    ReadLimit.Read<StateGas> stateGas) {
+  /** The new storage slots of a transfer: its record, the escrow's account, and a token balance. */
+  private static final int SEND_SLOTS = 3;
+
+  private static final String NOT_ALLOWED = "recipient-not-allowed";
+
+  /** Returns the warning of a recipient that cannot be paid, for a reason in a clause. */
+  public static Warning notAllowed(String reason) {
+    return new Warning(
+        NOT_ALLOWED, QuoteWarnings.sentence(reason), "Choose another recipient.", true);
+  }
+
   /**
-   * Reads the recipient's balance, and checks the recipient if the request names one.
+   * Checks the payout of a transfer that calls no recipient. If the request names a recipient, also
+   * reads its balance, and checks that it could use the tokens.
    *
-   * @param known the obstacles that do not depend on the recipient
-   * @param refusal returns why the carrier would refuse to pay a recipient
+   * @param payout finds the obstacles to the carrier's payout
    */
-  public Payment check(
-      TransferRequest request,
-      Outbound sent,
-      List<Warning> known,
-      IoFunction<BridgeAddress, Optional<String>> refusal)
+  public Payment check(TransferRequest request, Outbound sent, ReadLimit.Read<List<Warning>> payout)
       throws IOException {
     Optional<BridgeAddress> recipient = request.recipient().map(AccountAddress::address);
     var balance = IoFuture.start(recipient, holder -> destination.balance(token, holder));
+    var isContract =
+        IoFuture.start(
+            () -> recipient.isPresent() && destination.chain().isContract(recipient.get().toHex()));
     QuoteWarnings warnings = new QuoteWarnings(request.stream());
-    warnings.found().addAll(known);
+    warnings.found().addAll(payout.run());
     Optional<BigInteger> gasNeeded = Optional.empty();
     Optional<IOException> gasFailure = Optional.empty();
-    if (recipient.isPresent() && !request.isCall()) {
-      // A recipient that gets the native token has gas.
-      if (isUsableEoa(recipient.get(), request.from(), sent, refusal, warnings)
-          && !token.equals(BridgeAddress.ZERO)) {
-        try {
-          gasNeeded = gasNeeded(recipient.get());
-        } catch (IOException unknown) {
-          gasFailure = Optional.of(unknown);
-        }
+    // A recipient that gets the native token has gas.
+    if (recipient.isPresent()
+        && warnings.found().stream().noneMatch(warning -> warning.code().equals(NOT_ALLOWED))
+        && isUsableEoa(recipient.get(), request.from(), sent, isContract.get(), warnings)
+        && !token.equals(BridgeAddress.ZERO)) {
+      try {
+        gasNeeded = gasNeeded(recipient.get());
+      } catch (IOException unknown) {
+        gasFailure = Optional.of(unknown);
       }
-    } else if (recipient.isPresent() && !destination.chain().hasCode(recipient.get().toHex())) {
-      // An EOA with delegated code (EIP-7702) counts as a contract only if the transfer calls it.
-      warnings.noContract(recipient.get());
     }
     return new Payment(balance.get(), warnings.found(), gasNeeded, gasFailure);
   }
 
-  /** Returns true if the recipient is an EOA that can be paid, and otherwise adds a warning. */
+  /** Returns true if the recipient is an EOA on both chains, and otherwise adds a warning. */
   private boolean isUsableEoa(
       BridgeAddress recipient,
       RsmId source,
       Outbound sent,
-      IoFunction<BridgeAddress, Optional<String>> refusal,
+      boolean isContract,
       QuoteWarnings warnings)
       throws IOException {
-    IoFuture<Boolean> isContract =
-        IoFuture.start(() -> destination.chain().isContract(recipient.toHex()));
-    Optional<String> reason = refusal.apply(recipient);
-    if (reason.isPresent()) {
-      warnings.add(
-          "recipient-not-allowed",
-          QuoteWarnings.sentence(reason.get()),
-          "Choose another recipient.",
-          true);
-    } else if (isContract.get()) {
+    if (isContract) {
       warnings.add(
           "recipient-is-a-contract",
           recipient.toHex() + " is a contract, and is not notified when tokens arrive.",
@@ -114,7 +114,11 @@ public record EvmRecipient(
     if (destination.chain().feePerGas().signum() == 0) {
       return Optional.empty();
     }
-    long gas = TokenSender.SEND_GAS + (needsApproval ? TokenSender.APPROVE_GAS : 0);
+    long slotSurcharge = stateGas.run().slot() - StateGas.PRAGUE.slot();
+    long gas =
+        TokenSender.SEND_GAS
+            + SEND_SLOTS * slotSurcharge
+            + (needsApproval ? TokenSender.APPROVE_GAS + slotSurcharge : 0);
     BigInteger needed =
         TokenSender.value(
             fee(), destination.chain().feePerGasWithMinimum().multiply(BigInteger.valueOf(gas)));

@@ -57,6 +57,7 @@ public record Finding(
     ACCUMULATOR,
     SOURCE_RULES,
     FREE_MESSAGES,
+    ARRIVAL_GAS,
 
     // A node.
     CHAIN_SETTING,

@@ -106,7 +106,7 @@ public final class ChainGuide implements BridgeGuide {
                   .quote(message, destination.file())
                   .withWarnings(destination.inbox().checkDelivery(message, source.file()));
           case QuoteRequest.OfPurchase purchase ->
-              GasQuote.read(source, destination, purchase.amount()).toQuote();
+              GasQuote.read(source, destination, purchase.amount(), purchase.recipient()).toQuote();
           case TransferRequest transfer ->
               TransferQuote.read(transfer, source, destination, this::find, /* mayBuyGas= */ true);
         };

@@ -9,6 +9,7 @@ import dev.mallard.bridge.family.model.guide.Quote.GasOffer;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.route.GasPoolTerms;
 import dev.mallard.bridge.flow.route.GasPoolPair;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -34,15 +35,22 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
    * Reads the pools between two chains. It sends no request unless both files list a pool.
    *
    * @param amount in the destination's wei
+   * @param recipient empty for a new account
    */
-  public static GasQuote read(Deployment source, Deployment destination, BigInteger amount)
+  public static GasQuote read(
+      Deployment source,
+      Deployment destination,
+      BigInteger amount,
+      Optional<BridgeAddress> recipient)
       throws IOException {
     List<GasOffer> offers = new ArrayList<>();
     List<String> obstacles = new ArrayList<>();
     for (GasPoolPair pair : GasPoolPair.between(source, destination)) {
       try {
         requirePayable(pair.destination().terms(source.id()), destination, amount);
-        offers.add(pair.source().quote(destination.id(), amount));
+        GasOffer offer = pair.source().quote(destination.id(), amount);
+        pair.destination().requirePayout(source.id(), pair.source(), recipient, amount);
+        offers.add(offer);
       } catch (Refusal refusal) {
         obstacles.add(
             "the gas pool "
@@ -62,9 +70,13 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
    *
    * @param needed the cost of sending the tokens back at current prices
    */
-  static GasQuote forReturn(Deployment source, Deployment destination, BigInteger needed) {
+  static GasQuote forReturn(
+      Deployment source,
+      Deployment destination,
+      BigInteger needed,
+      Optional<BridgeAddress> recipient) {
     try {
-      return read(source, destination, withMargin(needed));
+      return read(source, destination, withMargin(needed), recipient);
     } catch (IOException unreadable) {
       return new GasQuote(Optional.empty(), List.of("the gas pools could not be read"));
     }

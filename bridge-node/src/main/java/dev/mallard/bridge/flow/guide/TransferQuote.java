@@ -7,6 +7,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.TokenCarrier;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.IoFunction;
+import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
@@ -300,7 +301,9 @@ public final class TransferQuote {
   }
 
   private Optional<Quote.GasOffer> offerGas(BigInteger needed) {
-    GasQuote gas = GasQuote.forReturn(source, destination, needed);
+    GasQuote gas =
+        GasQuote.forReturn(
+            source, destination, needed, request.recipient().map(AccountAddress::address));
     warnings.add(gas.warning(source.file(), destination.file(), needed));
     return gas.offer();
   }

@@ -28,7 +28,7 @@ import org.apache.tuweni.bytes.Bytes;
 final class QuoteParameters {
   private static final List<String> MESSAGE_PARAMETERS = List.of("gas", "flags", "payloadBytes");
   private static final List<String> TRANSFER_PARAMETERS =
-      List.of("token", "amount", "callGas", "dataBytes", "route");
+      List.of("token", "amount", "callGas", "data", "dataBytes", "route");
 
   /** The names of all query parameters of {@code /v1/quote}. */
   static final Set<String> NAMES =
@@ -43,11 +43,12 @@ final class QuoteParameters {
           "token",
           "amount",
           "callGas",
+          "data",
           "dataBytes",
           "route");
 
   /** The names of the query parameters of {@code /v1/gas}. */
-  static final Set<String> PURCHASE_NAMES = Set.of("from", "to", "amount");
+  static final Set<String> PURCHASE_NAMES = Set.of("from", "to", "amount", "recipient");
 
   private static final int AMOUNT_BITS = 256;
 
@@ -105,6 +106,7 @@ final class QuoteParameters {
     }
     long gas = isMessage ? number("gas", GAS_MIN, GAS_MAX) : number("callGas", 0, CALL_GAS_MAX);
     long bytes = number(isMessage ? "payloadBytes" : "dataBytes", 0, PAYLOAD_BYTES_MAX);
+    Optional<Bytes> data = isMessage ? Optional.empty() : data();
     long flags = number("flags", 0, FLAGS_MAX);
     Optional<BridgeAddress> route =
         isMessage
@@ -138,8 +140,9 @@ final class QuoteParameters {
                 receiver,
                 0,
                 gas,
-                Bytes.wrap(new byte[(int) bytes]),
-                route));
+                data.orElseGet(() -> Bytes.wrap(new byte[(int) bytes])),
+                route,
+                data.isPresent() || bytes == 0));
   }
 
   /** Returns the request of {@code /v1/gas}, or empty if any parameter is invalid. */
@@ -151,10 +154,25 @@ final class QuoteParameters {
             "amount",
             "pass a positive integer amount in the destination's wei",
             text -> amount(text).filter(wei -> wei.signum() > 0));
+    Optional<BridgeAddress> recipient = party("recipient", to).map(AccountAddress::address);
     return parameters.errors().isEmpty()
         ? Optional.of(
-            new QuoteRequest.OfPurchase(from.orElseThrow(), to.orElseThrow(), amount.orElseThrow()))
+            new QuoteRequest.OfPurchase(
+                from.orElseThrow(), to.orElseThrow(), amount.orElseThrow(), recipient))
         : Optional.empty();
+  }
+
+  private Optional<Bytes> data() {
+    if (parameters.has("data") && parameters.has("dataBytes")) {
+      parameters.addError("dataBytes", "omit it: data gives the length");
+    }
+    return parameters.optional(
+        "data",
+        "pass 0x and an even number of hex digits",
+        text ->
+            text.matches("0x\\p{XDigit}*") && text.length() % 2 == 0
+                ? Optional.of(Bytes.fromHexString(text))
+                : Optional.empty());
   }
 
   private Optional<RsmId> destination(Optional<RsmId> from) {

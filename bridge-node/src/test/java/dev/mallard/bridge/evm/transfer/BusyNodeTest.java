@@ -137,15 +137,15 @@ final class BusyNodeTest {
 
   private static boolean isRefused(Quote quote) {
     return quote.warnings().stream()
-        .anyMatch(warning -> warning.code().equals("recipient-not-allowed"));
+        .anyMatch(warning -> warning.code().equals(Quote.Warning.TOKEN_REFUSES));
   }
 
   /**
-   * A quote checks the recipient by simulating the transfer's arrival with an {@code eth_call} from
+   * A quote checks the payout by simulating the transfer's arrival with an {@code eth_call} from
    * the Inbox's address. The mock RPC fails only that call.
    */
   @Test
-  void aBusyRpcIsNotTreatedAsARefusedRecipient() throws IOException {
+  void aBusyRpcIsNotTreatedAsARefusedPayout() throws IOException {
     assertFalse(isRefused(quote()));
     failing = "\"from\":\"" + INBOX.toHex();
     assertThrows(IOException.class, this::quote);

@@ -24,8 +24,10 @@ public sealed interface QuoteRequest
    * A quote request for a purchase from a listed gas pool.
    *
    * @param amount in the destination's wei
+   * @param recipient empty for a new account, which is the most expensive to pay
    */
-  record OfPurchase(RsmId from, RsmId to, BigInteger amount) implements QuoteRequest {}
+  record OfPurchase(RsmId from, RsmId to, BigInteger amount, Optional<BridgeAddress> recipient)
+      implements QuoteRequest {}
 
   /**
    * A quote request for a message to a contract.

@@ -16,6 +16,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param deadlineSeconds the latest time of arrival, in seconds since 1970; 0 for none
  * @param callGas the gas for calling the recipient with {@code data}; 0 for no call
  * @param route the token route's address on the source; empty for the TokenBridge
+ * @param isDataKnown false if a quote's client gave only the length of {@code data}
  */
 public record TransferRequest(
     RsmId from,
@@ -27,7 +28,8 @@ public record TransferRequest(
     long deadlineSeconds,
     long callGas,
     Bytes data,
-    Optional<BridgeAddress> route)
+    Optional<BridgeAddress> route,
+    boolean isDataKnown)
     implements QuoteRequest {
 
   /** Creates a request for the TokenBridge. */
@@ -51,7 +53,8 @@ public record TransferRequest(
         deadlineSeconds,
         callGas,
         data,
-        Optional.empty());
+        Optional.empty(),
+        true);
   }
 
   /** Returns a request without accounts, a deadline or a call. */
@@ -62,7 +65,17 @@ public record TransferRequest(
 
   public TransferRequest withAmount(BigInteger units) {
     return new TransferRequest(
-        from, to, token, units, sender, recipient, deadlineSeconds, callGas, data, route);
+        from,
+        to,
+        token,
+        units,
+        sender,
+        recipient,
+        deadlineSeconds,
+        callGas,
+        data,
+        route,
+        isDataKnown);
   }
 
   public TransferRequest withSender(AccountAddress account) {
@@ -76,7 +89,8 @@ public record TransferRequest(
         deadlineSeconds,
         callGas,
         data,
-        route);
+        route,
+        isDataKnown);
   }
 
   public TransferRequest withRecipient(AccountAddress account) {
@@ -90,17 +104,28 @@ public record TransferRequest(
         deadlineSeconds,
         callGas,
         data,
-        route);
+        route,
+        isDataKnown);
   }
 
   public TransferRequest withCall(long gas, Bytes callData) {
     return new TransferRequest(
-        from, to, token, amount, sender, recipient, deadlineSeconds, gas, callData, route);
+        from, to, token, amount, sender, recipient, deadlineSeconds, gas, callData, route, true);
   }
 
   public TransferRequest withRoute(Optional<BridgeAddress> address) {
     return new TransferRequest(
-        from, to, token, amount, sender, recipient, deadlineSeconds, callGas, data, address);
+        from,
+        to,
+        token,
+        amount,
+        sender,
+        recipient,
+        deadlineSeconds,
+        callGas,
+        data,
+        address,
+        isDataKnown);
   }
 
   public boolean isNativeToken() {

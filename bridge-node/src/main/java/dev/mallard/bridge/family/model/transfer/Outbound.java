@@ -9,6 +9,8 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 
 /**
  * The source's part of a transfer's quote. Its slower reads continue while the destination is read.
@@ -37,6 +39,21 @@ public record Outbound(
     isRecipientContract.awaitEnd();
     trust.awaitEnd();
     cost.awaitEnd();
+  }
+
+  /**
+   * Returns the payload of a transfer without a call, as TransferPayload.sol defines it. The
+   * recipient also stands for the refund address, which no payout depends on.
+   *
+   * @param amount of at most 256 bits
+   */
+  public Bytes payload(BigInteger amount, BridgeAddress recipient) {
+    return Bytes.concatenate(
+        Bytes.ofUnsignedLong(origin.chain().value()),
+        Bytes.wrap(origin.address().toBytes()),
+        Bytes32.leftPad(Bytes.wrap(amount.toByteArray()).trimLeadingZeros()),
+        Bytes.wrap(recipient.toBytes()),
+        Bytes.wrap(recipient.toBytes()));
   }
 
   /** The price, the sender's funds, and the obstacles to sending. */

@@ -1,0 +1,154 @@
+package dev.mallard.node;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.family.model.transfer.Carrier;
+import dev.mallard.bridge.flow.node.ArrivalGasCheck;
+import dev.mallard.bridge.flow.node.ArrivalGasCheck.Arrivals;
+import dev.mallard.bridge.flow.node.ArrivalGasCheck.Reading;
+import dev.mallard.bridge.flow.node.WatchedChain;
+import dev.mallard.node.metrics.MetricSource;
+import dev.mallard.node.metrics.Samples;
+import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices when a destination's costs outgrow the arrival gas of a stream's payouts. It runs on the
+ * thread of the {@link GovernanceWatch}. A shortage is only a warning: the node stays ready and
+ * keeps delivering.
+ *
+ * <p>While a chain has its original costs, every default suffices, so only those costs are read.
+ */
+public final class ArrivalGasWatch implements MetricSource {
+  private static final Logger LOG = LoggerFactory.getLogger(ArrivalGasWatch.class);
+
+  /** While nothing is short, only one poll in this many reads the chains. */
+  private static final int POLLS_PER_READ = 5;
+
+  private final RsmId local;
+  private final Map<RsmId, WatchedChain> chains;
+  private final List<StreamId> streams;
+
+  /** The last successful reads, which a failed one leaves in place. */
+  private final Map<RsmId, Map<Carrier.Kind, Long>> needs = new HashMap<>();
+
+  private final Map<StreamId, List<Reading>> settings = new HashMap<>();
+  private final Map<StreamId, List<Reading>> readings = new ConcurrentHashMap<>();
+  private long polls;
+
+  /**
+   * Creates a watch without sending a request.
+   *
+   * @param chains the chains for which the node has an RPC
+   */
+  public ArrivalGasWatch(RsmId local, Map<RsmId, WatchedChain> chains, List<StreamId> streams) {
+    this.local = local;
+    this.chains = Map.copyOf(chains);
+    this.streams = List.copyOf(streams);
+  }
+
+  /** Reads the chains if that is due. Call it once a minute. */
+  void poll(Arrivals arrivals) {
+    boolean isUnread = chains.containsKey(local) && !needs.containsKey(local);
+    if (polls++ % POLLS_PER_READ == 0 || isUnread || all().anyMatch(Reading::isShort)) {
+      read(arrivals, LOG::warn);
+    }
+  }
+
+  /** Reads the chains, and passes each new shortage to {@code warn}. */
+  public void read(Arrivals arrivals, Consumer<String> warn) {
+    for (RsmId chain : chains.keySet()) {
+      tryRead(chain, Deployment::raisedArrivalGas).ifPresent(raised -> needs.put(chain, raised));
+    }
+    for (StreamId stream : streams) {
+      ArrivalGasCheck check =
+          new ArrivalGasCheck(stream, needs.getOrDefault(stream.destination(), Map.of()));
+      List<Reading> last = readings.getOrDefault(stream, List.of());
+      List<Reading> next = check.needs().isEmpty() ? List.of() : read(check, last, arrivals);
+      readings.put(stream, next);
+      List<Reading> changed = next.stream().filter(reading -> !last.contains(reading)).toList();
+      ArrivalGasCheck.finding(stream, changed)
+          .filter(found -> found.severity() != Severity.OK)
+          .ifPresent(found ->
+              warn.accept("stream " + stream + ": " + found.detail() + "; " + found.remedy()));
+    }
+  }
+
+  private List<Reading> read(ArrivalGasCheck check, List<Reading> last, Arrivals arrivals) {
+    StreamId stream = check.stream();
+    tryRead(stream.source(), check::onSource).ifPresent(found -> settings.put(stream, found));
+    List<Reading> known = settings.getOrDefault(stream, List.of());
+    List<Reading> all = new ArrayList<>(known);
+    if (stream.destination().equals(local)) {
+      all.addAll(
+          tryRead(local, own -> check.onDestination(own, known, arrivals))
+              .orElseGet(() ->
+                  last.stream().filter(old -> old.isFromEntry() && known.isEmpty()).toList()));
+    }
+    return all;
+  }
+
+  private <T> Optional<T> tryRead(RsmId id, WatchedChain.Reader<T> reader) {
+    WatchedChain chain = chains.get(id);
+    try {
+      return chain == null ? Optional.empty() : Optional.of(chain.read(reader));
+    } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
+      LOG.debug("chain {}: could not check the arrival gas, will retry: {}", id, e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Returns a passing check for each stream with a reading, as a notice if any is short. */
+  public List<Health> health() {
+    List<Health> checks = new ArrayList<>();
+    for (StreamId stream : streams) {
+      ArrivalGasCheck.finding(stream, readings.getOrDefault(stream, List.of()))
+          .map(found ->
+              HealthCode.ARRIVAL_GAS
+                  .of(stream)
+                  .result(true, found.detail(), found.remedy(), found.severity() != Severity.OK))
+          .ifPresent(checks::add);
+    }
+    return checks;
+  }
+
+  @Override
+  public void writeTo(Samples samples) {
+    all().forEach(reading -> write(samples, reading));
+  }
+
+  /** Adds one carrier's gauges to a scrape. */
+  public static void write(Samples samples, Reading reading) {
+    Carrier carrier = reading.carrier();
+    String[] labels = {
+      "stream", carrier.stream().toString(), "contract", carrier.address().toHex()
+    };
+    samples.gauge(
+        "mallard_arrival_gas",
+        "Gas that a TokenBridge, route or gas pool gives each payout; absent while its default suffices.",
+        reading.gas(),
+        labels);
+    samples.gauge(
+        "mallard_arrival_gas_needed",
+        "Gas that a payout can need on the destination, now or after a scheduled fork.",
+        reading.needed(),
+        labels);
+  }
+
+  private Stream<Reading> all() {
+    return readings.values().stream().flatMap(List::stream);
+  }
+}
