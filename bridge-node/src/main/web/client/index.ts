@@ -30,6 +30,7 @@ import type {
   Chain,
   Deployment,
   Escrow,
+  GasRequest,
   Governance,
   Message,
   MessageDetails,
@@ -68,6 +69,9 @@ const TOLD_SECONDS_MAX = 10;
 
 /** The rows of a page at most. */
 const PAGE_MAX = 200;
+
+/** The longest data of a call that fits a quote's URL. The node simulates no longer one. */
+const QUOTED_DATA_BYTES_MAX = 768;
 
 const NO_DETAILS_YET = 'urn:mallard:problem:no-details-yet';
 
@@ -169,7 +173,9 @@ export class Mallard {
     const transfer = readTransfer(request);
     const { from, to, token, amount, route, recipientText: recipient, callGas, callData } = transfer;
     checkToken(this.deployment, transfer); // An older node would not quote the route.
-    const call = request.call && { callGas, dataBytes: (callData.length - 2) / 2 };
+    const dataBytes = (callData.length - 2) / 2;
+    const data = dataBytes > 0 && dataBytes <= QUOTED_DATA_BYTES_MAX ? { data: callData } : { dataBytes };
+    const call = request.call && { callGas, ...data };
     const sender = readOptionalAccount('account', account)?.address;
     const query = { from, to, token, amount, route, account: sender, recipient, ...call };
     return this.#quote(query, signal);
@@ -183,7 +189,7 @@ export class Mallard {
   }
 
   /** Quotes a purchase of `amount` wei of the destination's native token. Without a `gas`, its warnings say why. */
-  async quoteGas(request: { from: number | bigint; to: number | bigint; amount: bigint }, signal?: AbortSignal): Promise<Quote> {
+  async quoteGas(request: GasRequest, signal?: AbortSignal): Promise<Quote> {
     const query = readPurchaseAmount(request);
     requirePool(this.deployment, query.from, query.to);
     return this.#quote(query, signal, '/v1/gas');

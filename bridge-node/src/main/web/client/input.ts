@@ -1,7 +1,7 @@
 import { type Address, getAddress, type Hex, maxUint64, maxUint256 } from 'viem';
 import { type AlgorandAccount, parseAlgorandAddress } from './algorand-address.js';
 import { MallardError } from './errors.js';
-import type { MessageRequest, PurchaseRequest, TransferRequest } from './types.js';
+import type { GasRequest, MessageRequest, PurchaseRequest, TransferRequest } from './types.js';
 
 const UINT8_MAX = 255n;
 const UINT32_MAX = 2n ** 32n - 1n;
@@ -123,10 +123,11 @@ export function readTransfer(request: TransferRequest) {
   };
 }
 
-export function readPurchaseAmount(request: { from: number | bigint; to: number | bigint; amount: bigint }) {
-  checkFields('purchase', request, ['from', 'to', 'amount']);
+export function readPurchaseAmount(request: GasRequest) {
+  checkFields('purchase', request, ['from', 'to', 'amount', 'recipient']);
+  const recipient = readOptionalAddress('recipient', request.recipient);
   const amount = readInteger('amount', request.amount, maxUint256);
-  return { from: readChainId('from', request.from), to: readChainId('to', request.to), amount };
+  return { from: readChainId('from', request.from), to: readChainId('to', request.to), amount, recipient };
 }
 
 export type CheckedPurchase = ReturnType<typeof readPurchase>;

@@ -54,6 +54,15 @@ export interface TransferRequest {
   route?: Address;
 }
 
+export interface GasRequest {
+  from: number | bigint;
+  to: number | bigint;
+  /** In the destination's wei. */
+  amount: bigint;
+  /** The account that gets the gas. Without it, the node assumes a new account, which needs the most gas. */
+  recipient?: Address;
+}
+
 export interface PurchaseRequest {
   from: number | bigint;
   to: number | bigint;

@@ -147,9 +147,10 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
     smallestLike(mallard.deployment, message);
   const amount = mustAct ? shortfall : undefined;
   const ask = async (signal: AbortSignal) => {
-    if (!request) return undefined;
+    if (!request || !recipient) return undefined;
     if (!amount) return mallard.quote({ ...request, recipient }, account, signal);
-    return sellsGas(mallard.deployment, from, to) ? mallard.quoteGas({ from, to, amount }, signal) : { warnings: [] };
+    if (!sellsGas(mallard.deployment, from, to)) return { warnings: [] };
+    return mallard.quoteGas({ from, to, amount, recipient }, signal);
   };
   const { value: quote } = useAnswer<Quote | undefined>(
     ask,

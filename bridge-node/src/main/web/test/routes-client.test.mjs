@@ -274,3 +274,16 @@ test('gas is bought at no more than the offer’s price', async (t) => {
     await assert.rejects(mallard.buyGas({ from: NORTH, to: SOUTH, offer }), { kind: 'refused', message });
   }
 });
+
+test('a quote names the data of its call and the recipient of its gas, so that the node can simulate them', async (t) => {
+  const mallard = await connect();
+  const { mock } = t.mock.method(globalThis, 'fetch');
+  const asked = (name) => new URL(mock.calls.at(-1).arguments[0]).searchParams.get(name);
+  const transfer = { from: NORTH, to: SOUTH, token: zeroAddress, amount: 1n };
+  await mallard.quote({ ...transfer, call: { gas: 50_000, data: '0x01ff' } }, ME);
+  assert.deepEqual([asked('data'), asked('dataBytes')], ['0x01ff', null]);
+  await mallard.quote({ ...transfer, call: { gas: 50_000, data: `0x${'01'.repeat(1_000)}` } }, ME);
+  assert.deepEqual([asked('data'), asked('dataBytes')], [null, '1000']);
+  await mallard.quoteGas({ from: NORTH, to: SOUTH, amount: 1n, recipient: ME });
+  assert.equal(asked('recipient').toLowerCase(), ME.toLowerCase());
+});
