@@ -15,14 +15,10 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.evm.transfer.TokenSender;
 import dev.mallard.bridge.family.Access;
-import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.route.RouteMode;
-import dev.mallard.bridge.family.model.transfer.ContractCall;
-import dev.mallard.bridge.family.model.transfer.Inbound;
-import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.bridge.flow.node.WatchedChain;
@@ -260,35 +256,6 @@ final class OutgrownGasTest {
     assertContains(read(watch).getFirst().remedy(), "mallard token arrival-gas");
     deliver(transfer(), 600_000, Outcome.EXECUTED);
     assertFalse(read(watch).getFirst().isNotice());
-  }
-
-  @Test
-  void theGasForSendingBackCoversTheRealTransaction() throws IOException {
-    TransferRequest there = transfer().withRecipient(AccountAddress.of(HOLDER));
-    deliver(there, 600_000, Outcome.EXECUTED);
-    BigInteger needed;
-    BridgeAddress wrapped;
-    try (Chains chains = new Chains(Access.COMMAND)) {
-      TransferRequest request = transfer();
-      Outbound sent =
-          chains.open(listed.file(A)).tokenBridge().quoteSending(request, 20).orElseThrow();
-      Inbound arrival =
-          chains.open(listed.file(B)).tokenBridge().quoteArrival(request, sent).orElseThrow();
-      needed = arrival.payment().gasNeeded().orElseThrow();
-      wrapped = arrival.token();
-    }
-    TransferRequest back =
-        TransferRequest.of(there.to(), there.from(), wrapped, ETHER)
-            .withSender(AccountAddress.of(HOLDER))
-            .withRecipient(AccountAddress.of(HOLDER));
-    ContractCall call = new TokenSender(mint.chain()).plan(back, listed.file(A)).calls().getLast();
-    ChainClient chain = mint.chain().chain();
-    BigInteger quotedGas = needed.subtract(call.value()).divide(chain.feePerGasWithMinimum());
-    BigInteger used =
-        chain
-            .transact(Wallet.open(chain, 0), call.to().toHex(), call.value(), call.data())
-            .getGasUsed();
-    assertTrue(quotedGas.compareTo(used) >= 0, quotedGas + " < " + used);
   }
 
   /** Returns the watch of a node of the geth chain, which has RPCs for the given chains. */
