@@ -198,7 +198,10 @@ final class TransferCommandTest extends HolderTestBase {
 
   @Test
   void delegatedAccountCanBeCalledButIsNotFlaggedAsAContract() throws Exception {
-    chains.b.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + address(OTHER).substring(2));
+    String delegate = "0x" + "de".repeat(20);
+    // This code accepts every call, by returning the call's selector.
+    chains.b.rpc.order("anvil_setCode", delegate, "0x6004600060003760206000f3");
+    chains.b.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + delegate.substring(2));
     String plain = v2.run("transfer --dry-run --recipient " + DELEGATED).expect(0).text();
     assertFalse(plain.contains("is a contract"), plain);
     v2.run("transfer --dry-run --data 0x01 --recipient " + DELEGATED).expect(0);
