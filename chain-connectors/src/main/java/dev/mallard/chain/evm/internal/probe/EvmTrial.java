@@ -7,6 +7,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.evm.internal.rpc.RpcRetry;
+import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -104,7 +105,14 @@ public final class EvmTrial {
 
   private static StateGas stateGas(RpcEndpoint endpoint, List<Object> overrides)
       throws EndpointFaultException {
-    return run(endpoint, STATE_TRIAL, 3, TRIAL_GAS, overrides)
+    Optional<long[]> measured = run(endpoint, STATE_TRIAL, 3, TRIAL_GAS, overrides);
+    if (measured.isEmpty()) {
+      // An error means "unsupported" only if it recurs while the endpoint serves other state.
+      RpcCall other = RpcCall.code(BridgeAddress.ZERO, "latest");
+      byte[] _ = RpcRetry.send(endpoint, other).object("the code").asData();
+      measured = run(endpoint, STATE_TRIAL, 3, TRIAL_GAS, overrides);
+    }
+    return measured
         .map(gas ->
             new StateGas(
                     gas[0] - SLOT_OVERHEAD,
