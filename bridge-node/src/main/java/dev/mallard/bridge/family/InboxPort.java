@@ -46,14 +46,12 @@ public interface InboxPort {
   /** Returns what a delivery costs on this chain now. */
   GasCosts gasCosts() throws IOException;
 
-  /** Returns the gas figures that follow from this chain's present cost of new state. */
-  default GasNeeds gasNeeds() throws IOException {
-    return GasNeeds.DEFAULT;
-  }
-
-  /** Like {@link #gasNeeds}, but also covers the hard forks that the chain node has scheduled. */
+  /**
+   * Returns the gas figures that follow from this chain's cost of new state, now or after the hard
+   * forks that the chain node has scheduled.
+   */
   default GasNeeds gasNeedsAhead() throws IOException {
-    return gasNeeds();
+    return GasNeeds.DEFAULT;
   }
 
   /**

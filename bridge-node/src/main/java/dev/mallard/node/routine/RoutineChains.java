@@ -143,7 +143,8 @@ final class RoutineChains implements AutoCloseable {
           ("the contracts on " + chain.label() + " are younger than the ")
               + (PriceTarget.GAS_PERIOD.toHours() + " hours over which gas prices are measured"));
     }
-    return new Side(price.get(), chain.inbox().gasNeeds(), PriceTarget.isUnderNotice(chain, other));
+    return new Side(
+        price.get(), chain.inbox().gasNeedsAhead(), PriceTarget.isUnderNotice(chain, other));
   }
 
   /**

@@ -89,11 +89,6 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
   }
 
   @Override
-  public GasNeeds gasNeeds() throws IOException {
-    return MessageGas.needs(chain.chain().node().stateGas());
-  }
-
-  @Override
   public GasNeeds gasNeedsAhead() throws IOException {
     return MessageGas.needs(chain.chain().node().stateGasAhead());
   }
