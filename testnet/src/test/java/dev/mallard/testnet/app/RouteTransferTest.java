@@ -234,9 +234,21 @@ final class RouteTransferTest {
           transfer(buy + " --idempotency-key gas-" + payer.address()), "The gas has arrived.");
     }
     assertEquals(BigInteger.valueOf(4).multiply(TEN.pow(17)), payer.client().balance(recipient));
+    String refuser = listed.file(B).registry().toHex();
     assertContains(
-        fail("--only-gas 0.4 --wait --recipient " + listed.file(B).registry().toHex()),
-        "The gas has not arrived");
+        fail("--only-gas 0.4 --recipient " + refuser),
+        "does not accept the payment",
+        "Nothing was sent");
+    Pool seller = pools.getFirst();
+    String buyAnyway =
+        seller.wrapper().buy(seller.remote(), refuser, TEN, ETHER, ETHER).encodeFunctionCall();
+    String unchecked =
+        seller
+            .client()
+            .transact(Wallet.open(seller.client(), 0), seller.address(), ETHER, buyAnyway)
+            .getTransactionHash();
+    assertContains(
+        TestCli.runFailing(words("--wait --follow " + unchecked)), "The gas has not arrived");
     payer.send(payer.wrapper().setCaps(payer.remote(), ETHER.shiftRight(1), ETHER.shiftRight(1)));
     assertContains(fail(buy), "may pay only 0.1 native tokens more today");
     assertContains(output("--only-gas 0"), "--only-gas 0 must be greater than 0");
