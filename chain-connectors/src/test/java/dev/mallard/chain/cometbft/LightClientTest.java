@@ -37,7 +37,7 @@ final class LightClientTest {
     return client(folder, () -> now, trusted, honest, sources);
   }
 
-  private static LightClient client(
+  static LightClient client(
       Path folder, LongSupplier now, long trusted, FakeSource honest, BlockSource... sources) {
     LightClientOptions options =
         new LightClientOptions(

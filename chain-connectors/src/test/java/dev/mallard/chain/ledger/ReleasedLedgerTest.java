@@ -40,7 +40,8 @@ class ReleasedLedgerTest {
     return List.of(
         Path.of("src/test/fixtures/46f7d67f"),
         Path.of("src/test/fixtures/01c387d3"),
-        Path.of("src/test/fixtures/f25eae4b4"));
+        Path.of("src/test/fixtures/f25eae4b4"),
+        Path.of("src/test/fixtures/5c1ed1e79"));
   }
 
   @Test

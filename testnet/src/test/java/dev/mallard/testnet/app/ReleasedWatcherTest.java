@@ -7,14 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.watch.evidence.DataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,8 +24,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs {@code mallard watch} on the folder that a release wrote through {@link WatcherSample}. Both
- * chains are unreachable, so all that the watcher reports comes from the folder.
+ * Runs {@code mallard watch} on the folder that a release wrote through {@link WatcherSample} or
+ * {@link RouteWatcherSample}. All chains are unreachable, so all that the watcher reports comes
+ * from the folder.
  */
 final class ReleasedWatcherTest {
   /** The files whose values must survive. Alerts change, and are checked through the webhook. */
@@ -32,11 +35,10 @@ final class ReleasedWatcherTest {
   @TempDir private Path temp;
 
   @ParameterizedTest
-  @ValueSource(strings = "f25eae4b4")
-  void theProofTheEvidenceAndTheQueuedNotificationsSurviveAnUpgrade(String release)
+  @ValueSource(strings = {"f25eae4b4/watcher", "5c1ed1e79/watcher", "5c1ed1e79/route-watcher"})
+  void theProofTheEvidenceAndTheQueuedNotificationsSurviveAnUpgrade(String sample)
       throws IOException {
-    Path fixture =
-        Checkout.find("bridge-node/src/test/fixtures/" + release + "/watcher").orElseThrow();
+    Path fixture = fixture(sample);
     JsonNode queue = read(fixture.resolve("data/alerts.json")).required("queue");
     assertFalse(queue.isEmpty());
     Map<String, JsonNode> posted = new ConcurrentHashMap<>();
@@ -74,6 +76,20 @@ final class ReleasedWatcherTest {
     stored.forEach((file, released) -> assertKept(file.toString(), released, read(file)));
   }
 
+  @Test
+  void aDismissedProofStaysDismissed() throws IOException {
+    DataFolder data = new DataFolder(fixture("5c1ed1e79/route-watcher/data"));
+    try (Stream<Path> files = Files.list(data.root())) {
+      assertEquals(
+          2, files.filter(file -> file.getFileName().toString().startsWith("evidence-")).count());
+    }
+    assertEquals(1, data.evidence(RouteWatcherSample.FORGED).size());
+  }
+
+  private static Path fixture(String name) {
+    return Checkout.find("bridge-node/src/test/fixtures/" + name).orElseThrow();
+  }
+
   /** Copies the fixture. The watcher keeps its state by RPC URL, so every file gets the stub's. */
   private Path copy(Path fixture, StubHttpServer rpc) throws IOException {
     try (Stream<Path> all = Files.walk(fixture)) {
@@ -99,8 +115,8 @@ final class ReleasedWatcherTest {
     if (released.isObject()) {
       released.forEachEntry(
           (name, value) -> assertKept(path + "/" + name, value, current.path(name)));
-    } else if (path.endsWith("/inboxes")) {
-      assertEquals(Set.copyOf(released.values()), Set.copyOf(current.values()), path);
+    } else if (path.endsWith("/inboxes") || path.contains("connections.json")) {
+      assertEquals(unordered(released), unordered(current), path);
     } else if (released.isArray()) {
       for (int i = 0; i < released.size(); i++) {
         assertKept(path + "/" + i, released.get(i), current.path(i));
@@ -108,5 +124,11 @@ final class ReleasedWatcherTest {
     } else {
       assertEquals(released, current, path);
     }
+  }
+
+  private static Object unordered(JsonNode node) {
+    return node.isArray()
+        ? node.valueStream().map(ReleasedWatcherTest::unordered).collect(Collectors.toSet())
+        : node;
   }
 }

@@ -6,6 +6,7 @@ import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,11 +50,19 @@ final class WatcherSample {
     }
   }
 
+  /** Starts a watcher of all chains whose files are in the folder. */
   static WatcherProcess start(Path folder, String... options) throws IOException {
-    return WatcherProcess.start(
-        folder,
-        Stream.concat(Stream.of("31451.toml", "31452.toml"), Stream.of(options)).toList(),
-        command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")));
+    try (Stream<Path> files = Files.list(folder)) {
+      Stream<String> chains =
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> name.matches("[0-9]+[.]toml"))
+              .sorted();
+      return WatcherProcess.start(
+          folder,
+          Stream.concat(chains, Stream.of(options)).toList(),
+          command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")));
+    }
   }
 
   static StubHttpServer unavailableServer() throws IOException {
