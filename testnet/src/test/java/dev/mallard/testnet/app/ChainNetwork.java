@@ -335,15 +335,12 @@ final class ChainNetwork implements AutoCloseable {
       stopper = hook.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Starts release 0.4.0 as a process, without the keys that it does not know. */
-    void startReleased() throws Exception {
-      ReleasedProgram.removeNewKeys(config());
+    /** Starts a release as a process, without the keys that it does not know. */
+    void startReleased(ReleasedProgram release) throws Exception {
+      release.removeNewKeys(config());
       process =
           ChildProcess.start(
-              "released",
-              ReleasedProgram.NEWEST.command(command("run")),
-              home,
-              home.resolve("node.log"));
+              "released", release.command(command("run")), home, home.resolve("node.log"));
     }
 
     void stop() {

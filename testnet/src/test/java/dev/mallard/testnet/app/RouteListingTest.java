@@ -35,7 +35,6 @@ final class RouteListingTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    ReleasedProgram.NEWEST.ensureBuilt();
     nodes = new RouteNodes(folder, 7_353, 7_354);
   }
 
@@ -119,7 +118,9 @@ final class RouteListingTest {
   }
 
   @Test
+  @Tag("old-release")
   void aRolledBackNodeShowsPlainMessagesAndItsWorkIsCorrectedAfterTheUpgrade() throws Exception {
+    ReleasedProgram.V0_4_0.ensureBuilt();
     Route route = nodes.deploy(RECEIVED.multiply(TEN));
     Route closed = nodes.deploy(ZERO);
     Node node = nodes.destination;
@@ -137,7 +138,7 @@ final class RouteListingTest {
     nodes.write(node);
     String during;
     try {
-      node.startReleased();
+      node.startReleased(ReleasedProgram.V0_4_0);
       assertFalse(awaitStatus(node, failed, "failed", "refunded").has("transfer"));
       during = route.send();
       assertUnknown(nodes.source, during, "the other chain's nodes do not report");

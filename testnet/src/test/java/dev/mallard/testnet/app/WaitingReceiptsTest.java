@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.rest.follow.MessageFollower;
 import dev.mallard.testnet.app.ChainNetwork.Node;
+import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,11 +109,13 @@ final class WaitingReceiptsTest {
 
   @Test
   @Tag("daily")
+  @Tag("old-release")
   void aReleasedNodeDeliversTheReceiptsThatOthersLetWait() throws Exception {
+    ReleasedProgram.V0_4_0.ensureBuilt();
     connect(2, 1);
     startWaiting(onA.getFirst());
-    onA.getLast().startReleased();
-    onB.getFirst().startReleased();
+    onA.getLast().startReleased(ReleasedProgram.V0_4_0);
+    onB.getFirst().startReleased(ReleasedProgram.V0_4_0);
     for (int i = 0; i < 2; i++) {
       awaitReceipt(onA.getFirst(), network.transfer(A, B, 1));
     }

@@ -71,7 +71,7 @@ final class TestNode implements AutoCloseable {
 
   void start(ReleasedProgram release) throws IOException {
     TwoChains.log(this + " starts as " + release);
-    ReleasedProgram.removeNewKeys(file);
+    release.removeNewKeys(file);
     startProcess(release.command("node", "--config", file.toString()));
   }
 

@@ -22,10 +22,11 @@ public enum ReleasedProgram {
   V0_1_0("1b2c32ae745b8fec4b3ecd12e40d5cf389f6e982", "0.1.0-SNAPSHOT", 9, "1.0"),
   V0_2_0("46f7d67fa0feb12e73cf3ff493feba75f7566491", "0.2.0", 12, "2.0"),
   V0_3_0("01c387d32f48bee29055e6aa5538b36c3fadbc88", "0.3.0", 12, "2.1"),
-  V0_4_0("f25eae4b487508d66b48da9d4150c54586519593", "0.4.0", 13, "2.2");
+  V0_4_0("f25eae4b487508d66b48da9d4150c54586519593", "0.4.0", 13, "2.2"),
+  V0_5_0("5c1ed1e79131038be813d0c5bb78e76a09f6f539", "0.5.0", 13, "2.2");
 
   /** The release whose upgrade tests run on every push. */
-  public static final ReleasedProgram NEWEST = V0_4_0;
+  public static final ReleasedProgram NEWEST = V0_5_0;
 
   private final String commit;
   private final String version;
@@ -85,8 +86,11 @@ public enum ReleasedProgram {
     assertTrue(done.isSuccess(), done::output);
   }
 
-  /** Removes the keys that no release knows from a configuration that this build has written. */
-  public static void removeNewKeys(Path config) throws IOException {
+  /** Removes the keys that this release does not know from a configuration of this build. */
+  public void removeNewKeys(Path config) throws IOException {
+    if (compareTo(V0_5_0) >= 0) {
+      return;
+    }
     Files.writeString(
         config, Files.readString(config).replaceAll("(?m)^(\\[routine]|release-budget).*\n", ""));
   }
@@ -137,7 +141,10 @@ public enum ReleasedProgram {
   private List<String> classPath() throws IOException {
     List<String> entries = new ArrayList<>(jarsIn(ensureBuilt()));
     // With the RocksDB that it shipped with, a release shows whether it opens the current files.
-    entries.addAll(jarsIn(Checkout.find("testnet/target/released-rocksdb").orElseThrow()));
+    boolean needsOldRocksDb = compareTo(V0_5_0) < 0;
+    if (needsOldRocksDb) {
+      entries.addAll(jarsIn(Checkout.find("testnet/target/released-rocksdb").orElseThrow()));
+    }
     // Releases before 0.3.0 need their own Vert.x version, because they implement a transport SPI
     // that differs in the current one.
     boolean needsOldVertx = compareTo(V0_3_0) < 0;
@@ -146,7 +153,8 @@ public enum ReleasedProgram {
     }
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       boolean isReplaced =
-          entry.contains("/org/rocksdb/") || (needsOldVertx && entry.contains("/io/vertx/"));
+          (needsOldRocksDb && entry.contains("/org/rocksdb/"))
+              || (needsOldVertx && entry.contains("/io/vertx/"));
       if (isThirdParty(entry) && !isReplaced) {
         entries.add(entry);
       }
