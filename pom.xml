@@ -6,7 +6,7 @@
 
   <groupId>dev.mallard</groupId>
   <artifactId>mallard-parent</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Mallard</name>
   <description>A bridge node for BFT and proof-of-stake chains.</description>

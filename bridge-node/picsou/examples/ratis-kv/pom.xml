@@ -10,7 +10,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
-    <mallard.version>0.5.0</mallard.version>
+    <mallard.version>0.6.0-SNAPSHOT</mallard.version>
     <!-- The folder that .ci/maven-repository fills. Outside the checkout, set the URL of your copy. -->
     <mallard.repository>${project.baseUri}../../../../target/maven-repository</mallard.repository>
     <ratis.version>3.3.0</ratis.version>

@@ -2,7 +2,7 @@
 # The linux-arm64 package has no Java, so on Arm the base must have it.
 ARG BASE=docker.io/library/eclipse-temurin:25-jre-noble
 FROM $BASE
-ARG VERSION=0.5.0
+ARG VERSION=0.6.0-SNAPSHOT
 ARG TARGETARCH
 LABEL org.opencontainers.image.title=Mallard org.opencontainers.image.version=$VERSION
 # Java decodes arguments and file names by the locale.
