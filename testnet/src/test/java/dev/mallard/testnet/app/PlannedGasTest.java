@@ -39,6 +39,7 @@ import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TestToken;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
@@ -77,6 +78,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.datatypes.Event;
+import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.protocol.core.DefaultBlockParameterNumber;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -310,6 +312,41 @@ final class PlannedGasTest {
     }
   }
 
+  /** The first migration of an ERC-20 token fills the most storage slots. */
+  @Test
+  @Order(7)
+  void aMigrationFitsIntoItsCallGas() throws Exception {
+    try (SetupChain origin = new SetupChain(newFolder(), GETH, 0, geth.url());
+        SetupChain remote = new SetupChain(newFolder(), ANVIL, 1, bridge.b.rpcUrl())) {
+      AuditedBridge.activate(origin, 2);
+      AuditedBridge.activate(remote, 2);
+      AuditedBridge successor = new AuditedBridge(origin, remote);
+      Utf8String name = new Utf8String("T");
+      String token = chain.client.deploy(chain.admin(), TestToken.BINARY, List.of(name, name));
+      TestToken contract = chain.client.load(TestToken::load, token);
+      chain.send(contract, contract.mint(chain.admin().address(), COIN));
+      for (AuditedBridge both : List.of(bridge, successor)) {
+        for (SetupChain admin : List.of(both.a, both.b)) {
+          String add = "token add " + token + " --no-limit --from " + GETH;
+          TestCli.run(on(both, add + " --yes --key " + admin.key));
+        }
+      }
+      String options = " --token " + token + " --yes --key " + chain.key;
+      TestCli.run(onBoth("transfer --amount 1 --from " + GETH + options));
+      bridge.relay(chain);
+      // The call also has whatever the payout leaves of the arrival gas, so give it the least.
+      bridge.b.send(
+          bridge.b.bridge(),
+          bridge.b.bridge().setArrivalGas(chain.id, BigInteger.valueOf(150_000)));
+
+      TestCli.run(
+          onBoth("migrate --successor " + origin.path + " --successor " + remote.path + options));
+      bridge.relay(bridge.b);
+
+      assertEquals(1, successor.sent(origin).size());
+    }
+  }
+
   private static final class UnlimitedBudget implements RoutineWork.Budget {
     @Override
     public boolean tryReserve(BigInteger cost) {
@@ -327,7 +364,7 @@ final class PlannedGasTest {
     long block = chain.client.latestBlock();
     plan.execute();
     long used = gasUsedAfter(block);
-    
+
     assertTrue(
         used <= planned && planned <= 2 * used,
         () -> plan.descriptions() + ": planned " + planned + ", used " + used);
@@ -350,7 +387,11 @@ final class PlannedGasTest {
   }
 
   private String[] onBoth(String command) {
-    return (command + " --chain " + chain.path + " --chain " + bridge.b.path).split(" ", -1);
+    return on(bridge, command);
+  }
+
+  private static String[] on(AuditedBridge both, String command) {
+    return (command + " --chain " + both.a.path + " --chain " + both.b.path).split(" ", -1);
   }
 
   private Path newFolder() throws IOException {

@@ -47,7 +47,10 @@ public final class Migration {
    */
   private static final long CALL_GAS = 700_000;
 
-  /** The gas that an entry has left for a call if the old bridge has its highest arrival gas. */
+  /**
+   * The gas that an entry has left for a call if the old bridge has its highest arrival gas. It
+   * covers that worst case under Amsterdam, where the payout and the call fit into 850,000.
+   */
   private static final long CALL_GAS_MAX = 1_400_000;
 
   private final BridgeSuccession bridges;
