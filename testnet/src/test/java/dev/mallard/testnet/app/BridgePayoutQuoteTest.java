@@ -95,10 +95,28 @@ final class BridgePayoutQuoteTest {
 
   @Test
   void aSenderCanAddGasForTheTokenItself() throws IOException {
-    assertEquals(List.of(), codes(back(1, HOLDER).withCall(50_000, Bytes.EMPTY)));
+    assertEquals(List.of(), codes(withGas(back(1, HOLDER))));
     assertEquals(
         List.of("recipient-has-no-receiver!"),
         codes(back(1, HOLDER).withCall(50_000, Bytes.of(1))));
+  }
+
+  @Test
+  void addedGasDoesNotTurnADelayIntoARefund() throws IOException {
+    assertEquals(List.of("limit"), codes(withGas(back(5, HOLDER))));
+    assertEquals(List.of("limit", "recipient-not-allowed!"), codes(withGas(back(5, BLOCKED))));
+    assertEquals(List.of("recipient-not-allowed!"), codes(withGas(back(1, BridgeAddress.ZERO))));
+  }
+
+  @Test
+  void addedGasDoesNotHideThatTheRecipientExistsOnlyOnTheSource() throws IOException {
+    BridgeAddress safe = BridgeAddress.fromHex("0x" + "5a".repeat(20));
+    network.rpc(B).order("anvil_setCode", safe.toHex(), "0x00");
+    assertEquals(List.of("recipient-is-a-contract"), codes(withGas(back(1, safe))));
+  }
+
+  private static TransferRequest withGas(TransferRequest request) {
+    return request.withCall(50_000, Bytes.EMPTY);
   }
 
   private static TransferRequest back(long dollars, BridgeAddress recipient) {

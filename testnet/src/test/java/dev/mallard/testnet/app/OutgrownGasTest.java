@@ -13,12 +13,14 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.evm.transfer.GasShortage;
 import dev.mallard.bridge.evm.transfer.TokenSender;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.bridge.flow.node.WatchedChain;
@@ -150,6 +152,22 @@ final class OutgrownGasTest {
   }
 
   @Test
+  void theRemedyNamesTheCommandOnlyIfItsMaximumSuffices() throws IOException {
+    Carrier bridge = new Carrier(Carrier.Kind.TOKEN_BRIDGE, transfer().stream(), NATIVE);
+    assertContains(new GasShortage(mint.chain(), bridge, 150_000, 600_000).remedy(), "must run");
+    assertContains(new GasShortage(mint.chain(), bridge, 150_000, 600_001).remedy(), "--gas N");
+  }
+
+  @Test
+  void dustToAKnownAddressDoesNotHideTheCostOfANewHolder() throws IOException {
+    BridgeAddress known = BridgeAddress.of("any token's holder..".getBytes(StandardCharsets.UTF_8));
+    deliver(transfer().withRecipient(AccountAddress.of(known)), 600_000, Outcome.EXECUTED);
+    setBridgeGas(150_000);
+    TransferRequest unnamed = TransferRequest.of(new RsmId(A), new RsmId(B), NATIVE, ETHER);
+    assertContains(warnings(unnamed).toString(), "payout to a new account");
+  }
+
+  @Test
   void aRouteBlamesItsArrivalGas() throws IOException {
     assertEquals(List.of("arrival-gas"), fatal(routed()));
     setRouteGas(500_000);
@@ -163,6 +181,8 @@ final class OutgrownGasTest {
     send(chain, chain.bridge().setPaused(BigInteger.valueOf(A), true));
     try {
       assertEquals(List.of("arrival-gas"), fatal(transfer()));
+      // The need is just below the maximum, and its estimate must not exceed that.
+      assertContains(warnings(transfer()).toString(), "mallard token arrival-gas");
       setBridgeGas(600_000);
       assertEquals(List.of(), fatal(transfer()));
     } finally {
@@ -302,7 +322,7 @@ final class OutgrownGasTest {
     long enough = 600_000;
     while (enough - tooLittle > 1) {
       long middle = (tooLittle + enough) / 2;
-      if (simulation.run(payload, middle) instanceof ArrivalSimulation.Succeeds) {
+      if (simulation.run(payload, middle, enough) instanceof ArrivalSimulation.Succeeds) {
         enough = middle;
       } else {
         tooLittle = middle;
@@ -384,11 +404,15 @@ final class OutgrownGasTest {
 
   /** Returns the codes of the fatal warnings of a quote for a third party. */
   private static List<String> fatal(TransferRequest request) throws IOException {
+    return warnings(request).stream()
+        .filter(Quote.Warning::isFatal)
+        .map(Quote.Warning::code)
+        .toList();
+  }
+
+  private static List<Quote.Warning> warnings(TransferRequest request) throws IOException {
     try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), listed.file(B)))) {
-      return guide.quote(request).warnings().stream()
-          .filter(Quote.Warning::isFatal)
-          .map(Quote.Warning::code)
-          .toList();
+      return guide.quote(request).warnings();
     }
   }
 

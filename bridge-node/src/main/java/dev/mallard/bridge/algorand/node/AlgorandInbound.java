@@ -49,6 +49,7 @@ public record AlgorandInbound(AssetRoute route) {
         route.state().pausedUntil().isPresent() || route.state().heldUntil().isPresent(),
         limit(),
         canDelay(),
+        /* isCalled= */ false,
         trust,
         new Payment(recipient.balance(), warnings));
   }

@@ -5,7 +5,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.DefaultBlockParameterName;
@@ -32,9 +31,12 @@ public record ArrivalSimulation(
     BridgeAddress sender,
     BridgeAddress contract,
     boolean readsRemoteSet) {
-  /** Stands for an account that a request does not name. It has no code and no known key. */
+  /**
+   * Stands for an account that a request does not name. It is random, because a payment to a known
+   * address would make every later payout to it cheaper than one to a new account.
+   */
   public static final BridgeAddress NEW_ACCOUNT =
-      BridgeAddress.of("any token's holder..".getBytes(StandardCharsets.US_ASCII));
+      BridgeAddress.of(Bytes.random(BridgeAddress.ADDRESS_BYTES).toArray());
 
   /** The most gas that the Outbox lets an entry have. */
   public static final long ENTRY_GAS_MAX = 2_000_000;
@@ -45,7 +47,7 @@ public record ArrivalSimulation(
   /** A delayed payout stores the entry's hash, which would be cheaper if it were zero. */
   private static final Bytes ENTRY_HASH = Bytes.repeat((byte) 1, 32);
 
-  /** This many bisections find the needed gas to within 5 %. */
+  /** This many bisections find the needed gas to within 7 %. */
   private static final int SEARCH_STEPS = 6;
 
   private static final long GAS_ROUNDING = 1_000;
@@ -107,8 +109,11 @@ public record ArrivalSimulation(
   /**
    * Simulates an entry. It takes one request if the entry has gas to spare, two if it reverts, and
    * at most ten.
+   *
+   * @param settableMax the most gas that the entry's sender can be set to give. The reported need
+   *     is above it only if the real need is.
    */
-  public Result run(Bytes payload, long gas) throws IOException {
+  public Result run(Bytes payload, long gas, long settableMax) throws IOException {
     Bytes data = calldata(payload);
     // Without the base cost, the call has less than the entry's gas on every chain.
     long lowerBound = gas + Intrinsic.calldata(data);
@@ -127,7 +132,10 @@ public record ArrivalSimulation(
     long enough = ENTRY_GAS_MAX;
     for (int step = 0; step < SEARCH_STEPS; step++) {
       long mean = (long) Math.sqrt((double) tooLittle * enough);
-      long middle = Math.ceilDiv(mean, GAS_ROUNDING) * GAS_ROUNDING;
+      long middle =
+          step == 0 && gas < settableMax
+              ? settableMax
+              : Math.ceilDiv(mean, GAS_ROUNDING) * GAS_ROUNDING;
       if (fits(data, middle, intrinsic)) {
         enough = middle;
       } else {

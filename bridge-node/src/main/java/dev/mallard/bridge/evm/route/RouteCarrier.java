@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.evm.transfer.EvmOutbound;
 import dev.mallard.bridge.evm.transfer.EvmRecipient;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
@@ -102,6 +103,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
             route.reads().get("inbox " + remote, () -> callView(chain.inbox().isPaused(remote))),
             route.limit(request.from()),
             /* canDelay= */ true,
+            /* isCalled= */ false,
             trust.get(),
             payment));
   }
@@ -135,7 +137,8 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
             /* readsRemoteSet= */ true);
     Carrier carrier = new Carrier(Carrier.Kind.ROUTE, request.stream(), sent.bridge());
     long gas = sent.arrivalGas().longValueExact();
-    return switch (simulation.run(sent.payload(sent.originUnits(), recipient), gas)) {
+    return switch (simulation.run(
+        sent.payload(sent.originUnits(), recipient), gas, ArrivalGas.ROUTE.max())) {
       case Succeeds _ -> Optional.empty();
       case LacksGas(long needed) ->
           Optional.of(

@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
@@ -28,13 +29,15 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param token the token that the recipient gets
  * @param waits whether a pause or the rate limit would delay the payout
+ * @param isCalled whether the TokenBridge calls the recipient; gas alone does not decide that
  */
 record BridgePayout(
     DeployedChain destination,
     BridgeAddress token,
     TransferRequest request,
     Outbound sent,
-    boolean waits) {
+    boolean waits,
+    boolean isCalled) {
   private static final int AMOUNT_BITS = 256;
   private static final String RECIPIENT_NOT_ALLOWED = "RecipientNotAllowed";
 
@@ -61,7 +64,7 @@ record BridgePayout(
     }
     Bytes call = call();
     ArrivalSimulation.Result result = run(amount, call);
-    if (result instanceof Refused refused && !call.isEmpty()) {
+    if (result instanceof Refused refused && isCalled && !call.isEmpty()) {
       if (waits && refused.error().equals("CallCannotWait")) {
         return List.of(); // The pause and the limit have their own warnings.
       }
@@ -114,7 +117,7 @@ record BridgePayout(
 
   /** A payout that waits runs none of the token's code, but the smallest amount usually does. */
   private Optional<Warning> refusalAfterWait() throws IOException {
-    if (!waits || !isOrigin() || token.equals(BridgeAddress.ZERO) || request.isCall()) {
+    if (!waits || !isOrigin() || token.equals(BridgeAddress.ZERO) || isCalled) {
       return Optional.empty();
     }
     Optional<Refused> refused =
@@ -124,7 +127,7 @@ record BridgePayout(
 
   private Optional<Warning> cause(Refused refused, BigInteger amount) throws IOException {
     if (refused.error().equals(RECIPIENT_NOT_ALLOWED)) {
-      return request.isCall()
+      return isCalled
           ? Optional.empty() // The simulation lacked the call.
           : Optional.of(EvmRecipient.notAllowed(refused.reason()));
     }
@@ -168,12 +171,13 @@ record BridgePayout(
         "call-gas",
         String.format(
             Locale.ROOT,
-            "The call would run out of gas on %s: it has %,d, and needs %s %,d.",
+            "The %s would run out of gas on %s: it has %,d, and needs %s %,d.",
+            isCalled ? "call" : "payout",
             destination.file().label(),
             request.callGas(),
-            call().isEmpty() ? "more than" : "about",
+            isCalled && call().isEmpty() ? "more than" : "about",
             callGas),
-        "Give the call more gas, as with `mallard transfer --gas " + callGas + "`.",
+        "Give it more gas, as with `mallard transfer --gas " + callGas + "`.",
         true);
   }
 
@@ -181,7 +185,8 @@ record BridgePayout(
     return simulation()
         .run(
             Bytes.concatenate(sent.payload(amount, recipient()), call),
-            sent.arrivalGas().longValueExact() + request.callGas());
+            sent.arrivalGas().longValueExact() + request.callGas(),
+            ArrivalGas.TOKEN_BRIDGE.max());
   }
 
   private Optional<Refused> refusal(BigInteger amount, BridgeAddress recipient) throws IOException {

@@ -52,7 +52,8 @@ record EvmInbound(
       ReadLimit.Read<BigInteger> returnFee,
       ReadLimit.Read<StateGas> stateGas)
       throws IOException {
-    Payment payment = check(request, sent, returnFee, stateGas);
+    boolean isCalled = isCalled(request, sent);
+    Payment payment = check(request, sent, isCalled, returnFee, stateGas);
     return new Inbound(
         token,
         Optional.empty(),
@@ -61,13 +62,28 @@ record EvmInbound(
         isPaused,
         limit,
         /* canDelay= */ true,
+        isCalled,
         trust.get(),
         payment);
+  }
+
+  /**
+   * Mirrors {@code TokenBridge._isCalled}: without data, gas for an EOA is meant for an original
+   * token that is expensive to move. An unnamed recipient may be a contract.
+   */
+  private boolean isCalled(TransferRequest request, Outbound sent) throws IOException {
+    return request.isCall()
+        && (!request.data().isEmpty()
+            || !sent.origin().chain().equals(destination.id())
+            || token.equals(BridgeAddress.ZERO)
+            || request.recipient().isEmpty()
+            || destination.chain().hasCode(request.recipient().get().address().toHex()));
   }
 
   private Payment check(
       TransferRequest request,
       Outbound sent,
+      boolean isCalled,
       ReadLimit.Read<BigInteger> returnFee,
       ReadLimit.Read<StateGas> stateGas)
       throws IOException {
@@ -76,17 +92,15 @@ record EvmInbound(
         isPaused || limit.filter(set -> set.delaySeconds(sent.originUnits()) > 0).isPresent();
     EvmRecipient recipient =
         new EvmRecipient(destination, token, /* needsApproval= */ isOrigin, returnFee, stateGas);
-    BridgePayout payout = new BridgePayout(destination, token, request, sent, waits);
-    if (!request.isCall() || request.recipient().isEmpty()) {
+    BridgePayout payout = new BridgePayout(destination, token, request, sent, waits, isCalled);
+    if (!isCalled || request.recipient().isEmpty()) {
       return recipient.check(request, sent, payout::check);
     }
     BridgeAddress account = request.recipient().get().address();
     var balance = IoFuture.start(() -> destination.balance(token, account));
-    // Without data, the gas may be meant for an original token that is expensive to move.
-    boolean mayPayEoa = isOrigin && !token.equals(BridgeAddress.ZERO) && request.data().isEmpty();
     QuoteWarnings warnings = new QuoteWarnings(request.stream());
     // An EOA with delegated code (EIP-7702) counts as a contract only if the transfer calls it.
-    if (mayPayEoa || destination.chain().hasCode(account.toHex())) {
+    if (destination.chain().hasCode(account.toHex())) {
       warnings.found().addAll(payout.check());
     } else {
       warnings.noContract(account);

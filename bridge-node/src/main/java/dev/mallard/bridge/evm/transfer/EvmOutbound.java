@@ -71,7 +71,7 @@ public record EvmOutbound(
     Optional<AccountAddress> recipient =
         request
             .recipient()
-            .filter(_ -> !request.isCall() && accountBytes == BridgeAddress.ADDRESS_BYTES);
+            .filter(_ -> request.data().isEmpty() && accountBytes == BridgeAddress.ADDRESS_BYTES);
     return new Outbound(
         source.file().family(),
         origin,

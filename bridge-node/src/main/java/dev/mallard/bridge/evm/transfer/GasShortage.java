@@ -64,12 +64,11 @@ public record GasShortage(DeployedChain destination, Carrier carrier, long gas, 
   /** Returns a clause that names the command which raises the gas. It takes one request. */
   public String remedy() throws IOException {
     ArrivalGas rules = rules(carrier.kind());
-    if (gas >= rules.max()) {
-      return "no more gas can be set for " + carrier.name() + alternative();
+    if (needed > rules.max()) {
+      return "that much gas cannot be set for " + carrier.name() + alternative();
     }
     long ordinary = rules.needed(destination.chain().node().stateGas());
-    long enough = Math.min(needed, rules.max());
-    return carrier.remedy(enough <= ordinary ? OptionalLong.empty() : OptionalLong.of(enough));
+    return carrier.remedy(needed <= ordinary ? OptionalLong.empty() : OptionalLong.of(needed));
   }
 
   private String alternative() {

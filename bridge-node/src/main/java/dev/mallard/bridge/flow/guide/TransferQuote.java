@@ -253,7 +253,7 @@ public final class TransferQuote {
       warnings.add(stream.sourcePaused());
     }
     if (inbound.isPaused()) {
-      warnings.add(stream.destinationPaused(request.isCall()));
+      warnings.add(stream.destinationPaused(inbound.isCalled()));
     }
     long delay;
     Optional<Quote.Route> terms = Optional.empty();
@@ -294,10 +294,10 @@ public final class TransferQuote {
     if (delay > 0) {
       warnings.add(
           inbound.canDelay()
-              ? overLimit(request.to(), inbound.limit().orElseThrow(), received, request.isCall())
+              ? overLimit(request.to(), inbound.limit().orElseThrow(), received, inbound.isCalled())
               : noSlot());
     }
-    return inbound.canDelay() && !request.isCall() ? delay : 0;
+    return inbound.canDelay() && !inbound.isCalled() ? delay : 0;
   }
 
   private Optional<Quote.GasOffer> offerGas(BigInteger needed) {

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param isPaused whether a pause delays arrivals
  * @param limit the rate limit on payouts, if there is one
  * @param canDelay whether one more payout can wait for the rate limit ([AVM-8])
+ * @param isCalled whether the recipient's code is called, so that the payout cannot wait
  * @param trust the destination's trust in the source's validator set
  */
 public record Inbound(
@@ -27,6 +28,7 @@ public record Inbound(
     boolean isPaused,
     Optional<LimitBucket> limit,
     boolean canDelay,
+    boolean isCalled,
     SetTrust trust,
     Payment payment) {
   /** The decimals of a wrapped token, and how many more it has on its origin chain. */
