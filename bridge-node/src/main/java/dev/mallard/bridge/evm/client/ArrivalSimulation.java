@@ -102,7 +102,7 @@ public record ArrivalSimulation(
 
     /** Returns how much more a cold slot and a cold account cost than warm ones. */
     long coldSurcharge() {
-      return 2_000 + (base < CLASSIC.base ? 2_900 : 2_500);
+      return 2_000L + (base < CLASSIC.base ? 2_900 : 2_500);
     }
   }
 
