@@ -28,6 +28,7 @@ const BATCHES = [1, 8, 32, 128];
 const FLAG_REFUND = 2n;
 const FLAG_SYSTEM = 0x80n;
 const FEE = 10n ** 15n;
+const MINING_MILLIS_MAX = 60_000;
 const TIP = 10n ** 9n;
 // Enough for a delayed payout under Amsterdam's rules. Unused gas is not measured.
 const MESSAGE_GAS_LIMIT = 750_000n;
@@ -66,7 +67,8 @@ async function startChain() {
 
 async function connect(url, stop = () => {}) {
   const chainId = BigInt(await rpc(url, 'eth_chainId', []));
-  return { chainId, owner: OWNER.address, rpc: (method, ...params) => rpc(url, method, params), stop };
+  const nonce = Number(await rpc(url, 'eth_getTransactionCount', [OWNER.address, 'latest']));
+  return { chainId, nonce, owner: OWNER.address, rpc: (method, ...params) => rpc(url, method, params), stop };
 }
 
 async function rpc(url, method, params) {
@@ -80,20 +82,35 @@ async function rpc(url, method, params) {
   return result;
 }
 
+/** Estimates a transaction in a block that has all earlier ones, which a reorg may have removed for a moment. */
+async function estimate(chain, to, data) {
+  const deadline = Date.now() + MINING_MILLIS_MAX;
+  while (Date.now() < deadline) {
+    const { hash } = await chain.rpc('eth_getBlockByNumber', 'latest', false);
+    const block = { blockHash: hash };
+    if (Number(await chain.rpc('eth_getTransactionCount', chain.owner, block)) === chain.nonce) {
+      return chain.rpc('eth_estimateGas', { from: chain.owner, to, data }, block);
+    }
+    await sleep(100);
+  }
+  throw new Error(`a transaction of ${chain.owner} was dropped, or another program uses that account`);
+}
+
 /** Sends a transaction and waits for its receipt. */
 async function transact(chain, to, data) {
   const { baseFeePerGas } = await chain.rpc('eth_getBlockByNumber', 'latest', false);
+  const gasLimit = await estimate(chain, to, data);
   const signed = await OWNER.signTransaction({
     type: 0,
     chainId: chain.chainId,
-    nonce: Number(await chain.rpc('eth_getTransactionCount', chain.owner, 'latest')),
-    gasLimit: await chain.rpc('eth_estimateGas', { from: chain.owner, to, data }),
+    nonce: chain.nonce++,
+    gasLimit,
     gasPrice: 2n * BigInt(baseFeePerGas) + TIP,
     to,
     data,
   });
   const hash = await chain.rpc('eth_sendRawTransaction', signed);
-  const deadline = Date.now() + 20_000;
+  const deadline = Date.now() + MINING_MILLIS_MAX;
   while (Date.now() < deadline) {
     const receipt = await chain.rpc('eth_getTransactionReceipt', hash);
     if (receipt?.status === '0x1') return receipt;
