@@ -74,6 +74,7 @@ public final class ChainClient implements AutoCloseable {
 
   private final EvmReader blocks;
   private final EvmNode node;
+  private final ExpiringCache<Long, StateGas> costs;
   private volatile TransactionClient transactions;
   private @Nullable ProbeReport probed;
   private volatile CheckedVersion checkedVersion = CheckedVersion.NONE;
@@ -83,6 +84,8 @@ public final class ChainClient implements AutoCloseable {
   private ChainClient(long chainId, EvmNode node, boolean isBatched) {
     this.chainId = chainId;
     this.node = node;
+    Duration ttl = Duration.ofSeconds(isBatched ? 5 : 0);
+    this.costs = new ExpiringCache<>(ttl, 1, System::nanoTime);
     this.currency = NativeToken.currency(chainId);
     this.blocks = isBatched ? node.readerForMany() : node.reader();
     this.web3j = blocks.web3j();
@@ -341,9 +344,14 @@ public final class ChainClient implements AutoCloseable {
     return response.hasError() ? gas : response.getAmountUsed().longValueExact();
   }
 
+  /** Returns the present gas for new state. A client for third parties caches it briefly. */
+  public StateGas stateGas() throws IOException {
+    return costs.get(chainId, node::stateGas);
+  }
+
   /** Converts a call's gas at Prague's costs to this chain's. See {@link StateGas#reprice}. */
   public long reprice(long pragueGas) throws IOException {
-    return node.stateGas().reprice(pragueGas);
+    return stateGas().reprice(pragueGas);
   }
 
   /** Returns the maximum fee that a transaction would currently offer, in wei per unit of gas. */

@@ -168,7 +168,7 @@ public record PoolReport(
     }
     PurchaseGas gas = PurchaseGas.read(pool, peer.chain());
     if (gas.isShort()) {
-      long neededNow = ArrivalGas.GAS_POOL.needed(peer.chain().chain().node().stateGas());
+      long neededNow = ArrivalGas.GAS_POOL.needed(peer.chain().chain().stateGas());
       (gas.given() < neededNow ? problems : warnings).add(gas.describeShortfall());
     }
     if (!peer.sponsor().equals(pool.sponsor())) {

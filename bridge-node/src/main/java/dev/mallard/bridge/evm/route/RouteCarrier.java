@@ -88,8 +88,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
                 chain,
                 custody.token(),
                 custody.needsApproval(),
-                () -> route.reads().call(route.wrapper().quote(remote)),
-                terms::stateGas)
+                () -> route.reads().call(route.wrapper().quote(remote)))
             .check(request, sent, () -> payout(request, sent, received).stream().toList());
     return Optional.of(
         new Inbound(

@@ -11,7 +11,6 @@ import dev.mallard.bridge.family.model.transfer.Inbound.Payment;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.bridge.family.model.trust.SetTrust;
-import dev.mallard.chain.evm.StateGas;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -49,11 +48,10 @@ record EvmInbound(
       TransferRequest request,
       Outbound sent,
       IoFuture<SetTrust> trust,
-      ReadLimit.Read<BigInteger> returnFee,
-      ReadLimit.Read<StateGas> stateGas)
+      ReadLimit.Read<BigInteger> returnFee)
       throws IOException {
     boolean isCalled = isCalled(request, sent);
-    Payment payment = check(request, sent, isCalled, returnFee, stateGas);
+    Payment payment = check(request, sent, isCalled, returnFee);
     return new Inbound(
         token,
         Optional.empty(),
@@ -84,14 +82,13 @@ record EvmInbound(
       TransferRequest request,
       Outbound sent,
       boolean isCalled,
-      ReadLimit.Read<BigInteger> returnFee,
-      ReadLimit.Read<StateGas> stateGas)
+      ReadLimit.Read<BigInteger> returnFee)
       throws IOException {
     boolean isOrigin = sent.origin().chain().equals(destination.id());
     boolean waits =
         isPaused || limit.filter(set -> set.delaySeconds(sent.originUnits()) > 0).isPresent();
     EvmRecipient recipient =
-        new EvmRecipient(destination, token, /* needsApproval= */ isOrigin, returnFee, stateGas);
+        new EvmRecipient(destination, token, /* needsApproval= */ isOrigin, returnFee);
     BridgePayout payout = new BridgePayout(destination, token, request, sent, waits, isCalled);
     if (!isCalled || request.recipient().isEmpty()) {
       return recipient.check(request, sent, payout::check);

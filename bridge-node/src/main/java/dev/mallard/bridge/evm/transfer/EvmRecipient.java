@@ -25,14 +25,12 @@ import java.util.Optional;
  *
  * @param needsApproval whether sending the token back needs an ERC-20 approval
  * @param returnFee reads the fee of sending it back
- * @param stateGas reads the chain's costs
  */
 public record EvmRecipient(
     DeployedChain destination,
     BridgeAddress token,
     boolean needsApproval,
-    ReadLimit.Read<BigInteger> returnFee,
-    ReadLimit.Read<StateGas> stateGas) {
+    ReadLimit.Read<BigInteger> returnFee) {
   /** The new storage slots of a transfer: its record, the escrow's account, and a token balance. */
   private static final int SEND_SLOTS = 3;
 
@@ -114,7 +112,7 @@ public record EvmRecipient(
     if (destination.chain().feePerGas().signum() == 0) {
       return Optional.empty();
     }
-    long slotSurcharge = stateGas.run().slot() - StateGas.PRAGUE.slot();
+    long slotSurcharge = destination.chain().stateGas().slot() - StateGas.PRAGUE.slot();
     long gas =
         TokenSender.SEND_GAS
             + SEND_SLOTS * slotSurcharge

@@ -10,7 +10,6 @@ import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.transfer.Inbound;
 import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.bridge.family.model.trust.SetTrust;
-import dev.mallard.chain.evm.StateGas;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -33,7 +32,6 @@ public final class EvmTransferTerms {
   private final InboxPort inbox;
   private final ExpiringCache<RsmId, SetTrust> sets;
   private final ExpiringCache<RsmId, BigInteger> returnFees;
-  private final ExpiringCache<RsmId, StateGas> costs;
   private final ExpiringCache<Key, Optional<EvmOutbound>> outbound;
   private final ExpiringCache<Key, Optional<EvmInbound>> inbound;
 
@@ -45,7 +43,6 @@ public final class EvmTransferTerms {
     this.inbox = inbox;
     this.sets = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
     this.returnFees = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
-    this.costs = new ExpiringCache<>(ttl, 1, System::nanoTime);
     this.outbound = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
     this.inbound = new ExpiringCache<>(ttl, ENTRIES_MAX, System::nanoTime);
   }
@@ -72,10 +69,7 @@ public final class EvmTransferTerms {
     return terms.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            terms
-                .get()
-                .quote(
-                    request, sent, trust, () -> returnFee(request.from(), sent), this::stateGas));
+            terms.get().quote(request, sent, trust, () -> returnFee(request.from(), sent)));
   }
 
   /** An account of another family travels as the data of a call ([AVM-7]). */
@@ -86,11 +80,6 @@ public final class EvmTransferTerms {
         () ->
             new TokenSender(chain)
                 .fee(remote, isEvm ? 0 : TokenSender.CALL_GAS_MIN, isEvm ? 0 : Hash32.HASH_BYTES));
-  }
-
-  /** Returns this chain's present gas for new state. */
-  public StateGas stateGas() throws IOException {
-    return costs.get(chain.id(), () -> chain.chain().node().stateGas());
   }
 
   /** Starts to read this chain's trust in another chain's validator set. */

@@ -67,7 +67,7 @@ public record GasShortage(DeployedChain destination, Carrier carrier, long gas, 
     if (needed > rules.max()) {
       return "that much gas cannot be set for " + carrier.name() + alternative();
     }
-    long ordinary = rules.needed(destination.chain().node().stateGas());
+    long ordinary = rules.needed(destination.chain().stateGas());
     return carrier.remedy(needed <= ordinary ? OptionalLong.empty() : OptionalLong.of(needed));
   }
 
