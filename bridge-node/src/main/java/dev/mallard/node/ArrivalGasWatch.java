@@ -1,6 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.node.ArrivalGasCheck;
@@ -71,7 +70,8 @@ public final class ArrivalGasWatch implements MetricSource {
   /** Reads the chains, and passes each new shortage to {@code warn}. */
   public void read(Arrivals arrivals, Consumer<String> warn) {
     for (RsmId chain : chains.keySet()) {
-      tryRead(chain, Deployment::raisedArrivalGas).ifPresent(raised -> needs.put(chain, raised));
+      tryRead(chain, opened -> opened.inbox().gasNeedsAhead().raisedArrivalGas())
+          .ifPresent(raised -> needs.put(chain, raised));
     }
     for (StreamId stream : streams) {
       ArrivalGasCheck check =

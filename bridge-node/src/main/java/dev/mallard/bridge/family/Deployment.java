@@ -10,7 +10,6 @@ import dev.mallard.bridge.family.model.price.FeedAnswer;
 import dev.mallard.bridge.family.model.price.PriceCouncil;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.stream.StandingProof;
-import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -66,14 +64,6 @@ public interface Deployment extends AutoCloseable {
   /** Returns the gas pools that the chain file lists, without a request. */
   default List<GasPoolPort> gasPools() {
     return List.of();
-  }
-
-  /**
-   * Returns the gas that payouts need on this chain, now or after the forks that its node has
-   * scheduled. It names only the carriers whose default arrival gas is less than that.
-   */
-  default Map<Carrier.Kind, Long> raisedArrivalGas() throws IOException {
-    return Map.of();
   }
 
   History history();

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests a validator that backs a proposal which has no quorum yet. */
 final class PriceFollowerTest {
   private static final Price WANTED = PriceVoteTest.price(150);
-  private static final GasNeeds REPRICED = new GasNeeds(600_000, 200_000, 400_000);
+  private static final GasNeeds REPRICED = new GasNeeds(Map.of(), 200_000, 400_000);
 
   private final Chain chain = new Chain();
   private Instant now = PriceVoteTest.NOW;

@@ -10,7 +10,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
-import dev.mallard.bridge.family.model.price.GasNeeds;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.connect.Comparison;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
@@ -61,9 +61,11 @@ final class TokenArrivalGasCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     require(
-        gas == null || (gas >= GasNeeds.ARRIVAL_GAS_MIN && gas <= GasNeeds.ARRIVAL_GAS_MAX),
+        gas == null
+            || (gas >= Carrier.Kind.TOKEN_BRIDGE.gasMin()
+                && gas <= Carrier.Kind.TOKEN_BRIDGE.gasMax()),
         ("GAS " + gas + " is not between ")
-            + (GasNeeds.ARRIVAL_GAS_MIN + " and " + GasNeeds.ARRIVAL_GAS_MAX));
+            + (Carrier.Kind.TOKEN_BRIDGE.gasMin() + " and " + Carrier.Kind.TOKEN_BRIDGE.gasMax()));
     require(gas == null || to != null, "GAS is for one destination: name it with --to");
     require(from == null || !from.equals(to), "--from and --to name the same chain");
     List<ChainDescriptor> files = bridge.descriptors();
@@ -91,7 +93,7 @@ final class TokenArrivalGasCommand extends BaseCommand {
 
   private Change plan(Planner source, Deployment destination) throws IOException {
     Comparison.requireNoError(Comparison.compareBindings(source.deployment(), destination));
-    long needed = destination.inbox().gasNeedsAhead().arrivalGas();
+    long needed = destination.inbox().gasNeedsAhead().arrivalGas(Carrier.Kind.TOKEN_BRIDGE);
     long present = source.deployment().tokenBridge().arrivalGas(destination.id());
     String transfers =
         "Transfers from " + source.deployment().label() + " to " + destination.label();

@@ -9,10 +9,10 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.issuer.KnownChains;
 import dev.mallard.bridge.evm.issuer.PoolEnd;
 import dev.mallard.bridge.evm.issuer.PurchaseGas;
-import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,8 +46,8 @@ final class PoolArrivalGasCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    long min = ArrivalGas.GAS_POOL.min();
-    long max = ArrivalGas.GAS_POOL.max();
+    long min = Carrier.Kind.GAS_POOL.gasMin();
+    long max = Carrier.Kind.GAS_POOL.gasMax();
     require(
         gas == null || (gas >= min && gas <= max),
         "GAS " + gas + " is not between " + min + " and " + max);

@@ -11,12 +11,12 @@ import dev.mallard.bridge.evm.issuer.LinkedRoute;
 import dev.mallard.bridge.evm.issuer.RouteEnd;
 import dev.mallard.bridge.evm.issuer.RouteRequest;
 import dev.mallard.bridge.evm.issuer.RouteSearch;
-import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
@@ -269,10 +269,10 @@ public final class RouteCommand extends CommandGroup {
           @Nullable Long to,
       @Mixin RouteOptions route)
       throws IOException {
-    ArrivalGas bounds = ArrivalGas.ROUTE;
+    Carrier.Kind bounds = Carrier.Kind.ROUTE;
     require(
-        gas == null || (gas >= bounds.min() && gas <= bounds.max()),
-        "GAS " + gas + " is not between " + bounds.min() + " and " + bounds.max());
+        gas == null || (gas >= bounds.gasMin() && gas <= bounds.gasMax()),
+        "GAS " + gas + " is not between " + bounds.gasMin() + " and " + bounds.gasMax());
     require(gas == null || to != null, "GAS is for one destination: name it with --to");
     route.requireLink("--to", to);
     return route.applyAsIssuer((end, wallet) -> {

@@ -19,7 +19,6 @@ import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
-import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.RateLimit;
@@ -28,6 +27,7 @@ import dev.mallard.bridge.family.model.token.TokenInspection;
 import dev.mallard.bridge.family.model.token.TokenListing;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.token.TokenSupply;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.Inbound;
 import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
@@ -78,7 +78,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
         .tokens()
         .peer(destination)
         .map(PeerBox::arrivalGas)
-        .orElse(GasNeeds.ARRIVAL_GAS_MIN);
+        .orElse(Carrier.Kind.TOKEN_BRIDGE.gasMin());
   }
 
   @Override

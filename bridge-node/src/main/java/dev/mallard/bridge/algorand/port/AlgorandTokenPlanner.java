@@ -17,12 +17,12 @@ import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
-import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.token.Wrapping;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
 import dev.mallard.bridge.flow.register.PermanentEffects;
@@ -55,7 +55,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
       return setArrivalGas(remote, ArrivalTarget.atLeast(arrivalGas)).call().asAdmin();
     }
     String gas =
-        arrivalGas > GasNeeds.ARRIVAL_GAS_MIN
+        arrivalGas > Carrier.Kind.TOKEN_BRIDGE.gasMin()
             ? ", " + ArrivalTarget.atLeast(arrivalGas).describe(remote)
             : "";
     List<Transaction> calls =

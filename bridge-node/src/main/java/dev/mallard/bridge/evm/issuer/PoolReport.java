@@ -3,8 +3,9 @@ package dev.mallard.bridge.evm.issuer;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.evm.price.ArrivalGas;
+import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -168,7 +169,8 @@ public record PoolReport(
     }
     PurchaseGas gas = PurchaseGas.read(pool, peer.chain());
     if (gas.isShort()) {
-      long neededNow = ArrivalGas.GAS_POOL.needed(peer.chain().chain().stateGas());
+      long neededNow =
+          MessageGas.needs(peer.chain().chain().stateGas()).arrivalGas(Carrier.Kind.GAS_POOL);
       (gas.given() < neededNow ? problems : warnings).add(gas.describeShortfall());
     }
     if (!peer.sponsor().equals(pool.sponsor())) {

@@ -4,9 +4,10 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.price.ArrivalGas;
+import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
@@ -26,7 +27,8 @@ public record PurchaseGas(
         pool,
         destination.id(),
         pool.arrivalGas(destination.id()),
-        ArrivalGas.GAS_POOL.needed(destination.chain().node().stateGasAhead()),
+        MessageGas.needs(destination.chain().node().stateGasAhead())
+            .arrivalGas(Carrier.Kind.GAS_POOL),
         pool.hasFixedArrivalGas());
   }
 

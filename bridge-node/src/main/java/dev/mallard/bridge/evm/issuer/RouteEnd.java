@@ -7,7 +7,7 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.price.ArrivalGas;
+import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
@@ -18,6 +18,7 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.register.LimitChoice;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.TokenRoute;
@@ -196,7 +197,7 @@ public record RouteEnd(
                     contract
                         .link(remote)
                         .map(RouteLink::arrivalGas)
-                        .orElse(ArrivalGas.ROUTE.min())),
+                        .orElse(Carrier.Kind.ROUTE.gasMin())),
             issuer.transaction(wrapper(), call));
     return issuer.following(
         () -> contract.link(remote).isPresent(), step, wrapper(), call.encodeFunctionCall());
@@ -205,13 +206,14 @@ public record RouteEnd(
   /** Returns the arrival gas that a chain needs, now and after its scheduled forks. */
   public static ArrivalTarget neededOn(DeployedChain destination) throws IOException {
     return ArrivalTarget.atLeast(
-        ArrivalGas.ROUTE.needed(destination.chain().node().stateGasAhead()));
+        MessageGas.needs(destination.chain().node().stateGasAhead())
+            .arrivalGas(Carrier.Kind.ROUTE));
   }
 
   /** Describes the step that follows a new link, unless the default arrival gas suffices. */
   static Optional<String> describeRaise(DeployedChain destination) throws IOException {
     return Optional.of(neededOn(destination))
-        .filter(target -> !target.isMetBy(ArrivalGas.ROUTE.min()))
+        .filter(target -> !target.isMetBy(Carrier.Kind.ROUTE.gasMin()))
         .map(target -> target.describe(destination.id()));
   }
 

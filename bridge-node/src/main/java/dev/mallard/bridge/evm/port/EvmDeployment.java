@@ -21,7 +21,6 @@ import dev.mallard.bridge.evm.route.RouteCarrier;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.evm.runbook.FactsReader;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
-import dev.mallard.bridge.evm.transfer.GasShortage;
 import dev.mallard.bridge.evm.transfer.TokenList;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
@@ -45,7 +44,6 @@ import dev.mallard.bridge.family.model.price.FeedAnswer;
 import dev.mallard.bridge.family.model.price.PriceCouncil;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.stream.StandingProof;
-import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
@@ -147,11 +145,6 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public List<GasPoolPort> gasPools() {
     return gasPools;
-  }
-
-  @Override
-  public Map<Carrier.Kind, Long> raisedArrivalGas() throws IOException {
-    return GasShortage.raisedNeeds(chain.chain().node().stateGasAhead());
   }
 
   @Override

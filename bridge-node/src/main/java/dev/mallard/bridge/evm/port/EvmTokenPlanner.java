@@ -18,13 +18,13 @@ import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
-import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.token.Wrapping;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.ContractCall;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
@@ -53,7 +53,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
                         () -> !chain.peer(EvmDeployment.number(remote)).equals(BridgeAddress.ZERO),
                         chain.transaction(chain.bridge(), call))
                     .permanent(PermanentEffects.PEER)));
-    return arrivalGas <= GasNeeds.ARRIVAL_GAS_MIN
+    return arrivalGas <= Carrier.Kind.TOKEN_BRIDGE.gasMin()
         ? binding
         : setArrivalGas(remote, ArrivalTarget.atLeast(arrivalGas)).call().asAdmin().and(binding);
   }

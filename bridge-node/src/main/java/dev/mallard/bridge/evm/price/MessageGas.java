@@ -7,13 +7,16 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.RemoteSet;
 import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.price.Price;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,11 +41,34 @@ public final class MessageGas {
 
   private MessageGas() {}
 
-  /** Returns the needs of a chain with these costs. The Outbox's figures assume Prague's. */
+  /** Returns the needs of a chain with these costs. The contracts' figures assume Prague's. */
   public static GasNeeds needs(StateGas costs) {
     long rise = Math.max(0, costs.slot() - StateGas.PRAGUE.slot());
-    return new GasNeeds(
-        ArrivalGas.TOKEN_BRIDGE.needed(costs), FAILURE_SLOTS * rise, RECEIPT_SLOTS * rise);
+    long accountRise = Math.max(0, costs.account() - StateGas.PRAGUE.account());
+    Map<Carrier.Kind, Long> raised = new EnumMap<>(Carrier.Kind.class);
+    for (Carrier.Kind kind : Carrier.Kind.values()) {
+      long extra = extraArrivalGas(kind, rise, accountRise);
+      if (extra > 0) {
+        raised.put(kind, Math.min(kind.gasMin() + extra, kind.gasMax()));
+      }
+    }
+    return new GasNeeds(raised, FAILURE_SLOTS * rise, RECEIPT_SLOTS * rise);
+  }
+
+  /**
+   * Returns what the more expensive of a first delayed payout and native tokens to a new account
+   * needs beyond the carrier's default. A first mint needs less than a first delayed payout.
+   */
+  private static long extraArrivalGas(Carrier.Kind kind, long slotRise, long accountRise) {
+    return switch (kind) {
+      // The first delayed payout fills five slots. The sixth stands for the higher cost of its
+      // other writes, for which the default has too little to spare.
+      case TOKEN_BRIDGE -> Math.max(6 * slotRise, accountRise);
+      // The first delayed payout fills six slots. A reserve's first payout fills two.
+      case ROUTE -> Math.max(6 * slotRise, accountRise + 2 * slotRise);
+      // A pool delays nothing. Its first payout fills the slot of the daily total.
+      case GAS_POOL -> accountRise + slotRise;
+    };
   }
 
   /**

@@ -5,7 +5,6 @@ import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.evm.transfer.GasShortage;
 import dev.mallard.bridge.family.GasPoolPort;
 import dev.mallard.bridge.family.model.Refusal;
@@ -35,7 +34,7 @@ record PoolPayout(DeployedChain destination, BridgeAddress pool, RsmId source, G
     ArrivalSimulation simulation =
         new ArrivalSimulation(
             destination, source, seller.address(), pool, /* readsRemoteSet= */ true);
-    switch (simulation.run(Bytes.fromHexString(payload), gas, ArrivalGas.GAS_POOL.max())) {
+    switch (simulation.run(Bytes.fromHexString(payload), gas, Carrier.Kind.GAS_POOL.gasMax())) {
       case Succeeds _ -> {}
       case LacksGas(long needed) -> {
         Carrier carrier =

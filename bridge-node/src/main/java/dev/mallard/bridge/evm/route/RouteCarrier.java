@@ -8,7 +8,6 @@ import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.evm.transfer.EvmOutbound;
 import dev.mallard.bridge.evm.transfer.EvmRecipient;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
@@ -137,7 +136,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
     Carrier carrier = new Carrier(Carrier.Kind.ROUTE, request.stream(), sent.bridge());
     long gas = sent.arrivalGas().longValueExact();
     return switch (simulation.run(
-        sent.payload(sent.originUnits(), recipient), gas, ArrivalGas.ROUTE.max())) {
+        sent.payload(sent.originUnits(), recipient), gas, Carrier.Kind.ROUTE.gasMax())) {
       case Succeeds _ -> Optional.empty();
       case LacksGas(long needed) ->
           Optional.of(

@@ -8,7 +8,6 @@ import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
 import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.price.ArrivalGas;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
@@ -186,7 +185,7 @@ record BridgePayout(
         .run(
             Bytes.concatenate(sent.payload(amount, recipient()), call),
             sent.arrivalGas().longValueExact() + request.callGas(),
-            ArrivalGas.TOKEN_BRIDGE.max());
+            Carrier.Kind.TOKEN_BRIDGE.gasMax());
   }
 
   private Optional<Refused> refusal(BigInteger amount, BridgeAddress recipient) throws IOException {

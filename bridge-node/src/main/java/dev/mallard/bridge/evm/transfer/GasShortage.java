@@ -1,14 +1,11 @@
 package dev.mallard.bridge.evm.transfer;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.price.ArrivalGas;
+import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.transfer.Carrier;
-import dev.mallard.chain.evm.StateGas;
 import java.io.IOException;
-import java.util.EnumMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -17,26 +14,6 @@ import java.util.OptionalLong;
  * @param gas the gas that it gets
  */
 public record GasShortage(DeployedChain destination, Carrier carrier, long gas, long needed) {
-  /** Returns the gas of each kind of carrier whose default is too low at the given costs. */
-  public static Map<Carrier.Kind, Long> raisedNeeds(StateGas costs) {
-    Map<Carrier.Kind, Long> needs = new EnumMap<>(Carrier.Kind.class);
-    for (Carrier.Kind kind : Carrier.Kind.values()) {
-      long needed = rules(kind).needed(costs);
-      if (needed > rules(kind).min()) {
-        needs.put(kind, needed);
-      }
-    }
-    return needs;
-  }
-
-  private static ArrivalGas rules(Carrier.Kind kind) {
-    return switch (kind) {
-      case TOKEN_BRIDGE -> ArrivalGas.TOKEN_BRIDGE;
-      case ROUTE -> ArrivalGas.ROUTE;
-      case GAS_POOL -> ArrivalGas.GAS_POOL;
-    };
-  }
-
   /**
    * Returns a transfer's warning.
    *
@@ -61,13 +38,12 @@ public record GasShortage(DeployedChain destination, Carrier carrier, long gas, 
         needed);
   }
 
-  /** Returns a clause that names the command which raises the gas. It takes one request. */
+  /** Returns a clause that names the command which raises the gas. It takes at most one request. */
   public String remedy() throws IOException {
-    ArrivalGas rules = rules(carrier.kind());
-    if (needed > rules.max()) {
+    if (needed > carrier.kind().gasMax()) {
       return "that much gas cannot be set for " + carrier.name() + alternative();
     }
-    long ordinary = rules.needed(destination.chain().stateGas());
+    long ordinary = MessageGas.needs(destination.chain().stateGas()).arrivalGas(carrier.kind());
     return carrier.remedy(needed <= ordinary ? OptionalLong.empty() : OptionalLong.of(needed));
   }
 

@@ -5,6 +5,7 @@ import dev.mallard.bridge.family.GasPoolPort;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.Carrier.Kind;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  * Compares the arrival gas of a stream's TokenBridge, listed routes and listed gas pools with what
  * payouts need on the destination.
  *
- * @param needs the destination's {@link Deployment#raisedArrivalGas}
+ * @param needs the destination's {@link GasNeeds#raisedArrivalGas}
  */
 public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
   /**
@@ -63,7 +64,8 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
   public static List<Finding> check(Deployment source, Deployment destination) throws IOException {
     ArrivalGasCheck check =
         new ArrivalGasCheck(
-            new StreamId(source.id(), destination.id()), destination.raisedArrivalGas());
+            new StreamId(source.id(), destination.id()),
+            destination.inbox().gasNeedsAhead().raisedArrivalGas());
     return finding(check.stream(), check.onSource(source)).stream().toList();
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -82,7 +83,7 @@ public final class TokenLink {
             .bindPeer(
                 remote.id(),
                 bridge,
-                remote.inbox().gasNeedsAhead().arrivalGas(),
+                remote.inbox().gasNeedsAhead().arrivalGas(Carrier.Kind.TOKEN_BRIDGE),
                 "bind the TokenBridge "
                     + TokenText.write(remote, bridge)
                     + " of "

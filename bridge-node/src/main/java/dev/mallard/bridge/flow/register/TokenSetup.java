@@ -9,6 +9,7 @@ import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.token.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -85,7 +86,9 @@ public final class TokenSetup {
    */
   static Optional<Change> raiseArrivalGas(Planner source, Deployment destination)
       throws IOException {
-    ArrivalTarget target = ArrivalTarget.atLeast(destination.inbox().gasNeedsAhead().arrivalGas());
+    ArrivalTarget target =
+        ArrivalTarget.atLeast(
+            destination.inbox().gasNeedsAhead().arrivalGas(Carrier.Kind.TOKEN_BRIDGE));
     return target.isMetBy(source.deployment().tokenBridge().arrivalGas(destination.id()))
         ? Optional.empty()
         : Optional.of(source.tokenBridge().setArrivalGas(destination.id(), target));

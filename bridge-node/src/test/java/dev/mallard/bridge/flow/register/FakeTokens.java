@@ -19,6 +19,7 @@ import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.token.TokenRules;
 import dev.mallard.bridge.family.model.token.Wrapping;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -149,7 +150,7 @@ public final class FakeTokens {
   }
 
   public long arrivalGas(RsmId destination) {
-    return GasNeeds.ARRIVAL_GAS_MIN;
+    return Carrier.Kind.TOKEN_BRIDGE.gasMin();
   }
 
   public Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description) {

@@ -15,9 +15,27 @@ import java.util.OptionalLong;
 public record Carrier(Kind kind, StreamId stream, BridgeAddress address, boolean hasFixedGas) {
   /** The contracts that have an arrival gas. */
   public enum Kind {
-    TOKEN_BRIDGE,
-    ROUTE,
-    GAS_POOL
+    TOKEN_BRIDGE(150_000, 600_000),
+    ROUTE(200_000, 1_000_000),
+    GAS_POOL(120_000, 1_000_000);
+
+    private final long gasMin;
+    private final long gasMax;
+
+    Kind(long gasMin, long gasMax) {
+      this.gasMin = gasMin;
+      this.gasMax = gasMax;
+    }
+
+    /** Returns the default arrival gas, which is also the least that the contract accepts. */
+    public long gasMin() {
+      return gasMin;
+    }
+
+    /** Returns the most arrival gas that the contract accepts. */
+    public long gasMax() {
+      return gasMax;
+    }
   }
 
   /** Creates a carrier whose gas can be raised. */
