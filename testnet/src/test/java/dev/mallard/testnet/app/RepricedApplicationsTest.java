@@ -140,10 +140,11 @@ final class RepricedApplicationsTest {
     runOnBoth("gas-pool", "arrival-gas", 900_000, "--to", B);
     runOnBoth("gas-pool", "arrival-gas");
     assertEquals(900_000, running.arrivalGas(chain(B).id).send().intValue());
-    runOnBoth("gas-pool", "arrival-gas", 120_000);
+    runOnBoth("gas-pool", "arrival-gas", 120_000, "--to", B);
     deployPool(A);
     assertEquals(AMOUNT, buy(A, running));
-    assertEquals(2, TestCli.execute("gas-pool", "arrival-gas", "119999"));
+    assertContains(TestCli.output("gas-pool", "arrival-gas", "119999"), "not between");
+    assertContains(TestCli.output("gas-pool", "arrival-gas", "120000"), "name it with --to");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.admin;
 
+import dev.mallard.app.cli.ArrivalGasOptions;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
@@ -16,29 +17,21 @@ import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code mallard token arrival-gas}: sets the gas that transfers get on their destination. */
 @Command(
     name = "arrival-gas",
     description = {
       "Give each transfer the gas that its destination needs, now and after a scheduled hard fork.",
-      "The source chain's administrator sets it, and senders pay for it."
+      "The source chain's administrator sets it, and senders pay for it. GAS is from 150000 to 600000."
     },
     footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenArrivalGasCommand extends BaseCommand {
-  @Parameters(
-      paramLabel = "GAS",
-      arity = "0..1",
-      description =
-          "From 150000 to 600000; needs --to. Give it if the destination's RPC does not show a coming"
-              + " fork, or to lower the value (default: what the destination needs, unless more is set).")
-  private @Nullable Long gas;
-
   @Option(
       names = "--from",
       paramLabel = "CHAIN",
@@ -46,13 +39,7 @@ final class TokenArrivalGasCommand extends BaseCommand {
       description = "The name or ID of the source chain (default: all).")
   private @Nullable Long from;
 
-  @Option(
-      names = "--to",
-      paramLabel = "CHAIN",
-      converter = ChainName.class,
-      description = "The name or ID of the destination chain (default: all).")
-  private @Nullable Long to;
-
+  @Mixin private ArrivalGasOptions gas = new ArrivalGasOptions();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private AdminChanges changes = new AdminChanges();
 
@@ -60,13 +47,8 @@ final class TokenArrivalGasCommand extends BaseCommand {
 
   @Override
   public Integer call() throws IOException {
-    require(
-        gas == null
-            || (gas >= Carrier.Kind.TOKEN_BRIDGE.gasMin()
-                && gas <= Carrier.Kind.TOKEN_BRIDGE.gasMax()),
-        ("GAS " + gas + " is not between ")
-            + (Carrier.Kind.TOKEN_BRIDGE.gasMin() + " and " + Carrier.Kind.TOKEN_BRIDGE.gasMax()));
-    require(gas == null || to != null, "GAS is for one destination: name it with --to");
+    Optional<ArrivalTarget> chosen = gas.chosen(Carrier.Kind.TOKEN_BRIDGE);
+    Long to = gas.to();
     require(from == null || !from.equals(to), "--from and --to name the same chain");
     List<ChainDescriptor> files = bridge.descriptors();
     TokenChoice choice = new TokenChoice(this);
@@ -80,7 +62,7 @@ final class TokenArrivalGasCommand extends BaseCommand {
       Planner source = openChains().open(file).as(key);
       for (ChainDescriptor destination : destinations) {
         if (source.deployment().tokenBridge().peer(destination.id()).isPresent()) {
-          calls.add(plan(source, openChains().open(destination)));
+          calls.add(plan(source, openChains().open(destination), chosen));
         }
       }
     }
@@ -91,25 +73,23 @@ final class TokenArrivalGasCommand extends BaseCommand {
     return changes.execute(calls, warnings, "The arrival gas is set.");
   }
 
-  private Change plan(Planner source, Deployment destination) throws IOException {
+  private Change plan(Planner source, Deployment destination, Optional<ArrivalTarget> chosen)
+      throws IOException {
     Comparison.requireNoError(Comparison.compareBindings(source.deployment(), destination));
     long needed = destination.inbox().gasNeedsAhead().arrivalGas(Carrier.Kind.TOKEN_BRIDGE);
     long present = source.deployment().tokenBridge().arrivalGas(destination.id());
     String transfers =
         "Transfers from " + source.deployment().label() + " to " + destination.label();
     changes.println(transfers + " get " + present + " gas, and need " + needed + ".");
-    if (gas != null && gas < needed) {
+    ArrivalTarget target = chosen.orElse(ArrivalTarget.atLeast(needed));
+    if (target.gas() < needed) {
       warnings.add(
           "with "
-              + gas
+              + target.gas()
               + " gas, some transfers to "
               + destination.label()
               + " fail and are refunded");
     }
-    return source
-        .tokenBridge()
-        .setArrivalGas(
-            destination.id(),
-            gas == null ? ArrivalTarget.atLeast(needed) : ArrivalTarget.exactly(gas));
+    return source.tokenBridge().setArrivalGas(destination.id(), target);
   }
 }

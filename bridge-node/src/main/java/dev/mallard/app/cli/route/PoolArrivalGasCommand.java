@@ -2,8 +2,8 @@ package dev.mallard.app.cli.route;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.app.cli.ArrivalGasOptions;
 import dev.mallard.app.cli.BaseCommand;
-import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.issuer.KnownChains;
@@ -12,45 +12,30 @@ import dev.mallard.bridge.evm.issuer.PurchaseGas;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code mallard gas-pool arrival-gas} command. */
 @Command(
     name = "arrival-gas",
     description = {
-      "Set the gas that a purchase gets on its destination, as the pools' sponsor. Buyers pay for it.",
-      "Without GAS, raise it to what the destination needs to pay a new account, now or after a scheduled fork."
+      "Give each purchase the gas that its destination needs, now and after a scheduled hard fork.",
+      "The pools' sponsor sets it, and buyers pay for it. GAS is from 120000 to 1000000."
     })
 final class PoolArrivalGasCommand extends BaseCommand {
-  @Parameters(arity = "0..1", paramLabel = "GAS", description = "From 120000 to 1000000.")
-  private @Nullable Long gas;
-
-  @Option(
-      names = "--to",
-      paramLabel = "CHAIN",
-      converter = ChainName.class,
-      description = "The destination's name or ID (default: that of every sale).")
-  private @Nullable Long to;
-
+  @Mixin private ArrivalGasOptions gas = new ArrivalGasOptions();
   @Mixin private PoolOptions pools = new PoolOptions();
 
   @Override
   public Integer call() throws IOException {
-    long min = Carrier.Kind.GAS_POOL.gasMin();
-    long max = Carrier.Kind.GAS_POOL.gasMax();
-    require(
-        gas == null || (gas >= min && gas <= max),
-        "GAS " + gas + " is not between " + min + " and " + max);
+    Optional<ArrivalTarget> chosen = gas.chosen(Carrier.Kind.GAS_POOL);
     List<PurchaseGas> sales = findSales();
     if (sales.isEmpty()) {
       throw new Refusal(
@@ -60,7 +45,7 @@ final class PoolArrivalGasCommand extends BaseCommand {
     boolean isAnyRefused = false;
     for (PurchaseGas sale : sales) {
       try {
-        plan(sale).ifPresent(plans::add);
+        plan(sale, chosen.orElse(ArrivalTarget.atLeast(sale.needed()))).ifPresent(plans::add);
       } catch (Refusal refusal) {
         err().println("mallard: " + refusal.getMessage());
         isAnyRefused = true;
@@ -72,6 +57,7 @@ final class PoolArrivalGasCommand extends BaseCommand {
 
   private List<PurchaseGas> findSales() throws IOException {
     KnownChains chains = pools.files().chains();
+    Long to = gas.to();
     Optional<RsmId> only = to == null ? Optional.empty() : Optional.of(pools.files().known(to));
     List<PurchaseGas> sales = new ArrayList<>();
     for (RsmId source : pools.chainsWithPools()) {
@@ -91,11 +77,11 @@ final class PoolArrivalGasCommand extends BaseCommand {
     return sales;
   }
 
-  private Optional<Plan> plan(PurchaseGas sale) throws IOException {
+  private Optional<Plan> plan(PurchaseGas sale, ArrivalTarget target) throws IOException {
     Wallet wallet = pools.wallet(sale.pool().id());
     String destination = chainLabel(sale.destination());
-    List<Step> steps = gas == null ? sale.raise(wallet) : sale.set(wallet, gas);
-    if (gas != null && gas < sale.needed()) {
+    List<Step> steps = sale.set(wallet, target);
+    if (target.gas() < sale.needed()) {
       warn(destination + " needs " + sale.needed() + " gas to pay a new account");
     }
     if (steps.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.mallard.app.cli.route;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.app.cli.ArrivalGasOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
@@ -31,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The {@code mallard route} command, with its subcommands that need only a few lines. */
 @Command(
@@ -249,38 +249,19 @@ public final class RouteCommand extends CommandGroup {
       name = "arrival-gas",
       description = {
         "Give each transfer the gas that its destination needs, now and after a scheduled hard fork.",
-        "The route's issuer sets it, and senders pay for it."
+        "The route's issuer sets it, and senders pay for it. GAS is from 200000 to 1000000."
       },
       mixinStandardHelpOptions = true)
-  int arrivalGas(
-      @Parameters(
-              paramLabel = "GAS",
-              arity = "0..1",
-              description =
-                  "From 200000 to 1000000; needs --to. Give it if the token needs more, if the"
-                      + " destination's RPC does not show a coming fork, or to lower the value"
-                      + " (default: what the destination needs, unless more is set).")
-          @Nullable Long gas,
-      @Option(
-              names = "--to",
-              paramLabel = "CHAIN",
-              converter = ChainName.class,
-              description = "The destination's name or ID (default: all).")
-          @Nullable Long to,
-      @Mixin RouteOptions route)
-      throws IOException {
-    Carrier.Kind bounds = Carrier.Kind.ROUTE;
-    require(
-        gas == null || (gas >= bounds.gasMin() && gas <= bounds.gasMax()),
-        "GAS " + gas + " is not between " + bounds.gasMin() + " and " + bounds.gasMax());
-    require(gas == null || to != null, "GAS is for one destination: name it with --to");
+  int arrivalGas(@Mixin ArrivalGasOptions gas, @Mixin RouteOptions route) throws IOException {
+    Optional<ArrivalTarget> chosen = gas.chosen(Carrier.Kind.ROUTE);
+    Long to = gas.to();
     route.requireLink("--to", to);
     return route.applyAsIssuer((end, wallet) -> {
       List<Step> steps = new ArrayList<>();
       for (RsmId remote : RouteOptions.remotes(end, to)) {
         RouteEnd peer = route.route().byChain().get(remote);
-        if (gas != null) {
-          steps.add(end.setArrivalGas(wallet, remote, ArrivalTarget.exactly(gas)));
+        if (chosen.isPresent()) {
+          steps.add(end.setArrivalGas(wallet, remote, chosen.get()));
         } else if (peer != null) {
           steps.add(end.setArrivalGas(wallet, remote, RouteEnd.neededOn(peer.chain())));
         } else {

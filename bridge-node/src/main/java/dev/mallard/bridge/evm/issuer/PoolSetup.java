@@ -6,6 +6,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.flow.connect.Comparison;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
@@ -303,7 +304,7 @@ public final class PoolSetup {
     List<Step> selling = new ArrayList<>(List.of(source.link(seller, destination)));
     PurchaseGas gas = PurchaseGas.read(source, destination.chain());
     if (!gas.isFixed()) {
-      selling.addAll(gas.raise(seller));
+      selling.addAll(gas.set(seller, ArrivalTarget.atLeast(gas.needed())));
     }
     if (offer.isEmpty()) {
       // If the opposite sale exists, the source's caps bound its payouts, and must not rise.

@@ -7,10 +7,13 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * The gas that a pool gives a purchase, and the gas that the destination needs to pay a new
@@ -37,23 +40,18 @@ public record PurchaseGas(
   }
 
   /**
-   * Returns the step that sets the gas, or no step if the pool has that setting.
+   * Returns the step that sets the gas, or no step if the pool meets the target.
    *
    * @throws Refusal if the pool's gas is fixed at another value
    */
-  public List<Step> set(Wallet wallet, long gas) throws Refusal {
-    if (gas == given) {
+  public List<Step> set(Wallet wallet, ArrivalTarget target) throws Refusal {
+    if (target.isMetBy(given)) {
       return List.of();
     }
     if (isFixed) {
       throw new Refusal(isShort() ? describeShortfall() : describeReplacement());
     }
-    return List.of(pool.setArrivalGas(wallet, destination, gas));
-  }
-
-  /** Like {@link #set}, for the needed gas. It never lowers the setting. */
-  public List<Step> raise(Wallet wallet) throws Refusal {
-    return set(wallet, Math.max(given, needed));
+    return List.of(pool.setArrivalGas(wallet, destination, target.gas()));
   }
 
   /** Says that the gas is too low, and how the sponsor fixes that. */
@@ -63,7 +61,9 @@ public record PurchaseGas(
         + " to pay a new account, now or after a scheduled fork: "
         + (isFixed
             ? describeReplacement()
-            : "the sponsor runs `mallard gas-pool arrival-gas --to " + destination + "`");
+            : new Carrier(
+                    Carrier.Kind.GAS_POOL, new StreamId(pool.id(), destination), pool.address())
+                .remedy(OptionalLong.empty()));
   }
 
   private String describeReplacement() {
