@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ArrivalSimulation;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation;
 import dev.mallard.bridge.evm.transfer.GasShortage;
 import dev.mallard.bridge.evm.transfer.TokenSender;
 import dev.mallard.bridge.family.Access;

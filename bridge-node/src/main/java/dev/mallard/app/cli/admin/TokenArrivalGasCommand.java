@@ -1,6 +1,5 @@
 package dev.mallard.app.cli.admin;
 
-import dev.mallard.app.cli.ArrivalGasOptions;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;

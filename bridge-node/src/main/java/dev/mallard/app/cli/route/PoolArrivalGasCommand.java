@@ -2,9 +2,9 @@ package dev.mallard.app.cli.route;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.app.cli.ArrivalGasOptions;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.admin.ArrivalGasOptions;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.issuer.KnownChains;
 import dev.mallard.bridge.evm.issuer.PoolEnd;

@@ -2,10 +2,10 @@ package dev.mallard.app.cli.route;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.app.cli.ArrivalGasOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.admin.ArrivalGasOptions;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.issuer.KnownChains;
 import dev.mallard.bridge.evm.issuer.LinkedRoute;

@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.chainfile.NativeToken;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.family.MismatchException;
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.ExpiringCache;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.chain.TimedWait;
@@ -84,8 +85,7 @@ public final class ChainClient implements AutoCloseable {
   private ChainClient(long chainId, EvmNode node, boolean isBatched) {
     this.chainId = chainId;
     this.node = node;
-    Duration ttl = Duration.ofSeconds(isBatched ? 5 : 0);
-    this.costs = new ExpiringCache<>(ttl, 1, System::nanoTime);
+    this.costs = new ExpiringCache<>(Duration.ofSeconds(isBatched ? 5 : 0), 1, System::nanoTime);
     this.currency = NativeToken.currency(chainId);
     this.blocks = isBatched ? node.readerForMany() : node.reader();
     this.web3j = blocks.web3j();

@@ -2,9 +2,9 @@ package dev.mallard.bridge.evm.route;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
-import dev.mallard.bridge.evm.client.ExpiringCache;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;
 import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.model.ExpiringCache;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import java.io.IOException;
 import java.time.Duration;

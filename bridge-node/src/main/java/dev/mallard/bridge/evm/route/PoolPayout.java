@@ -1,10 +1,10 @@
 package dev.mallard.bridge.evm.route;
 
-import dev.mallard.bridge.evm.client.ArrivalSimulation;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.LacksGas;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.Refused;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.transfer.GasShortage;
 import dev.mallard.bridge.family.GasPoolPort;
 import dev.mallard.bridge.family.model.Refusal;

@@ -3,11 +3,11 @@ package dev.mallard.bridge.evm.route;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ArrivalSimulation;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.LacksGas;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.Refused;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.transfer.EvmOutbound;
 import dev.mallard.bridge.evm.transfer.EvmRecipient;
 import dev.mallard.bridge.evm.transfer.EvmTransferTerms;

@@ -1,9 +1,9 @@
 package dev.mallard.bridge.evm.route;
 
-import dev.mallard.bridge.evm.client.ArrivalSimulation;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.RefusedException;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.Refused;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteMode;

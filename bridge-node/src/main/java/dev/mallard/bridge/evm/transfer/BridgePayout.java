@@ -1,13 +1,12 @@
 package dev.mallard.bridge.evm.transfer;
 
-import static dev.mallard.bridge.evm.client.ArrivalSimulation.NEW_ACCOUNT;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.transfer.ArrivalSimulation.NEW_ACCOUNT;
 
-import dev.mallard.bridge.evm.client.ArrivalSimulation;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.LacksGas;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.Refused;
-import dev.mallard.bridge.evm.client.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.LacksGas;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.Refused;
+import dev.mallard.bridge.evm.transfer.ArrivalSimulation.Succeeds;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;

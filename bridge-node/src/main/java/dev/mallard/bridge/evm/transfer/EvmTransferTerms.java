@@ -1,9 +1,9 @@
 package dev.mallard.bridge.evm.transfer;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.client.ExpiringCache;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.InboxPort;
+import dev.mallard.bridge.family.model.ExpiringCache;
 import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.token.TokenId;

@@ -1,4 +1,4 @@
-package dev.mallard.bridge.evm.client;
+package dev.mallard.bridge.family.model;
 
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import java.io.IOException;

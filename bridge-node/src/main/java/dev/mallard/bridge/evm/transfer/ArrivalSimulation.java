@@ -1,5 +1,8 @@
-package dev.mallard.bridge.evm.client;
+package dev.mallard.bridge.evm.transfer;
 
+import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Reverts;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

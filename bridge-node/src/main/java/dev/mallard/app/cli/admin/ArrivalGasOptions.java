@@ -1,5 +1,7 @@
-package dev.mallard.app.cli;
+package dev.mallard.app.cli.admin;
 
+import dev.mallard.app.cli.ChainName;
+import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import java.util.Optional;
