@@ -58,9 +58,9 @@ public final class EthChain extends ContractChain {
    */
   @Override
   public void launch() throws IOException {
-    GethHome geth = GethHome.create(programs.geth(), home(), id());
+    GethHome geth = GethHome.create(programs.geth(), home(), id(), GethHome.AT_GENESIS);
     Running process =
-        start(name("geth"), geth.command(GethHome.AFTER_GENESIS, "eth,net,web3"), home());
+        start(name("geth"), geth.command(GethHome.AT_GENESIS, "eth,net,web3"), home());
     nodes.add(
         new ChainNode(
             geth.rpcUrl().toString(), "ws://" + LOOPBACK + geth.rpcPort(), List.of(), process));

@@ -4,6 +4,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.OptionalLong;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -36,13 +37,16 @@ final class EthGenesis {
    * funded.
    *
    * @param development the genesis of {@code geth --dev}, which has the forks' system contracts
+   * @param amsterdam the time of the Amsterdam fork in seconds, or empty if it is not scheduled
    */
-  static String osaka(RsmId id, String development) {
+  static String forGeth(RsmId id, String development, OptionalLong amsterdam) {
     JsonNode template = JsonMapper.shared().readTree(development);
     ObjectNode genesis = shanghai(id).put("difficulty", "0").put("gasLimit", "" + BLOCK_GAS);
     genesis.withObject("/alloc").setAll(template.withObject("/alloc"));
     ObjectNode config = genesis.withObject("/config").put("terminalTotalDifficulty", 0);
     List.of("cancun", "prague", "osaka").forEach(fork -> config.put(fork + "Time", 0));
+    amsterdam.ifPresent(time -> config.put("amsterdamTime", time));
+    config.put("eip170Block", 0);
     config.set("blobSchedule", template.at("/config/blobSchedule"));
     return genesis.toPrettyString();
   }

@@ -14,17 +14,22 @@ import java.util.stream.Stream;
 
 /** The data folder and ports of a geth without peers, which a consensus client drives. */
 record GethHome(Path program, Path folder, int rpcPort, int enginePort) {
-  /** A fork time from which every block but the genesis block has the new rules. */
-  static final OptionalLong AFTER_GENESIS = OptionalLong.of(1);
+  /**
+   * The fork time of a chain that starts under Amsterdam. It includes the genesis block, on which
+   * geth estimates gas whenever a reorg has removed the first block.
+   */
+  static final OptionalLong AT_GENESIS = OptionalLong.of(0);
 
   /** Creates the folder with a genesis block, and picks free ports. */
-  static GethHome create(Path program, Path folder, RsmId id) throws IOException {
+  static GethHome create(Path program, Path folder, RsmId id, OptionalLong amsterdam)
+      throws IOException {
     Files.createDirectories(folder);
     String development =
         CommandResult.run(List.of(program.toString(), "--verbosity=0", "--dev", "dumpgenesis"))
             .orThrow();
     Path genesis =
-        Files.writeString(folder.resolve("genesis.json"), EthGenesis.osaka(id, development));
+        Files.writeString(
+            folder.resolve("genesis.json"), EthGenesis.forGeth(id, development, amsterdam));
     // Only a configuration file, not a flag, can stop geth from listening for peers.
     Files.writeString(folder.resolve("geth.toml"), "[Node.P2P]\nListenAddr = \"\"\n");
     CommandResult.runOrThrow(

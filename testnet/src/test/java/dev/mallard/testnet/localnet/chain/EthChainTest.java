@@ -23,12 +23,14 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class EthChainTest {
   @Test
-  void genesisFundsTheUserAccountAndKeepsTheSystemContracts() {
+  void genesisHasAmsterdamItsSystemContractsAndTheUsersFunds() {
     String development =
         "{\"config\":{\"blobSchedule\":{}},\"alloc\":{\"0f\":{\"code\":\"0x00\"}}}";
     JsonNode genesis =
-        JsonMapper.shared().readTree(EthGenesis.osaka(ChainFamily.ETH.id(1), development));
+        JsonMapper.shared()
+            .readTree(EthGenesis.forGeth(ChainFamily.ETH.id(1), development, GethHome.AT_GENESIS));
     assertEquals("0x00", genesis.at("/alloc/0f/code").asString());
+    assertEquals(0, genesis.at("/config/amsterdamTime").asLong(-1));
     assertEquals(81_002, genesis.at("/config/chainId").asLong());
     assertTrue(genesis.path("alloc").has(Wallet.testCredentials(NetworkPlan.USER).getAddress()));
   }

@@ -60,17 +60,14 @@ public final class Geth implements AutoCloseable {
   /** Starts geth in a new subfolder, after building it if it is not cached. */
   public static Geth start(Path folder, long id, Fork fork) throws IOException {
     Path program = EthPrograms.ensureGethBuilt(BftChainTest::printProgress, _ -> {});
-    GethHome home = GethHome.create(program, folder.resolve("geth-" + id), new RsmId(id));
-    long now = Instant.now().getEpochSecond();
-    Geth geth =
-        new Geth(
-            id,
-            home,
-            switch (fork) {
-              case UNSCHEDULED -> OptionalLong.empty();
-              case SCHEDULED -> OptionalLong.of(now + FORK_NOTICE.toSeconds());
-              case ACTIVE -> GethHome.AFTER_GENESIS;
-            });
+    OptionalLong forkTime =
+        switch (fork) {
+          case UNSCHEDULED -> OptionalLong.empty();
+          case SCHEDULED -> OptionalLong.of(Instant.now().plus(FORK_NOTICE).getEpochSecond());
+          case ACTIVE -> GethHome.AT_GENESIS;
+        };
+    GethHome home = GethHome.create(program, folder.resolve("geth-" + id), new RsmId(id), forkTime);
+    Geth geth = new Geth(id, home, forkTime);
     try {
       geth.mine();
     } catch (IOException failure) {
