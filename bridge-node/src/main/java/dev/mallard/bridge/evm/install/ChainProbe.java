@@ -73,13 +73,14 @@ public final class ChainProbe {
             validators.advise(RegistryRules.UNBONDING_MIN),
             validators.kind(),
             validators.failure().map(_ -> validators.describe())),
-        Stream.concat(report.warnings().stream(), deploymentWarning(report, costs).stream())
-            .toList(),
-        ChainPreflight.problems(report));
+        report.warnings(),
+        Stream.concat(
+                ChainPreflight.problems(report).stream(), deploymentProblem(report, costs).stream())
+            .toList());
   }
 
-  /** This is no problem for a bridge that was deployed before the chain raised its costs. */
-  private static Optional<String> deploymentWarning(ProbeReport report, StateGas costs) {
+  /** {@link ChainPreflight} omits this, because it also checks chains that have the contracts. */
+  private static Optional<String> deploymentProblem(ProbeReport report, StateGas costs) {
     long needed = GasEstimates.creationGas(TokenBridge.BINARY, costs);
     long allowed = report.profile().transactionGasMax();
     return costs.isRepriced() && needed > allowed
