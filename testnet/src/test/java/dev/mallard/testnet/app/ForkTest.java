@@ -207,12 +207,16 @@ final class ForkTest {
       source.setRules(List.of(DialectRules.http(_ -> true, 503, "down")));
       expect("unchecked mint", GETH, wrapped, send(ANVIL, NATIVE, 1, ZERO).recipient(), 1);
       bridge.await("the pause", () -> callView(geth.bridge().isPaused(BigInteger.valueOf(ANVIL))));
+      bridge.await(
+          "the route's pause",
+          () -> route(GETH).link(bridge.chain(ANVIL).id()).orElseThrow().isPaused());
     }
     long waiting = waitingPayouts();
     expect("paused mint", GETH, wrapped, send(ANVIL, NATIVE, 1, ZERO).recipient(), 1);
     bridge.awaitIdle();
     assertEquals(waiting + 1, waitingPayouts());
     bridge.asAdmin("resume");
+    bridge.asAdmin("route resume");
   }
 
   private ChainNetwork.Node join(long chain) throws IOException {
