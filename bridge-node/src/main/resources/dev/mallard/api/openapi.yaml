@@ -267,13 +267,9 @@ paths:
           in: query
           description: The gas limit for the call to a transfer's recipient; 0 for no call.
           schema: { type: integer, minimum: 0, maximum: 1850000, default: 0 }
-        - name: data
-          in: query
-          description: The data that is passed to a transfer's recipient. With it and `account`, the quote simulates the call. The request line may have 2,048 bytes.
-          schema: { type: string, pattern: "^0x([0-9a-fA-F]{2})*$" }
         - name: dataBytes
           in: query
-          description: The length of that data, in place of `data`. Unless it is 0, the quote simulates the payout without the call.
+          description: The length of the data that is passed to a transfer's recipient, in place of `data`. Unless it is 0, the quote simulates the payout without the call.
           schema: { type: integer, minimum: 0, maximum: 8192, default: 0 }
         - name: gas
           in: query
@@ -291,6 +287,10 @@ paths:
           in: query
           description: A token route's address on the source chain, from `/v1/deployment`. `token` must be its token there. Without it, the TokenBridge is quoted.
           schema: { $ref: "#/components/schemas/Address" }
+        - name: data
+          in: query
+          description: The data that is passed to a transfer's recipient. With it and `account`, the quote simulates the call. The request line may have 2,048 bytes.
+          schema: { type: string, pattern: "^0x([0-9a-fA-F]{2})*$" }
       responses:
         "200":
           description: The price, and warnings.

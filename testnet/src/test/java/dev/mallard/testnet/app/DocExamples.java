@@ -194,6 +194,7 @@ final class DocExamples {
                 100_000L,
                 null,
                 5L,
+                null,
                 null)
             .getFee();
     assertTrue(fee.matches("[1-9][0-9]*"), fee);
