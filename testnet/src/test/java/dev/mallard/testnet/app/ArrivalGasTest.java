@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -330,7 +331,7 @@ final class ArrivalGasTest {
 
   /** Deploys a contract with the given runtime code, and returns its address. */
   private static String deploy(SetupChain chain, String code) throws IOException {
-    String creation = "0x60%02x8060095f395ff3".formatted(code.length() / 2) + code;
+    String creation = String.format(Locale.ROOT, "0x60%02x8060095f395ff3", code.length() / 2) + code;
     return chain.client.transact(chain.admin(), "", ZERO, creation).getContractAddress();
   }
 
@@ -345,6 +346,6 @@ final class ArrivalGasTest {
   }
 
   private String newAccount() {
-    return "0x" + "ac".repeat(19) + "%02x".formatted(++accounts);
+    return "0x" + "ac".repeat(19) + String.format(Locale.ROOT, "%02x", ++accounts);
   }
 }

@@ -211,7 +211,7 @@ final class ForkTest {
           "the route's pause",
           () -> route(GETH).link(bridge.chain(ANVIL).id()).orElseThrow().isPaused());
     }
-    long waiting = waitingPayouts();
+    int waiting = waitingPayouts();
     expect("paused mint", GETH, wrapped, send(ANVIL, NATIVE, 1, ZERO).recipient(), 1);
     bridge.awaitIdle();
     assertEquals(waiting + 1, waitingPayouts());
@@ -331,7 +331,7 @@ final class ForkTest {
   }
 
   /** Counts the payouts and refunds that wait in geth's TokenBridge. */
-  private long waitingPayouts() throws IOException {
+  private int waitingPayouts() throws IOException {
     DeployedChain geth = bridge.chain(GETH);
     return geth.events(geth.bridge(), TokenBridge.TRANSFERDELAYED_EVENT).all().size()
         - geth.events(geth.bridge(), TokenBridge.DELAYEDRELEASED_EVENT).all().size();
