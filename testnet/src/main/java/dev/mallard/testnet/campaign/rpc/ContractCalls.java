@@ -56,6 +56,9 @@ final class ContractCalls {
   private ContractCalls() {}
 
   static String call(EndpointView view, JsonNode params) throws RpcError {
+    if (!params.get(0).has("to")) {
+      throw new RpcError("contract creation is not supported");
+    }
     String data = params.get(0).get("data").stringValue();
     ModelState state = view.state(params.get(1));
     ModelState.Inbox inbox = state.inbox();
