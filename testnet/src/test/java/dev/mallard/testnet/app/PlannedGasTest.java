@@ -232,8 +232,7 @@ final class PlannedGasTest {
       String limit = "--profile=transaction-gas-max=" + gasMax;
       assertContains(TestCli.runFailing(small.deployCommand(limit)), "allows " + gasMax);
       assertEquals(BigInteger.ZERO, small.admin().nonce());
-      assertContains(
-          TestCli.runFailing("probe --rpc " + geth.url() + " " + limit), "allows " + gasMax);
+      assertContains(TestCli.runFailing("probe", "--rpc=" + geth.url(), limit), "allows " + gasMax);
     }
     try (DialectProxy capped = new DialectProxy(geth.url());
         SetupChain behind = new SetupChain(newFolder(), GETH, 4, URI.create(capped.url()))) {
