@@ -331,7 +331,8 @@ final class ArrivalGasTest {
 
   /** Deploys a contract with the given runtime code, and returns its address. */
   private static String deploy(SetupChain chain, String code) throws IOException {
-    String creation = String.format(Locale.ROOT, "0x60%02x8060095f395ff3", code.length() / 2) + code;
+    String creation =
+        String.format(Locale.ROOT, "0x60%02x8060095f395ff3", code.length() / 2) + code;
     return chain.client.transact(chain.admin(), "", ZERO, creation).getContractAddress();
   }
 
