@@ -4,6 +4,7 @@ import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.TestCli.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.CouncilClient;
@@ -200,8 +201,11 @@ final class ArrivalGasTest {
   @Test
   @Order(4)
   void aCouncilAndAnIssuerRaiseTheGasBeforeTheFork() throws Exception {
+    assertContains(TestCli.output(running.line("route status")), "mallard route arrival-gas");
+    assertContains(running.run("route arrival-gas 210000 --to 82"), "727520");
     running.run("route arrival-gas");
     assertEquals(List.of(727_520, 200_000), running.routeGas());
+    assertFalse(TestCli.output(running.line("route status")).contains("mallard route arrival-gas"));
 
     SetupChain a = running.a;
     CouncilClient.handOver(a.chainEnd()).remaining().execute();

@@ -141,7 +141,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
 
     String inFlight = asUser(0, IN + one);
     asset.freeze(user.address(), true);
-    follow(1, inFlight, "refunded automatically", "the recipient is frozen");
+    follow(1, inFlight, "will be refunded", "the recipient is frozen");
     refused(IN + one, "recipient-frozen");
     refused(OUT + one, "sender-frozen");
     asset.freeze(user.address(), false);

@@ -205,11 +205,11 @@ final class ArrivalWait {
       case FAILED, EXPIRED, REFUND_PENDING, REFUND_NEEDS_RETRY, REFUND_DELAYED, REFUNDED -> {
         out.println("  " + arrival.outcome().name().toLowerCase(Locale.ROOT));
         out.println(
-            (isRouted ? "  the recipient was not paid" : "  it will be refunded automatically")
+            (isRouted ? "  the recipient was not paid" : "  it will be refunded")
                 + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
         // The Inbox gives a refund a fixed amount of gas, and keeps one that needs more.
         out.println(
-            (isRouted ? "To get a refund" : "If the refund fails or is delayed")
+            (isRouted ? "To get a refund" : "If the refund does not come")
                 + ":  mallard claim "
                 + id);
         yield State.FAILED;

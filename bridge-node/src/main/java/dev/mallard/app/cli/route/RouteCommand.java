@@ -261,6 +261,10 @@ public final class RouteCommand extends CommandGroup {
       for (RsmId remote : RouteOptions.remotes(end, to)) {
         RouteEnd peer = route.route().byChain().get(remote);
         if (chosen.isPresent()) {
+          long needed = peer == null ? 0 : RouteEnd.neededOn(peer.chain()).gas();
+          if (chosen.get().gas() < needed) {
+            warn(chainLabel(remote) + " needs " + needed + " gas, so some transfers will fail");
+          }
           steps.add(end.setArrivalGas(wallet, remote, chosen.get()));
         } else if (peer != null) {
           steps.add(end.setArrivalGas(wallet, remote, RouteEnd.neededOn(peer.chain())));

@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.issuer;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.message.Lookup;
@@ -10,6 +11,7 @@ import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -227,6 +230,23 @@ public record RouteReport(
     }
   }
 
+  /** Too little gas is a problem once transfers fail, and a warning before a scheduled fork. */
+  private static void checkArrivalGas(
+      RouteEnd end, RouteEnd peer, List<String> problems, List<String> warnings)
+      throws IOException {
+    long given = Objects.requireNonNull(end.links().get(peer.id())).arrivalGas();
+    long needed = RouteEnd.neededOn(peer.chain()).gas();
+    if (given < needed) {
+      long neededNow =
+          MessageGas.needs(peer.chain().chain().stateGas()).arrivalGas(Carrier.Kind.ROUTE);
+      (given < neededNow ? problems : warnings)
+          .add(
+              ("transfers from " + chainLabel(end.id()) + " to " + chainLabel(peer.id()))
+                  + (" get " + given + " gas, and need " + needed)
+                  + ": the issuer must run `mallard route arrival-gas`");
+    }
+  }
+
   private static void checkPeers(
       KnownChains chains,
       LinkedRoute route,
@@ -240,6 +260,7 @@ public record RouteReport(
     for (RouteEnd peer : route.ends()) {
       if (end.names(peer) && chains.verifyConnection(end.id(), peer.id())) {
         chains.forgerySign(end.id(), peer.id(), warnings::add).ifPresent(problems::add);
+        checkArrivalGas(end, peer, problems, warnings);
       }
       if (peer.id().value() <= end.id().value()) {
         continue;
