@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.evm.code.Compilation;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,12 +37,24 @@ final class SourcesCompileTest {
 
   @TempDir private Path temp = Path.of("");
 
-  static List<Compilation> builds() {
-    return Compilation.ALL;
+  static List<Compilation> recentBuilds() {
+    List<String> recent = List.of(Compilation.CURRENT_RELEASE, ReleasedProgram.NEWEST.version());
+    return Compilation.ALL.stream().filter(build -> recent.contains(build.release())).toList();
+  }
+
+  static List<Compilation> olderBuilds() {
+    return Compilation.ALL.stream().filter(build -> !recentBuilds().contains(build)).toList();
   }
 
   @ParameterizedTest
-  @MethodSource("builds")
+  @MethodSource("olderBuilds")
+  @Tag("old-release")
+  void theSourcesOfOlderReleasesGiveTheDeployedCode(Compilation build) throws Exception {
+    theSourcesGiveTheDeployedCode(build);
+  }
+
+  @ParameterizedTest
+  @MethodSource("recentBuilds")
   void theSourcesGiveTheDeployedCode(Compilation build) throws Exception {
     try (SetupChain chain = new SetupChain(temp, 31_521, 0)) {
       FullDeployment deployment = new FullDeployment(chain, build, "SonicStake");

@@ -55,7 +55,7 @@ public enum ReleasedProgram {
   }
 
   /** Returns the version that the release's nodes report in their status. */
-  String version() {
+  public String version() {
     return version;
   }
 
