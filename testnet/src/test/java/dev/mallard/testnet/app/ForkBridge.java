@@ -133,6 +133,13 @@ final class ForkBridge implements AutoCloseable {
         });
   }
 
+  /** Waits until the other chain has accepted all that a chain has sent. */
+  void awaitDeliveriesFrom(long source) {
+    await(
+        "the deliveries from " + source,
+        () -> otherThan(source).acceptedFrom(chain(source)) == sent(source));
+  }
+
   void await(String description, Callable<Boolean> condition) {
     waitForProcess(
         () ->

@@ -126,6 +126,8 @@ final class ForkTest {
     bridge.network.advanceTime(Duration.ofHours(1));
     startNodes();
     bridge.await("the alert", this::hasArrivalGasAlert);
+    // The refunds must precede the next mint, which would make them cheaper.
+    bridge.awaitDeliveriesFrom(GETH);
   }
 
   private void raiseTheArrivalGas() {
