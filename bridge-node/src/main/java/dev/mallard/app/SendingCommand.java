@@ -41,6 +41,7 @@ public final class SendingCommand {
           "--valid-rounds",
           "--discard",
           "--yes",
+          "--accept",
           "--dry-run",
           "--json",
           "--wait",

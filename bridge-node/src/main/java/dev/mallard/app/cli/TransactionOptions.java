@@ -154,7 +154,7 @@ public final class TransactionOptions extends CommandSupport {
     }
   }
 
-  /** The option of a command that pays again when it is repeated. */
+  /** The option of a command that pays again when it is repeated after its success. */
   public static final class Payment {
     public static final String KEY = "--idempotency-key";
 
@@ -162,7 +162,7 @@ public final class TransactionOptions extends CommandSupport {
         names = KEY,
         paramLabel = "TEXT",
         description =
-            "Pay only once for this key, such as an order number: a repeat on this machine finishes or reports the first payment.")
+            "Pay only once for this key, such as an order number: a repeat on this machine finishes or reports the first payment. A new key makes a new payment, even while an equal one is unfinished.")
     private @Nullable String key;
 
     public Optional<String> key() {
@@ -319,7 +319,7 @@ public final class TransactionOptions extends CommandSupport {
     if (dryRun) {
       return Result.ONLY_SHOWN;
     }
-    if (!confirms(runner.mayPayAgain() ? "Pay again?" : "Continue?")) {
+    if (!confirms("Continue?")) {
       out.println("Cancelled: this plan was not sent.");
       return Result.REFUSED;
     }
@@ -340,8 +340,7 @@ public final class TransactionOptions extends CommandSupport {
     }
     return terminal
         .ask(question + " [y/N] ")
-        .orElseThrow(
-            () -> new NoTerminalException(Runner.current().filter(Runner::mayPayAgain).isPresent()))
+        .orElseThrow(NoTerminalException::new)
         .strip()
         .toLowerCase(Locale.ROOT)
         .startsWith("y");
@@ -388,12 +387,8 @@ public final class TransactionOptions extends CommandSupport {
   public static final class NoTerminalException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    NoTerminalException(boolean mayPayAgain) {
-      super(
-          "there is no terminal to confirm on: "
-              + (mayPayAgain
-                  ? "follow the warning above, because adding only --yes pays again"
-                  : "add --yes"));
+    NoTerminalException() {
+      super("there is no terminal to confirm on: add --yes");
     }
   }
 }

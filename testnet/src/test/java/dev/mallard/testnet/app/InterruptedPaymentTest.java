@@ -4,6 +4,7 @@ import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.address;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,6 +36,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
 
 /** Tests what a repeat does with the record of a payment on an EVM chain. */
 @Tag("system")
@@ -80,37 +85,56 @@ final class InterruptedPaymentTest {
     }
   }
 
-  @Test
-  void aRepeatWithoutAKeyAsksOrWarnsOnce() throws Exception {
-    kill(pay, Point.WHILE_PENDING);
-    assertContains(
-        run(pay.replace(" --yes", "")).expect(1).err(),
-        "is pending",
-        "no terminal",
-        "--yes pays again");
-    assertPaid(0);
-    assertContains(
-        run(pay.replace("--amount 1", "--amount 1.0")).expect(0).err(), "would pay again");
-    assertPaid(2);
-    assertEquals("", run(pay).expect(0).err());
-  }
-
-  @Test
-  void aRepeatThatPaysOffersNoKeyThatWouldPayOnceMore() throws Exception {
-    kill(pay, Point.BEFORE_SENDING);
-    assertContains(run(pay.replace(" --yes", "")).expect(1).err(), "--idempotency-key run-");
-
-    String warnings = run(pay).expect(0).err();
-
+  @ParameterizedTest
+  @EnumSource(names = {"BEFORE_SENDING", "WHILE_PENDING", "AFTER_INCLUSION"})
+  void aRepeatWithoutAKeyFinishesThePayment(Point point) throws Exception {
+    kill(pay, point);
+    run(pay + " --dry-run").expect(0);
+    run(pay).expect(0);
     assertPaid(1);
-    assertFalse(warnings.contains("--idempotency-key"), warnings);
+
+    run(pay).expect(0);
+    assertPaid(2);
   }
 
   @Test
-  void aDryRunSendsNothingAndNamesAKeyThatFinishesThePayment() throws Exception {
+  void aRepeatAfterATimeoutWaitsForTheFirstTransfer() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+      String transfer = "transfer --amount 1 " + String.join(" ", bridge.files("--chain")) + payer;
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertContains(run(transfer + " --wait --timeout 1 --json").expect(1).out(), "71-72-1");
+      }
+      assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
+
+      assertContains(run(transfer + KEY + " --json").expect(0).out(), "71-72-2");
+      assertContains(run(transfer + " --json").expect(0).out(), "71-72-1");
+    }
+  }
+
+  @Test
+  void anEqualPaymentThatMayNotBeARepeatIsRefused() throws Exception {
+    kill(pay + KEY, Point.AFTER_INCLUSION);
+    run(pay).expect(1);
+    run(pay + KEY).expect(0);
+    assertPaid(1);
+
+    kill(pay, Point.AFTER_INCLUSION);
+    run(pay.replace("--amount 1", "--amount 1.0")).expect(1);
+    assertPaid(2);
+  }
+
+  @Test
+  void aLateRepeatIsRefusedAndNamesTheKeyThatFinishesThePayment() throws Exception {
     kill(pay, Point.BEFORE_SENDING);
-    String key = find("( --idempotency-key \\S+)", run(pay + " --dry-run").expect(0).err());
-    run(pay + key + " --dry-run").expect(0);
+    String body =
+        Files.readAllLines(record())
+                .getLast()
+                .replaceFirst("\"startedMillis\":\\d+", "\"startedMillis\":1")
+            + "\n";
+    String checksum = Numeric.toHexStringNoPrefix(Hash.sha256(body.getBytes(UTF_8)));
+    Files.writeString(record(), "mallard-transactions 1 " + checksum + "\n" + body);
+
+    String key = find("( --idempotency-key run-\\w+)", run(pay).expect(1).err());
     assertPaid(0);
     run(pay + key).expect(0);
     run(pay + key).expect(0);
@@ -158,18 +182,17 @@ final class InterruptedPaymentTest {
             text.replaceFirst(" 1 ", " 2 "))) {
       Files.writeString(record(), damaged);
       assertContains(run(pay + KEY).expect(1).err(), record().toString());
-      assertContains(run(pay + " --dry-run").expect(0).err(), record().toString());
+      assertContains(run(pay).expect(1).err(), record().toString());
     }
     assertPaid(1);
   }
 
   @Test
-  void withoutAWritableFolderOnlyAKeyRefuses() throws Exception {
+  void aPaymentThatCannotBeRecordedIsNotSent() throws Exception {
     Files.writeString(folder.resolve("state"), "not a folder");
     run(pay + KEY).expect(1);
+    assertContains(run(pay).expect(1).err(), "MALLARD_STATE_DIR", "state is not a folder");
     assertPaid(0);
-    assertContains(run(pay).expect(0).err(), "MALLARD_STATE_DIR", "state is not a folder");
-    assertPaid(1);
   }
 
   @Test
@@ -274,11 +297,12 @@ final class InterruptedPaymentTest {
       assertEquals(
           "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(record())));
       assertContains(run(pay + KEY).expect(1).err(), "another command is using");
+      run(pay).expect(1);
     } finally {
       process.destroy();
       process.waitFor();
     }
-    assertContains(Files.readString(log), "Interrupted: transaction 0x", KEY);
+    assertContains(Files.readString(log), "Interrupted: transaction 0x");
     chains.a.rpc.order("anvil_mine", 1);
     run(pay + KEY).expect(0);
     assertPaid(1);

@@ -197,7 +197,7 @@ final class MultisignatureTest extends OneChain {
     cli.run(payment(payer.toString())).expect(ExitCode.EXPORTED);
     String send = "key send " + multisig.members.getFirst() + " --amount 1" + rpc;
     expect(1, send + key + " --idempotency-key a", "other arguments");
-    expect(0, send + key + " --dry-run", "would pay again");
+    expect(1, send + key, "--idempotency-key a");
 
     for (String topUp : List.of("--fund 21", "--bond 11")) {
       String join = "validator join --config ./b/node.toml " + topUp;

@@ -65,7 +65,6 @@ final class SafeExportTest extends OneChain {
     JsonNode report = JsonMapper.shared().readTree(cli.run(keyed + "a --json").expect(75).out());
     assertEquals(content, Files.readString(Path.of(report.get("exported").asString())));
     assertFalse(report.get("isNew").asBoolean());
-    expect(75, keyed + "b", "would pay again");
     Path second = ExportLoop.file(cli.run(keyed + "b"));
 
     safe.execute(first);

@@ -14,6 +14,7 @@ import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TimedWait;
+import dev.mallard.bridge.flow.send.Runner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -86,6 +87,8 @@ final class ArrivalWait {
    * @param chains the source and the destination, in that order
    */
   Result await(List<ChainDescriptor> chains, MessageId id, boolean isRouted) {
+    // A refunded purchase of gas says nothing about the transfer that follows it.
+    Runner.setRefunded(false);
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
     boolean canLogsLag = Families.of(chains.getLast()).traits().capabilities().canLogsLag();
     String status;
@@ -150,6 +153,7 @@ final class ArrivalWait {
     }
     State state = printStatus(arrival, payout, destination, id, isRouted);
     TransferReport.printLink(destination, transaction, out);
+    Runner.setRefunded(state == State.FAILED || state == State.CANCELLED);
     return new Result(state, transaction);
   }
 

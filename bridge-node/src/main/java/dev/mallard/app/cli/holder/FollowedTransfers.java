@@ -40,7 +40,7 @@ record FollowedTransfers(
     }
   }
 
-  /** Returns the transfer that an earlier run with the command's idempotency key has sent. */
+  /** Returns the transfer that an earlier run of this payment has sent. */
   static Optional<FollowedTransfers> ofEarlierRun(
       Chains chains, ChainDescriptor source, Plan.Payer payer) throws IOException {
     Optional<TransactionRecord> sent = Runner.executed(payer, Runner.TRANSFER);

@@ -27,9 +27,7 @@ record GasOrder(Optional<BigInteger> amount) {
   /** The stored label of the purchase's step. */
   private static final String LABEL = "gas";
 
-  /**
-   * Returns the messages that an earlier run with the same idempotency key has bought, if it has.
-   */
+  /** Returns the messages that an earlier run of this payment has bought, if it has. */
   static Optional<List<SentTransfer>> ofEarlierRun(Deployment source, Plan.Payer payer)
       throws IOException {
     Optional<TransactionRecord> bought = Runner.executed(payer, LABEL);
@@ -38,12 +36,7 @@ record GasOrder(Optional<BigInteger> amount) {
         : Optional.of(source.history().gasPurchases(bought.get().id()));
   }
 
-  /** Returns whether an interrupted run of this command with another key has bought gas, or may. */
-  static boolean isRepeated(Plan.Payer payer) throws IOException {
-    return Runner.repeats(payer, LABEL);
-  }
-
-  /** Returns the plan of a purchase, which a run with the same idempotency key does not repeat. */
+  /** Returns the plan of a purchase, which a repeat of the payment does not make again. */
   static Plan plan(Planner planner, ContractCall purchase, Consumer<SentTransfer> onBought)
       throws IOException {
     Plan plan = planner.tokenBridge().buyGas(purchase, onBought);

@@ -34,8 +34,7 @@ import picocli.CommandLine.Parameters;
     description = "Send native tokens to other accounts on the same chain, for gas or a bond.",
     footer = {
       "",
-      "Each ADDRESS gets the amount on each chain, and gets it again if you repeat the command",
-      "without --idempotency-key.",
+      "Each ADDRESS gets the amount on each chain.",
       "`mallard transfer` sends across the bridge."
     })
 final class KeySendCommand extends BaseCommand {

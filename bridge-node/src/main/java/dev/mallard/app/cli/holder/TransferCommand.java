@@ -243,7 +243,7 @@ public final class TransferCommand extends BaseCommand {
     if (earlier.isPresent()) {
       return track(source.file(), purchases, earlier.get().transfers(), chains, report);
     }
-    if (bought.isPresent() || (order.isPresent() && GasOrder.isRepeated(planner.payer()))) {
+    if (bought.isPresent()) {
       report.out().println("An earlier run has sent the purchase of gas, so this one buys none.");
       order = Optional.empty();
     }

@@ -8,7 +8,7 @@ final class Interruption {
   private Interruption() {}
 
   /** Prevents new transactions, and returns lines that say what is pending. */
-  static List<String> stop(Journal journal, Invocation invocation) {
+  static List<String> stop(Journal journal) {
     List<String> lines = new ArrayList<>();
     for (RunRecord run : journal.stop()) {
       for (TransactionRecord one : run.transactions()) {
@@ -21,11 +21,7 @@ final class Interruption {
       }
     }
     if (!lines.isEmpty()) {
-      boolean hasBegun = !invocation.isPayment() || !journal.own().transactions().isEmpty();
-      lines.add(
-          hasBegun
-              ? journal.advice(journal.own().key()) + "."
-              : "This run has sent no new payment.");
+      lines.add(journal.advice() + ".");
     }
     return lines;
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The properties of a command that the runner uses.
  *
  * @param request the command and the arguments that decide what it sends; a repeat has the same
- * @param isPayment whether the command pays again when it is repeated without a key
+ * @param isPayment whether the command pays again when it is repeated after its success
  * @param isUrgent whether it must send promptly, and so replaces the account's pending
  *     transactions. Its calls must do no harm if they execute twice
  * @param key the idempotency key

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.tuweni.bytes.Bytes;
 
 /** The records that one run reads and writes: its own, and those of interrupted runs. */
 final class Journal {
@@ -25,24 +24,18 @@ final class Journal {
   private final RecordFolder folder;
   private final Invocation invocation;
   private final InstantSource clock;
-  private final String ownKey;
+  private volatile String ownKey;
+  private boolean isTakenOver;
 
   /** The records that this run may change, by their keys. */
   private final Map<String, RunRecord> held = new HashMap<>();
 
   private final Map<String, FileLock> locks = new HashMap<>();
   private final Set<String> damage = new HashSet<>();
-  private State state = State.UNWRITTEN;
   private boolean isStopped;
 
-  private enum State {
-    /** This run has recorded nothing yet. */
-    UNWRITTEN,
-    /** This run's record is on the disk. */
-    WRITTEN,
-    /** This run's record cannot be written, and the user has been warned. */
-    UNWRITABLE
-  }
+  /** Whether this run's record cannot be written, and the user has been warned. */
+  private boolean isUnwritable;
 
   /** The position of a transaction in a held record. */
   record Place(String key, int index) {}
@@ -51,8 +44,7 @@ final class Journal {
     this.folder = new RecordFolder(root, clock);
     this.invocation = invocation;
     this.clock = clock;
-    this.ownKey =
-        invocation.key().orElseGet(() -> "run-" + Bytes.random(8).toUnprefixedHexString());
+    this.ownKey = invocation.key().orElseGet(RunRecord::randomKey);
     held.put(
         ownKey,
         new RunRecord(ownKey, RunRecord.digest(invocation.request()), clock.millis(), List.of()));
@@ -81,6 +73,26 @@ final class Journal {
               + " was used with other arguments: repeat those, or choose a new key for a new payment");
     }
     held.put(ownKey, found);
+  }
+
+  /** Makes an unfinished run's record this run's own. Returns false if that run is alive. */
+  synchronized boolean takeOver(String key) throws IOException {
+    // The run may also have finished before it was locked.
+    if (!adopt(key) || others(_ -> true).stream().noneMatch(run -> run.key().equals(key))) {
+      return false;
+    }
+    held.remove(ownKey);
+    ownKey = key;
+    isTakenOver = true;
+    if (!invocation.isDryRun()) {
+      save(new RunRecord(key, own().request(), clock.millis(), own().transactions()));
+    }
+    return true;
+  }
+
+  /** Returns whether earlier runs share this run's record, so that it says what they have paid. */
+  synchronized boolean isContinued() {
+    return isTakenOver || invocation.key().isPresent();
   }
 
   RunRecord own() {
@@ -124,13 +136,10 @@ final class Journal {
     return !damage.isEmpty();
   }
 
-  /** Tells the user how to finish the run with the given key. */
-  synchronized String advice(String key) {
-    if (state == State.UNWRITABLE) {
-      return "Look its transactions up before you repeat the command";
-    }
-    return invocation.isPayment()
-        ? "To finish it without paying twice, repeat its command with --idempotency-key " + key
+  /** Tells the user how to finish this run. */
+  synchronized String advice() {
+    return isUnwritable
+        ? "Look its transactions up before you repeat the command"
         : "Repeat the command to finish it";
   }
 
@@ -150,18 +159,6 @@ final class Journal {
 
   synchronized boolean holds(String key) {
     return held.containsKey(key);
-  }
-
-  /** Marks another run as finished, unless it is alive. */
-  synchronized void archive(String key) {
-    try {
-      if (!isStopped && adopt(key)) {
-        folder.archive(get(key));
-        release(key);
-      }
-    } catch (IOException failure) {
-      invocation.user().warn(unwritable(failure));
-    }
   }
 
   synchronized void release(String key) throws IOException {
@@ -216,10 +213,10 @@ final class Journal {
               : folder.claim(id, run);
       return !isPayment || owner.equals(run.key());
     } catch (IOException failure) {
-      if (isPayment && (invocation.key().isPresent() || !run.key().equals(ownKey))) {
+      if (isPayment) {
         throw new IOException(unwritable(failure), failure);
       }
-      return true; // A command without a key also sends without a record.
+      return true; // Any other step is also sent without a record.
     }
   }
 
@@ -272,22 +269,18 @@ final class Journal {
     }
     boolean isOwn = run.key().equals(ownKey);
     try {
-      if (!isOwn || state != State.UNWRITABLE) {
+      if (!isOwn || !isUnwritable) {
         if (!lock(run.key())) {
           throw new IOException("another command holds the record");
         }
         folder.save(run);
-        state = isOwn ? State.WRITTEN : state;
       }
     } catch (IOException failure) {
-      // A payment's record that lacks a transaction would say that it was never sent.
-      if (!isOwn
-          || invocation.key().isPresent()
-          || invocation.export().isPresent()
-          || (invocation.isPayment() && state == State.WRITTEN)) {
+      // Only its record keeps a payment from being made twice.
+      if (!isOwn || invocation.isPayment() || invocation.export().isPresent()) {
         throw new IOException(unwritable(failure), failure);
       }
-      state = State.UNWRITABLE;
+      isUnwritable = true;
       invocation
           .user()
           .warn(
@@ -336,7 +329,7 @@ final class Journal {
   /** Retires the held records that are finished, and releases all locks. */
   synchronized void close(Predicate<RunRecord> isFinished) {
     try (folder) {
-      if (isStopped || invocation.isDryRun() || locks.isEmpty() || state == State.UNWRITABLE) {
+      if (isStopped || invocation.isDryRun() || locks.isEmpty() || isUnwritable) {
         return;
       }
       for (RunRecord run :

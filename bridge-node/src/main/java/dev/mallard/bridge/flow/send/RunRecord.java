@@ -7,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
+import org.apache.tuweni.bytes.Bytes;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -16,6 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param key the user's idempotency key, or a random one
  * @param request a digest of the command and its arguments
+ * @param startedMillis when the first run began, or when a repeat without a key last took over
  */
 record RunRecord(
     String key, String request, long startedMillis, List<TransactionRecord> transactions) {
@@ -25,6 +27,14 @@ record RunRecord(
 
   RunRecord {
     transactions = List.copyOf(transactions);
+  }
+
+  static String randomKey() {
+    return "run-" + Bytes.random(8).toUnprefixedHexString();
+  }
+
+  boolean hasRandomKey() {
+    return key.matches("run-[0-9a-f]{16}");
   }
 
   RunRecord with(List<TransactionRecord> changed) {

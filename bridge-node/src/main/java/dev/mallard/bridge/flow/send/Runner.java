@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  *
  * <p>Most commands work towards a state that the chain shows. Their repeat only has to finish what
  * is pending before it plans. A payment leaves no such state, so its steps have labels, and the
- * record of its idempotency key says which of them have executed.
+ * record that its repeat continues says which of them have executed.
  */
 public final class Runner {
   /** The label of a step that {@code transfer --follow} can find. */
@@ -62,7 +62,7 @@ public final class Runner {
   private final Exports exports;
   private final Set<Sender> resumed = new HashSet<>();
   private final RepeatedPayments repeated;
-  private boolean isPaid;
+  private boolean isRefunded;
 
   /** The runners of this command's rounds and urgent parts that are running. */
   private final Set<Runner> parts = ConcurrentHashMap.newKeySet();
@@ -78,7 +78,7 @@ public final class Runner {
     this.blockers = new Blockers(invocation, tracker);
     this.urgent =
         new UrgentNonces(tracker, blockers, () -> STEP.orElse(CurrentStep.NONE).description());
-    this.repeated = new RepeatedPayments(user, tracker);
+    this.repeated = new RepeatedPayments(tracker);
     this.labelled = new LabelledSteps(tracker);
     this.exports = new Exports(invocation, tracker, labelled);
   }
@@ -98,7 +98,7 @@ public final class Runner {
       code = ScopedValue.where(CURRENT, this).call(command);
       return code;
     } finally {
-      close(code == 0 || (code > 0 && isPaid));
+      close(code == 0 || (code > 0 && isRefunded));
     }
   }
 
@@ -145,16 +145,8 @@ public final class Runner {
       journal.close(_ -> true); // The chain is in the wanted state.
       return;
     }
-    RunRecord own = journal.own();
-    // Once this run has sent its own payment, finishing an earlier one would pay twice.
-    if (!isPaid && own.transactions().isEmpty()) {
-      repeated.advise();
-    }
-    if (!isComplete
-        && invocation.isPayment()
-        && invocation.key().isEmpty()
-        && own.has(TransactionRecord::counts)) {
-      user.warn("this payment is unfinished. " + journal.advice(own.key()));
+    if (!isComplete && invocation.isPayment() && journal.own().has(TransactionRecord::counts)) {
+      user.warn("this payment is unfinished. " + journal.advice());
     }
     journal.close(run ->
         !run.has(one -> one.status().isOpen())
@@ -345,16 +337,18 @@ public final class Runner {
   }
 
   private void resumeRuns(TransactionPort<?> port) throws IOException {
-    if (invocation.key().isPresent()) {
-      continueRun(port, journal.own());
+    if (invocation.isPayment()) {
+      repeated.resume(port);
+      if (journal.isContinued()) {
+        continueRun(port, journal.own());
+      }
+      return;
     }
     for (RunRecord run : journal.others(one -> one.sender().equals(port.sender()))) {
       if (!run.request().equals(journal.own().request())) {
         continue;
       }
-      if (invocation.isPayment()) {
-        repeated.warnOf(port, run);
-      } else if (journal.adopt(run.key())) {
+      if (journal.adopt(run.key())) {
         continueRun(port, run);
       } else if (port.exporter().isPresent()) {
         throw new IOException(
@@ -442,9 +436,9 @@ public final class Runner {
     return resumedSender(payer).flatMap(sender -> CURRENT.get().labelled.newest(sender, prefix));
   }
 
-  /** Returns whether an unfinished payment that this run repeats has made the labelled step. */
-  public static boolean repeats(Plan.Payer payer, String label) throws IOException {
-    return resumedSender(payer).isPresent() && CURRENT.get().repeated.hasLabel(label);
+  /** Notes whether the command's payment goes back to its payer, so that a repeat is a new one. */
+  public static void setRefunded(boolean isRefunded) {
+    current().ifPresent(runner -> runner.isRefunded = isRefunded);
   }
 
   /** Removes the labels with the prefix from this command's records. */
@@ -512,13 +506,9 @@ public final class Runner {
       if (plan.payer() instanceof TransactionPort.Payer wallet) {
         resumeOnce(wallet.port());
         if (invocation.isPayment()) {
-          // Other arguments can spell the same payment.
           List<String> payments =
               plan.steps().stream().map(Step::payment).filter(one -> !one.isEmpty()).toList();
-          for (RunRecord run :
-              journal.others(one -> one.counts() && payments.contains(one.payment()))) {
-            repeated.warnOf(wallet.port(), run);
-          }
+          repeated.requireNew(wallet.port(), payments);
         } else if (journal.own().has(one -> one.status().isOpen())) {
           warnIfUrgent(() -> continueRun(wallet.port(), journal.own()));
         }
@@ -542,11 +532,6 @@ public final class Runner {
     }
   }
 
-  /** Returns whether the user has been warned that this payment may have been made already. */
-  public boolean mayPayAgain() {
-    return invocation.isPayment() && (!repeated.isEmpty() || journal.hasSeenDamage());
-  }
-
   /** Returns whether this run has found an earlier run's exported transaction on chain. */
   public boolean hasExecutedExport() {
     return exports.hasFoundExecution();
@@ -564,8 +549,6 @@ public final class Runner {
     } else {
       runSteps(plans, progress);
     }
-    isPaid = invocation.isPayment();
-    repeated.archive();
   }
 
   private static void runSteps(List<Plan> plans, Consumer<String> progress) throws IOException {
@@ -588,7 +571,7 @@ public final class Runner {
 
   /** Prevents new transactions, and returns lines that say what is pending. Thread-safe. */
   public List<String> interrupt() {
-    List<String> lines = new ArrayList<>(Interruption.stop(journal, invocation));
+    List<String> lines = new ArrayList<>(Interruption.stop(journal));
     parts.forEach(running -> lines.addAll(running.interrupt()));
     return lines;
   }

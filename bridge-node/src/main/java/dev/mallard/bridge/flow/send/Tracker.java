@@ -106,14 +106,14 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
           switch (found.status()) {
             case REVERTING -> "repeat this once that block is final";
             case BEHIND_GAP ->
-                "repeat this with the same key once the node shows all nonces below "
+                "repeat this once the node shows all nonces below "
                     + found.signed().slot();
             case UNKNOWN ->
-                "repeat this later or with an archive node, or check the account and choose a new key";
-            default -> "choose a new key";
+                "repeat this later or with an archive node, or check the account and pay with a new --idempotency-key";
+            default -> "pay with a new --idempotency-key";
           };
       throw new IOException(
-          "the idempotency key's " + found.describe() + ". No new payment was sent: " + remedy);
+          "the earlier " + found.describe() + ". No new payment was sent: " + remedy);
     }
     if (found.status() == Status.UNKNOWN || found.status() == Status.BEHIND_GAP) {
       user.warn("an earlier run's " + found.describe());
