@@ -1,5 +1,6 @@
 package dev.mallard.chain;
 
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.util.List;
@@ -17,6 +18,7 @@ public record TokenTransfer(Bytes head) {
   /** The payload size of a transfer without a call. A route's rejections are shorter. */
   public static final int HEAD_BYTES = 100;
 
+  private static final int ROUTE_AMOUNT_BITS = 128;
   private static final int ADDRESS_BYTES = BridgeAddress.ADDRESS_BYTES;
   private static final int CALL_HEAD_BYTES = HEAD_BYTES + ADDRESS_BYTES;
 
@@ -35,6 +37,21 @@ public record TokenTransfer(Bytes head) {
     return payload.size() < length
         ? Optional.empty()
         : Optional.of(new TokenTransfer(payload.slice(0, length).copy()));
+  }
+
+  /**
+   * Returns whether an entry has the form in which a token route of its source sends a transfer
+   * (TokenRoute.sol). Any contract can send that form, so it does not show that tokens move.
+   */
+  public static boolean hasRouteForm(RsmId source, OutboxEntry entry) {
+    return entry.flags() == OutboxEntry.RECEIPT
+        && entry.payload().size() == HEAD_BYTES
+        && entry.payload().getLong(0) == source.value()
+        && new TokenTransfer(entry.payload()).isRouteAmount();
+  }
+
+  private boolean isRouteAmount() {
+    return amount().signum() > 0 && amount().bitLength() <= ROUTE_AMOUNT_BITS;
   }
 
   /** Returns the id of the token's origin chain. */

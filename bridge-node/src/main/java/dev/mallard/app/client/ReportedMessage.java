@@ -27,10 +27,12 @@ record ReportedMessage(JsonNode json) {
     Optional<Outcome> outcome = constant(Outcome.values(), json.path("outcome"));
     boolean isExecutedAtDestination =
         outcome.equals(Optional.of(Outcome.EXECUTED)) && stages.contains(MessageStage.HELD);
+    // Without a transfer, only an unlisted route leaves an executed message's status unknown.
+    boolean isUnlisted = !json.has("transfer") && outcome.equals(Optional.of(Outcome.EXECUTED));
     String claim = json.at("/transfer/claim").asString("");
     return new MessageFacts(stages, outcome, delay(isExecutedAtDestination), Set.of())
         .with(Flag.TRANSFER, json.has("transfer"))
-        .with(Flag.PAYOUT_UNSEEN, json.path("transfer").has("route") && gap().isPresent())
+        .with(Flag.PAYOUT_UNSEEN, (json.path("transfer").has("route") || isUnlisted) && gap().isPresent())
         .with(Flag.EXPECTS_RECEIPT, json.path("wantsReceipt").asBoolean(false))
         .with(Flag.KEPT, json.path("isRetryable").asBoolean(false))
         .with(

@@ -19,7 +19,7 @@ public record MessageGaps(Optional<Unknown> source, Optional<Unknown> destinatio
   private static final Unknown UNLISTED =
       new Unknown(
           Unknown.REMOTE_SILENT.reason(),
-          "this node no longer lists the token route that sent the message, and has not seen its payout");
+          "the payout is unknown, because this node does not list the sending contract as a token route");
 
   private static final Unknown NO_PAYOUT =
       new Unknown(

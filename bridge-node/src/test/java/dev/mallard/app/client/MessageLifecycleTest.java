@@ -140,6 +140,15 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void anUnknownPayoutOfAnUnlistedContractIsNotDelivered() {
+    JsonNode report =
+        parse(
+            "{'status': 'unknown', 'unknown': {'reason': 'remote', 'detail': 'unlisted'},"
+                + " 'outcome': 'executed', 'stages': [{'stage': 'executed'}]}");
+    assertEquals("unknown", MessageLifecycle.of("1-2-7", Map.of("a", report)).summary().status());
+  }
+
+  @Test
   void aRoutesRefundHasTheStatusThatNodesReport() {
     String report =
         "{'status': 'refunded', 'outcome': 'failed', 'stages': [{'stage': 'receipt'}],"

@@ -309,7 +309,7 @@ final class RouteCommandsTest {
   @Test
   void aGuardianPausesAndCancelsAndOnlyTheIssuerResumes() throws Exception {
     asIssuer(NATIVE_ROUTE + " --limit 0 --verifier " + address(OTHER))
-        .expect(0, "Every chain of the route has a verifier", "release-budget");
+        .expect(0, "Every chain of the route has a verifier", "release-budget", "mallard watch --rpc");
     String first = bridge.sendByRoute(tokens(1));
     bridge.sendByRoute(tokens(2));
     bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
@@ -318,7 +318,7 @@ final class RouteCommandsTest {
 
     bridge.run("route pause").expect(1, "only the route's issuer or guardian");
     bridge.run("route cancel " + first).expect(1, "cannot be cancelled");
-    asIssuer("route roles --guardian " + address(HOLDER)).expect(0);
+    asIssuer("route roles --guardian " + address(HOLDER)).expect(0, "mallard route list 0x");
     bridge.run("route pause --route cn --at 72").expect(0);
     read("route status").expect(0, "chain 72 has paused");
     bridge.run("route resume").expect(1, "only the issuer");
@@ -375,7 +375,11 @@ final class RouteCommandsTest {
     Map<Path, String> complete = files();
     String route = listed(bridge.b).routes().getFirst().toHex();
     String pool = listed(bridge.a).gasPools().getFirst().toHex();
+    String delayed = bridge.sendByRoute(tokens(1).add(BigInteger.TEN.pow(17)));
+    bridge.deliver(delayed).expect(0);
     read("route unlist " + route + " --at 72").expect(0);
+    JsonReport.assertHas(
+        JsonReport.of(0, bridge.readOnlyCommand("message", delayed)), "/status='unknown'");
     read("gas-pool unlist " + pool + " --at 71").expect(0);
     assertEquals(original, files());
     read("route unlist " + route).expect(1, "do not list");

@@ -31,6 +31,8 @@ import tools.jackson.databind.JsonNode;
 @Tag("system")
 @Tag("daily")
 final class RouteListingTest {
+  private static final String UNLISTED = "does not list";
+
   private static RouteNodes nodes;
 
   @BeforeAll
@@ -47,11 +49,12 @@ final class RouteListingTest {
   void aLateListingCorrectsStoredMessagesAndAnUnlistingHidesThem() throws IOException {
     Route route = nodes.deploy(RECEIVED.multiply(TEN));
     String paid = route.send();
-    assertFalse(awaitFinal(nodes.destination, paid).has("transfer"));
+    assertFalse(assertUnknown(nodes.destination, paid, UNLISTED).has("transfer"));
     route.pausePayouts(true);
     String held = route.send();
     for (Node node : nodes.both()) {
-      assertFalse(awaitFinal(node, held).has("transfer"));
+      JsonNode unlisted = assertUnknown(node, held, UNLISTED);
+      assertFalse(unlisted.has("transfer") || unlisted.path("isFinal").asBoolean());
       assertFalse(search(node, BOB).contains(held));
     }
 
@@ -67,7 +70,7 @@ final class RouteListingTest {
     }
 
     assertTrue(nodes.list(nodes.destination).contains(lock + " of chain 7353 is no longer listed"));
-    assertFalse(assertUnknown(nodes.destination, held, "no longer lists").has("transfer"));
+    assertFalse(assertUnknown(nodes.destination, held, UNLISTED).has("transfer"));
     assertFalse(awaitStatus(nodes.destination, paid, "delivered").has("transfer"));
     assertFalse(search(nodes.destination, BOB).contains(held));
 
@@ -153,10 +156,6 @@ final class RouteListingTest {
       awaitTransfer(each, during, "payout-delayed");
       awaitTransfer(each, before, "payout-delayed");
     }
-  }
-
-  private static JsonNode awaitFinal(Node node, String id) {
-    return await(node, id, "final", message -> message.path("isFinal").asBoolean());
   }
 
   private static void awaitTransfer(Node node, String id, String status) {

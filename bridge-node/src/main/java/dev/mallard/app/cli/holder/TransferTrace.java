@@ -62,6 +62,16 @@ record TransferTrace(
       @JsonIgnore Optional<RoutedTransfer.Stage> routed) {
     static final Fields NONE = withoutTokens(false);
 
+    static final Fields UNLISTED =
+        new Fields(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(
+                "the payout is unknown, because the chain files do not list the sending contract"
+                    + " as a token route: see `mallard route list`"),
+            TokenMetadata.UNKNOWN);
+
     Fields(
         Optional<TransferJson> transfer,
         Optional<State> payout,
@@ -152,6 +162,9 @@ record TransferTrace(
         return ofRoute(transfer, routed.get());
       }
       Optional<TransferEntry> sent = chains.get(source.id()).tokenBridge().transferIn(entry);
+      if (sent.isEmpty() && TokenTransfer.hasRouteForm(source.id(), entry.entry())) {
+        return Fields.UNLISTED;
+      }
       if (sent.isEmpty()) {
         return entry.entry().has(OutboxEntry.SYSTEM) ? Fields.withoutTokens(true) : Fields.NONE;
       }

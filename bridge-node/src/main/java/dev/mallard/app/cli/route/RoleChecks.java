@@ -1,5 +1,9 @@
 package dev.mallard.app.cli.route;
 
+import dev.mallard.bridge.evm.issuer.RouteEnd;
+import dev.mallard.bridge.evm.issuer.LinkedRoute;
+import java.util.stream.Collectors;
+import java.util.List;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.CommandSupport;
@@ -29,6 +33,23 @@ final class RoleChecks {
       throws IOException {
     Nominee nominee = new EvmRoles(chain).inspect(AccountAddress.of(Eip55.parse(typed)));
     check.verifyOwner(chain.file(), role, typed, nominee).ifPresent(check::warn);
+  }
+
+  /** Returns the commands without which a guardian's or verifier's watcher ignores a route. */
+  static List<String> watcherSteps(LinkedRoute route) {
+    String rpcs =
+        route.ends().stream().map(end -> " --rpc " + end.id() + "=URL").collect(Collectors.joining());
+    return List.of(
+        "A watcher guards and verifies only listed routes. In the folder with each watcher's chain files, run:",
+        "  " + listCommand(route),
+        "A running watcher notices that. To start one, with your own RPC endpoints:",
+        "  mallard watch" + rpcs + " --key FILE --pause-unchecked SECONDS");
+  }
+
+  /** Returns the command that adds a route to the chain files. */
+  static String listCommand(LinkedRoute route) {
+    RouteEnd first = route.ends().getFirst();
+    return "mallard route list " + Eip55.checksummed(first.address()) + " --at " + first.id();
   }
 
   /** Warns of a guardian or a verifier that could not pay for its transactions. */

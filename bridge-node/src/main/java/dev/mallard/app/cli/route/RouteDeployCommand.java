@@ -229,13 +229,11 @@ final class RouteDeployCommand extends BaseCommand {
       }
       println(
           "Check it with `mallard route status`. Operators and holders add it to their chain files with:",
-          "  mallard route list "
-              + Eip55.checksummed(route.ends().getFirst().address())
-              + " --at "
-              + route.ends().getFirst().id(),
+          "  " + RoleChecks.listCommand(route),
           "A payout that has waited for the limit or the verifier still needs a release, which costs gas.",
           "Ask a node operator of each chain to list the route and to set routine.release-budget.",
           "Otherwise such a payout waits until an account with gas on that chain runs `mallard release`.");
+      RoleChecks.watcherSteps(route).forEach(this::println);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.route;
 
+import dev.mallard.app.cli.ExitCode;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BaseCommand;
@@ -66,6 +67,9 @@ final class RouteRolesCommand extends BaseCommand {
           return List.of(end.setRoles(wallet, wanted));
         });
     LinkedRoute.partialVerification(after).ifPresent(this::warn);
+    if (code == ExitCode.OK) {
+      RoleChecks.watcherSteps(route.route()).forEach(this::println);
+    }
     return code;
   }
 

@@ -45,7 +45,7 @@ public record MessageRecord(
     /** The message is no route's transfer, as far as this node knows. */
     NONE,
     LISTED,
-    /** The route was listed when the message was indexed. Its events are no longer read. */
+    /** The message looks like a route's transfer, but this node does not read its contracts. */
     UNLISTED
   }
 

@@ -161,7 +161,10 @@ sealed interface MessageUpdate {
       if (!recipient.equals(entry.recipient())) {
         recipient = account(entry.recipient());
       }
-      boolean isRoute = bridges.isRouteTransfer(stream, sender, entry.payload().size());
+      // Reading a message checks the listing, so an unlisted route's transfer is stored alike.
+      boolean isRoute =
+          bridges.isRouteTransfer(stream, sender, entry.payload().size())
+              || (!isTransfer && TokenTransfer.hasRouteForm(stream.source(), entry));
       Optional<TokenTransfer> transfer =
           isTransfer || isRoute ? TokenTransfer.read(entry.payload()) : Optional.empty();
       messages.add(

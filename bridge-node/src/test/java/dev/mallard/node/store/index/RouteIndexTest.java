@@ -1,5 +1,6 @@
 package dev.mallard.node.store.index;
 
+import org.apache.tuweni.bytes.Bytes32;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.hash;
@@ -67,16 +68,13 @@ final class RouteIndexTest {
 
   /** Returns a message between contracts with the same address, whose payload repeats its index. */
   private static OutboxEntry entry(long number, BridgeAddress contract, int payloadBytes) {
+    return entry(number, contract, Bytes.repeat((byte) number, payloadBytes));
+  }
+
+  private static OutboxEntry entry(long number, BridgeAddress contract, Bytes payload) {
     Bytes address = Bytes.wrap(contract.toBytes());
     return new OutboxEntry(
-        number,
-        address,
-        address,
-        0,
-        OutboxEntry.RECEIPT,
-        0,
-        BigInteger.ONE,
-        Bytes.repeat((byte) number, payloadBytes));
+        number, address, address, 0, OutboxEntry.RECEIPT, 0, BigInteger.ONE, payload);
   }
 
   private void write(Consumer<IndexWriter> facts) {
@@ -119,6 +117,25 @@ final class RouteIndexTest {
       assertEquals(Route.NONE, find(number).route());
       assertEquals(Optional.empty(), find(number).transfer());
     }
+  }
+
+  @Test
+  void anUnlistedContractsTransferIsKeptApartFromOtherMessages() throws StoreException {
+    Bytes terms = Bytes.concatenate(Bytes32.leftPad(Bytes.of(8)), Bytes.repeat((byte) 7, 40));
+    Bytes token = Bytes.wrap(OTHER.toBytes());
+    Bytes payload = Bytes.concatenate(Bytes.ofUnsignedLong(IN.source().value()), token, terms);
+    execute(
+        entry(1, UNLISTED, payload),
+        entry(2, UNLISTED, Bytes.concatenate(Bytes.ofUnsignedLong(99), token, terms)),
+        entry(3, BRIDGE, payload));
+
+    assertEquals(Route.UNLISTED, find(1).route());
+    assertEquals(Optional.empty(), find(1).transfer());
+    assertEquals(Route.NONE, find(2).route());
+    assertEquals(Route.NONE, find(3).route());
+
+    list(UNLISTED);
+    assertEquals(payload, find(1).transfer().orElseThrow().head());
   }
 
   @Test
