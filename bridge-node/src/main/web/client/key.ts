@@ -1,7 +1,7 @@
 import { createWalletClient, type EIP1193RequestFn, type Hex, http } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
 import { MallardError } from './errors.js';
-import { trim } from './input.js';
+import { isSame, trim } from './input.js';
 import type { Chain } from './types.js';
 import type { Wallet } from './wallet.js';
 
@@ -24,7 +24,7 @@ export function fromKey(key: Hex): (chains: Chain[]) => Wallet {
     let client = clients[0];
     return {
       async request({ method, params }) {
-        const [first] = (params ?? []) as [{ chainId: Hex; to: Hex; data: Hex; value?: Hex; gas?: Hex }];
+        const [first] = (params ?? []) as [{ chainId?: Hex; from?: Hex; to: Hex; data: Hex; value?: Hex; gas?: Hex }];
         if (method === 'wallet_switchEthereumChain') {
           const next = clients.find(({ chain }) => chain.id === Number(first.chainId));
           if (!next) throw Object.assign(new Error('Unrecognized chain'), { code: 4902 });
@@ -36,7 +36,12 @@ export function fromKey(key: Hex): (chains: Chain[]) => Wallet {
         if (method === 'wallet_getCapabilities') return {};
         if (method === 'eth_chainId') return `0x${client.chain.id.toString(16)}`;
         if (method === 'eth_sendTransaction') {
-          const { to, data, value, gas } = first;
+          const { chainId, from, to, data, value, gas } = first;
+          // A concurrent call may have switched the chain.
+          if (chainId && Number(chainId) !== client.chain.id)
+            throw Object.assign(new Error('The request is for another chain'), { code: -32602 });
+          if (from && !isSame(from, account.address))
+            throw Object.assign(new Error('The request is for another account'), { code: 4100 });
           return client.sendTransaction({ to, data, value: BigInt(value ?? 0), ...(gas && { gas: BigInt(gas) }) });
         }
         return (client.request as EIP1193RequestFn)({ method, params } as never);

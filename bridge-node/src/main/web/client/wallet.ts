@@ -91,7 +91,12 @@ export class WalletChain implements Rpc {
     } catch (error) {
       cause = error;
     }
+    await this.#requireHere(cause);
+  }
+
+  async #requireHere(cause?: unknown): Promise<void> {
     if (await this.isHere()) return;
+    const { name } = this.#chain;
     throw new MallardError(
       'wrong-chain',
       `The wallet is not on ${name}. Nothing was sent.`,
@@ -216,7 +221,7 @@ export class WalletChain implements Rpc {
       const gas = await this.#gasLimit(from, next);
       const pending = await this.#expect(from, next);
       onStep?.(place);
-      const id = await this.ask<string>('eth_sendTransaction', requestOf(from, next, gas)).catch(failSending);
+      const id = await this.#submit('eth_sendTransaction', from, requestOf(from, next, gas));
       onStep?.(place, id);
       const waiting = pending.wait(id, false, next === call ? findElsewhere : undefined);
       const mined = await this.#explained(waiting, from, next, true);
@@ -268,12 +273,26 @@ export class WalletChain implements Rpc {
   /** The batch's ID; undefined if the wallet refuses this kind of request, and so has sent nothing. */
   async #sendBatch(from: Address, all: Call[]): Promise<string | undefined> {
     const calls = all.map(({ to, data, value = 0n }) => ({ to, data, value: numberToHex(value) }));
-    const params = [{ version: '2.0.0', chainId: numberToHex(this.#chain.id), from, atomicRequired: true, calls }];
+    const batch = { version: '2.0.0', atomicRequired: true, calls };
+    return this.#submit('wallet_sendCalls', from, batch).catch((error: MallardError) => {
+      if (error.kind === 'wrong-chain' || !isUnsupported(error.cause)) throw error;
+      return undefined;
+    });
+  }
+
+  /**
+   * Makes every sending request. Each names its chain and its account, because the user can switch either at any time,
+   * and the bridge's address on another chain may be any account. viem's `sendTransaction` would drop the `chainId`.
+   * Returns the wallet's ID for the request.
+   */
+  async #submit(method: string, from: Address, fields: object): Promise<string> {
+    await this.#requireHere(); // Some wallets ignore `chainId`.
+    const params = [{ ...fields, chainId: numberToHex(this.#chain.id), from }];
     try {
-      const result = (await this.#wallet.request({ method: 'wallet_sendCalls', params })) as string | { id: string };
+      const result = (await this.#wallet.request({ method, params })) as string | { id: string };
       return typeof result === 'string' ? result : String(result.id);
     } catch (error) {
-      if (isUnsupported(error)) return undefined;
+      if (isUnsupported(error)) await this.#requireHere(error);
       return failSending(explain(error, this.#abi));
     }
   }

@@ -14,6 +14,7 @@ import { bytesToHex, decodeFunctionData, getAddress, keccak256, parseEther, slic
 import { generatePrivateKey } from 'viem/accounts';
 import { checkLayout, closePage, connectAlgorandWallet, fill, openForm, press, walletOf } from './algorand-wallets.mjs';
 import { importClient, startBrowser } from './browser.mjs';
+import { checked } from './checked-wallet.mjs';
 import { ALGORAND, EVM, startFakeAlgod, WRAPPED_ETHER } from './fake-algod.mjs';
 import { startFakeNode } from './fake-node.mjs';
 
@@ -42,7 +43,7 @@ beforeEach(async () => {
       return key.request(request);
     },
   };
-  mallard = reader.withWallet(evmWallet);
+  mallard = reader.withWallet(checked(evmWallet));
   algorand = await connectAlgorand(mallard, ALGORAND);
   wallet = walletOf(holder, signer);
 });

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import chromium from '@sparticuz/chromium';
 import { chromium as playwright } from 'playwright-core';
+import { checked } from './checked-wallet.mjs';
 
 const web = path.resolve(import.meta.dirname, '../../../../target/web');
 
@@ -51,7 +52,7 @@ export async function openPage(browser, url, wallet, options = {}) {
   });
   await context.exposeFunction('askTestWallet', async (request) => {
     try {
-      return { result: await wallet.request(request) };
+      return { result: await checked(wallet).request(request) };
     } catch ({ code, message, data }) {
       return { error: { code, message, data } };
     }

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { decodeFunctionData, encodeErrorResult, parseAbi, parseEther, zeroAddress, zeroHash } from 'viem';
 import { importClient } from './browser.mjs';
+import { checked } from './checked-wallet.mjs';
 import { startFakeNode } from './fake-node.mjs';
 
 const KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
@@ -20,10 +21,10 @@ after(() => node.close());
 function odd(answers) {
   return (chains) => {
     const wallet = client.fromKey(KEY)(chains);
-    return {
+    return checked({
       request: async (request) =>
         answers[request.method] ? answers[request.method](request.params) : wallet.request(request),
-    };
+    });
   };
 }
 

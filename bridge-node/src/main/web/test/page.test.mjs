@@ -358,6 +358,18 @@ test('who says no, or stays on another chain, is told that nothing was sent', as
   await close(page);
 });
 
+test('a wallet that changes its network just after Send pays nothing there', FAKE_ONLY, async () => {
+  const page = await open();
+  await connectWallet(page);
+  await fill(page, world.ways[0]);
+  const chainId = `0x${world.ways[0].to.toString(16)}`;
+  answers.eth_blockNumber = () => wallet.request({ method: 'wallet_switchEthereumChain', params: [{ chainId }] }).then(() => '0x1');
+  answers.eth_sendTransaction = () => assert.fail('the wallet was asked');
+  await send(page);
+  await page.getByRole('alert').getByText('The wallet is not on Northchain. Nothing was sent.').waitFor(PATIENCE);
+  await close(page);
+});
+
 test('the page survives a node that is started again', async () => {
   const page = await open('#/network');
   await page.getByRole('heading', { level: 1 }).waitFor();

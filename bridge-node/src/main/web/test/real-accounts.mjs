@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import { concat, encodeFunctionData, encodePacked, numberToHex, pad, parseEther, size, zeroAddress } from 'viem';
 import { entryPoint08Address } from 'viem/account-abstraction';
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
+import { checked } from './checked-wallet.mjs';
 import { call } from './real-world.mjs';
 import { randomAddress } from './smart-wallets.mjs';
 
@@ -111,7 +112,7 @@ export async function installRealAccounts({ id, rpc }, { clientOf, fund, newSpon
     const account = opened.account.toLowerCase();
     await fund(account, wei);
     const hashes = new Map();
-    const wallet = { account, values: [], isFailing: false, request, run };
+    const wallet = { account, values: [], isFailing: false, run, ...checked({ request }) };
 
     async function submit(given) {
       const calls = given.map(({ to, data, value }) => ({ to, data, value: BigInt(value) }));
@@ -127,7 +128,7 @@ export async function installRealAccounts({ id, rpc }, { clientOf, fund, newSpon
     }
 
     async function request({ method, params = [] }) {
-      if (method === 'eth_requestAccounts') return [account];
+      if (['eth_accounts', 'eth_requestAccounts'].includes(method)) return [account];
       if (method === 'eth_sendTransaction') return submit(params);
       if (kind === 'Safe with MultiSend') {
         if (method === 'wallet_getCapabilities') return { [numberToHex(id)]: { atomic: { status: 'supported' } } };

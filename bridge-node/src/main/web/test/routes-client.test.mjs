@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { decodeFunctionData, erc20Abi, getAddress, numberToHex, parseEther, zeroAddress } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
 import { importClient } from './browser.mjs';
+import { checked } from './checked-wallet.mjs';
 import { startFakeNode } from './fake-node.mjs';
 import { OFFER, REJECTION_FEE } from './fake-routes.mjs';
 
@@ -28,13 +29,13 @@ async function connect(responses = {}, url = node.url) {
   const sent = [];
   const wallet = (chains) => {
     const signer = client.fromKey(KEY)(chains);
-    return {
+    return checked({
       async request({ method, params }) {
         if (responses[method]) return responses[method](params, signer);
         if (method === 'eth_sendTransaction') sent.push(params[0]);
         return signer.request({ method, params });
       },
-    };
+    });
   };
   return Object.assign(await client.connect(url, { wallet }), { sent });
 }

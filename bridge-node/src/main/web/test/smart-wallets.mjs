@@ -5,6 +5,7 @@ import path from 'node:path';
 import { createWalletClient, http, numberToHex, parseEther, publicActions } from 'viem';
 import { entryPoint07Address } from 'viem/account-abstraction';
 import { generatePrivateKey, privateKeyToAccount } from 'viem/accounts';
+import { checked } from './checked-wallet.mjs';
 import { call } from './real-world.mjs';
 
 const GAS = 3_000_000n;
@@ -68,7 +69,7 @@ export async function installAccounts({ id, rpc, bridge }) {
     const thirdParty = await install('SmartAccount');
     await Promise.all([fund(account, wei), fund(thirdParty, parseEther('1'))]);
     const hashes = new Map();
-    const wallet = { account, requests: [], hashes, isFailing: false, request };
+    const wallet = { account, requests: [], hashes, isFailing: false, ...checked({ request }) };
 
     async function submit(given) {
       const calls = given.map(({ to, data, value }) => ({ to, data, value: BigInt(value) }));

@@ -95,6 +95,11 @@ final class PageTest {
   }
 
   @Test
+  void refusedTransfersAreNotSent() throws Exception {
+    new BrowserTests(temp).run(Map.of(), "npm", "run", "test:checks");
+  }
+
+  @Test
   void theClientPassesTheSharedStatusCases() throws Exception {
     new BrowserTests(temp).run(Map.of(), "npm", "run", "test:status");
   }
