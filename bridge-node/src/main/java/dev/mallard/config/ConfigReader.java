@@ -207,8 +207,7 @@ final class ConfigReader {
     if (api.isPresent() && api.get().isPublic() && !fields.has(ConfigKey.API_TOKEN_FILE)) {
       fields.note(
           ConfigKey.API_PUBLIC,
-          "name a file with a token in api.token-file: without one, a proxy exposes every route to"
-              + " the public; or write false");
+          "name a file with a token for the operator's routes in api.token-file; or write false");
     }
     return api;
   }

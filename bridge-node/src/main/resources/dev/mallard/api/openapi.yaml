@@ -21,6 +21,7 @@ info:
     * A node on a loopback address serves only requests whose Host is a loopback name. On any other address, and whenever a
       token is configured, every path except those below `/health` requires `Authorization: Bearer TOKEN`. With
       `api.public`, the operations tagged `messages` or `bridge`, `/openapi.yaml` and the web UI at `/` require no token.
+      A node without a token serves only those, and `/health`, to a request that has passed through a proxy.
     * Cross-origin requests are refused (`403`) unless `api.allowed-origins` lists their origin.
     * A client's address is taken from `X-Forwarded-For` only if `api.trusted-proxies` lists the proxy (default: loopback).
     * Limits: no request bodies; 2048 bytes for the request line and 8192 for the headers; 200 requests per second per

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Tests a public node behind a reverse proxy, set up as docs/operate/PROXY.md describes. */
@@ -122,6 +124,29 @@ final class ProxyTest {
     String response =
         rest.raw("GET / HTTP/1.1\r\nHost: other.example\r\nX-Forwarded-Host: localhost\r\n\r\n");
     assertTrue(response.startsWith("HTTP/1.1 421"), response);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"127.0.0.1", "none"})
+  void withoutATokenAProxysClientsGetOnlyTheUserRoutes(String trusted) throws Exception {
+    rest.close();
+    rest =
+        new RestFixture(
+            ApiLimits.defaults(),
+            new NodeConfig.Api("127.0.0.1", 0, Optional.empty())
+                .withTrustedProxies(TrustedProxies.parse(List.of(trusted)).orElseThrow()));
+    for (String header :
+        List.of(
+            FORWARDED, "x-forwarded-host", "X-Forwarded-Proto", "Forwarded", "Via", "X-Real-IP")) {
+      for (String path : List.of("/v1/status", "/v1/peers", "/metrics")) {
+        assertEquals(401, rest.get(path, header, "127.0.0.1").statusCode(), header + path);
+      }
+      assertEquals(200, rest.get("/v1/messages", header, "127.0.0.1").statusCode(), header);
+    }
+    // This is what nginx sends if it is given nothing but proxy_pass.
+    String response = rest.raw("GET /v1/peers HTTP/1.0\r\nHost: 127.0.0.1\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.0 401"), response);
+    assertEquals(200, rest.get("/v1/peers").statusCode());
   }
 
   @Test

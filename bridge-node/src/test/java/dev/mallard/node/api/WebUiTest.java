@@ -158,6 +158,7 @@ final class WebUiTest {
   private static Request rootRequest() {
     return new Request(
         Client.of(InetAddress.getLoopbackAddress()),
+        /* isForwarded= */ false,
         HttpMethod.GET,
         "/",
         Map.of(),

@@ -11,8 +11,7 @@ import java.util.Optional;
  * @param pathParameter the decoded value of the path's placeholder, or an empty string if the path
  *     has none
  * @param mediaType the negotiated media type of the response
- * @param isOperator whether the client may see the node's operational state, because it sent the
- *     API token or none is configured
+ * @param isOperator whether the client may see the node's operational state
  */
 public record Exchange(
     Request request,

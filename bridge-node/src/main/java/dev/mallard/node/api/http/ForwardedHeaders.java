@@ -3,10 +3,13 @@ package dev.mallard.node.api.http;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TrustedProxies;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpVersion;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Reads the headers that reverse proxies add ([G-4]). Not thread-safe.
@@ -21,16 +24,26 @@ final class ForwardedHeaders {
   /** Bounds the work that is done for a request before its rate limit is known. */
   private static final int HOPS_MAX = 8;
 
+  /** The headers by which proxies, load balancers and tunnels make themselves known. */
+  private static final Pattern PROXY_HEADER =
+      Pattern.compile("(?i)forwarded|via|x-real-ip|x-forwarded-.*");
+
   private final TrustedProxies proxies;
-  private final boolean hasToken;
   private final Consumer<String> warnings;
-  private boolean hasWarnedOfToken;
   private boolean hasWarnedOfProxy;
 
   ForwardedHeaders(NodeConfig.Api config, Consumer<String> warnings) {
     this.proxies = config.trustedProxies();
-    this.hasToken = config.tokenFile().isPresent();
     this.warnings = warnings;
+  }
+
+  /**
+   * Returns whether a request shows that it has passed through a proxy, trusted or not. An
+   * unconfigured nginx adds no header, but speaks HTTP/1.0. Call this before {@link #accept}.
+   */
+  static boolean isForwarded(HttpRequest request) {
+    return request.protocolVersion().equals(HttpVersion.HTTP_1_0)
+        || request.headers().names().stream().anyMatch(PROXY_HEADER.asMatchPredicate());
   }
 
   /**
@@ -66,12 +79,6 @@ final class ForwardedHeaders {
   }
 
   private void warnOnce(InetAddress peer) {
-    if (!hasToken && !hasWarnedOfToken) {
-      hasWarnedOfToken = true;
-      warnings.accept(
-          "A proxy forwards REST requests, and its clients can read every route without a token:"
-              + " set api.token-file, or a watcher's --api-token-file");
-    }
     if (!hasWarnedOfProxy && !proxies.contains(peer)) {
       hasWarnedOfProxy = true;
       warnings.accept(

@@ -41,7 +41,7 @@ public record Problem(
           401,
           "unauthorized",
           "Token required",
-          "The token is missing or wrong.",
+          "The token is missing or wrong. Through a proxy, an operator's route always needs one.",
           "Send the header Authorization: Bearer TOKEN with the token of this node's"
               + " api.token-file.");
 

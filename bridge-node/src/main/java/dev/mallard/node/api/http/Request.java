@@ -11,22 +11,30 @@ import java.util.Optional;
 /**
  * A parsed HTTP request.
  *
+ * @param isForwarded whether the request has passed through a proxy
  * @param path the percent-decoded path
  * @param query the percent-decoded query parameters
  */
 public record Request(
     Client client,
+    boolean isForwarded,
     HttpMethod method,
     String path,
     Map<String, List<String>> query,
     MultiMap headers) {
 
   /** Parses a request, or returns empty if its URL has an invalid percent escape. */
-  static Optional<Request> read(Client client, HttpServerRequest request) {
+  static Optional<Request> read(Client client, boolean isForwarded, HttpServerRequest request) {
     QueryStringDecoder url = new QueryStringDecoder(request.uri());
     try {
       return Optional.of(
-          new Request(client, request.method(), url.path(), url.parameters(), request.headers()));
+          new Request(
+              client,
+              isForwarded,
+              request.method(),
+              url.path(),
+              url.parameters(),
+              request.headers()));
     } catch (IllegalArgumentException unreadable) {
       return Optional.empty();
     }

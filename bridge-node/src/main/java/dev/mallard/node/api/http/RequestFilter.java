@@ -21,8 +21,8 @@ final class RequestFilter {
 
   /**
    * The paths that {@code api.public} opens to clients without the API token, in addition to the
-   * web UI's files. Dapps and users need them. Paths for operators, such as {@code /v1/status} and
-   * {@code /metrics}, are not among them.
+   * web UI's files. A server without a token opens them to a proxy's clients. Dapps and users need
+   * them. Paths for operators, such as {@code /v1/status} and {@code /metrics}, are not among them.
    */
   private static final Pattern PUBLIC_PATHS =
       Pattern.compile(
@@ -77,25 +77,24 @@ final class RequestFilter {
     if (!(isAuthorized ? authenticatedRates : anonymousRates).tryAcquire(request.client())) {
       return Optional.of(Problem.RATE_LIMITED);
     }
-    return isAuthorized || isExemptFromToken(request)
+    return isOperator(request) || isExemptFromToken(request)
         ? Optional.empty()
         : Optional.of(Problem.UNAUTHORIZED);
   }
 
   /**
-   * Returns whether the client may see the node's operational state, because it sent the API token
-   * or none is configured.
+   * Returns whether the client may see the node's operational state, because it sent the API token.
+   * If none is configured, the server listens on loopback, and only a proxy's clients are remote.
    */
   boolean isOperator(Request request) {
-    return token.isEmpty() || isAuthorized(request);
+    return token.isEmpty() ? !request.isForwarded() : isAuthorized(request);
   }
 
   /** Returns whether the request may be served without the API token. */
   private boolean isExemptFromToken(Request request) {
-    return token.isEmpty()
-        || OriginPolicy.isPreflight(request)
+    return OriginPolicy.isPreflight(request)
         || (Operation.READY.equals(request.path()) && !request.headers().contains("Authorization"))
-        || (config.isPublic()
+        || ((config.isPublic() || token.isEmpty())
             && (webUi.has(request.path()) || PUBLIC_PATHS.matcher(request.path()).matches()));
   }
 

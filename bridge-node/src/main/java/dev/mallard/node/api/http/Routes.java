@@ -63,7 +63,8 @@ final class Routes {
 
   private void admit(RoutingContext context) {
     SingleRequestConnection connection = SingleRequestConnection.of(context.request());
-    Optional<Request> read = Request.read(connection.client(), context.request());
+    Optional<Request> read =
+        Request.read(connection.client(), connection.isForwarded(), context.request());
     if (read.isEmpty()) {
       connection.send(Response.of(Problem.BAD_REQUEST));
       return;

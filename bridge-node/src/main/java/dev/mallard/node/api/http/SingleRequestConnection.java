@@ -77,6 +77,7 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
   private Future<?> deadline;
   private @Nullable HttpServerResponse out;
   private boolean isHead;
+  private boolean isForwarded;
   private int ignoredBytes;
 
   private SingleRequestConnection(
@@ -143,6 +144,7 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
       channel.config().setAutoRead(false);
       enter(State.HANDLING, limits.secondsMax(), this::evict);
       isHead = HttpMethod.HEAD.equals(request.method());
+      isForwarded = ForwardedHeaders.isForwarded(request);
       attributeTo(forwarded.accept(channel.remoteAddress().getAddress(), request.headers()));
       if (state == State.HANDLING) {
         context.fireChannelRead(asLastRequest(request));
@@ -155,6 +157,10 @@ public final class SingleRequestConnection extends ChannelInboundHandlerAdapter
       }
     }
     ReferenceCountUtil.release(message);
+  }
+
+  boolean isForwarded() {
+    return isForwarded;
   }
 
   private boolean isInputIgnored() {

@@ -85,16 +85,14 @@ final class ForwardedHeadersTest {
   }
 
   @Test
-  void aMissingTokenAndAnUnlistedProxyAreEachLoggedOnce() {
-    var forwarded =
-        new ForwardedHeaders(new NodeConfig.Api("127.0.0.1", 0, Optional.empty()), warnings::add);
+  void anUnlistedProxyIsLoggedOnce() {
+    var forwarded = new ForwardedHeaders(DEFAULTS, warnings::add);
     accept(forwarded, "10.0.0.1");
     assertEquals(List.of(), warnings);
     for (String peer : List.of("127.0.0.1", "10.0.0.1", "10.0.0.2")) {
       accept(forwarded, peer, "192.0.2.1");
     }
-    assertEquals(2, warnings.size(), warnings::toString);
-    assertTrue(warnings.getFirst().contains("api.token-file"), warnings::toString);
+    assertEquals(1, warnings.size(), warnings::toString);
     assertTrue(warnings.getLast().contains("10.0.0.1"), warnings::toString);
   }
 }
