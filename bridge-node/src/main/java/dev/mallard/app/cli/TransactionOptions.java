@@ -260,9 +260,9 @@ public final class TransactionOptions extends CommandSupport {
                 new IOException(
                     "no password for "
                         + key
-                        + ": write it into "
+                        + ": type it in a terminal, or give --password-file (default: "
                         + defaultFile
-                        + ", readable only by you"));
+                        + ")"));
     return BridgeKeystore.open(key, password, SignatureSchemes.fastest());
   }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainSource;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -241,8 +242,10 @@ final class CommandTreeTest {
   }
 
   @Test
-  void aSubcommandThatPrintsThroughItsParentSendsNoEscapeCode(@TempDir Path folder) {
-    assertContains(TestCli.run("key", "new", folder + "/a\033[2J.json"), "a?[2J.json");
+  void aSubcommandThatPrintsThroughItsParentSendsNoEscapeCode(@TempDir Path folder)
+      throws IOException {
+    String password = "--password-file=" + Files.writeString(folder.resolve("secret"), "sesame");
+    assertContains(TestCli.run("key", "new", folder + "/a\033[2J.json", password), "a?[2J.json");
   }
 
   @Test

@@ -118,7 +118,7 @@ public final class KeyCommand extends CommandGroup {
     Map<String, String> accounts = printIdentity(key, keystore.file(), json);
     password.ifPresent(file -> json.printText("Password  in " + file));
     json.printText(
-        "Back up the keystore and its password. For gas, fund the account with `mallard key"
+        "Back up the keystore, and its password separately. For gas, fund the account with `mallard key"
             + " send`.");
     json.print(
         new Created(

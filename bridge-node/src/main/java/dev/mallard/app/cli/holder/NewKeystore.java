@@ -30,8 +30,7 @@ final class NewKeystore {
       paramLabel = "FILE",
       description =
           "A one-line file with the keystore's password (default: the keystore's name with the"
-              + " extension .password; if that does not exist, prompt, or without a terminal"
-              + " generate it).")
+              + " extension .password; if that does not exist, prompt).")
   private @Nullable Path passwordFile;
 
   Path file() {
@@ -60,30 +59,29 @@ final class NewKeystore {
    */
   Optional<Path> write(StoredKey key, Terminal terminal, int work) throws IOException {
     SecureRandom random = new SecureRandom();
-    Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     Path source =
         Objects.requireNonNullElse(passwordFile, TransactionOptions.defaultPasswordFile(file));
-    if (passwordFile == null && Files.notExists(source)) {
-      Optional<String> typed = askPassword(terminal, source);
-      if (typed.isPresent()) {
-        SecretFile.write(file, BridgeKeystore.encrypt(key, typed.get(), work, random));
-        return Optional.empty();
-      }
-      SecretFile.writePassword(source, random);
-    }
-    SecretFile.write(file, BridgeKeystore.encrypt(key, source, work, random));
-    return Optional.of(source);
+    boolean isTyped = passwordFile == null && Files.notExists(source);
+    String json =
+        isTyped
+            ? BridgeKeystore.encrypt(key, askPassword(terminal), work, random)
+            : BridgeKeystore.encrypt(key, source, work, random);
+    Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+    SecretFile.write(file, json);
+    return isTyped ? Optional.empty() : Optional.of(source);
   }
 
-  private static Optional<String> askPassword(Terminal terminal, Path defaultPasswordFile)
-      throws IOException {
+  private static String askPassword(Terminal terminal) throws IOException {
     Optional<String> typed =
-        terminal
-            .askSecret("New password (empty: generate one into " + defaultPasswordFile + "): ")
-            .filter(password -> !password.isBlank());
-    if (typed.isPresent() && !typed.equals(terminal.askSecret("Repeat it: "))) {
+        terminal.askSecret("New password: ").filter(password -> !password.isBlank());
+    if (typed.isEmpty()) {
+      throw new IOException(
+          "the keystore needs a password, and nothing was written: type one in a terminal, or give"
+              + " --password-file with a file that you keep apart from the keystore");
+    }
+    if (!typed.equals(terminal.askSecret("Repeat it: "))) {
       throw new IOException("the two passwords differ, and nothing was written");
     }
-    return typed;
+    return typed.get();
   }
 }

@@ -108,8 +108,8 @@ final class KeyCommandTest {
 
   @Test
   void aNewKeyIsPrivateAndIsNeverReplaced() throws IOException {
-    String address = address(key("new ./a.json --json"));
-    assertEquals(List.of("a.json", "a.password"), files());
+    String address = address(key("new ./a.json --json", "sesame", "sesame"));
+    assertEquals(List.of("a.json"), files());
     for (String file : files()) {
       assertEquals(
           "rw-------",
@@ -117,12 +117,20 @@ final class KeyCommandTest {
     }
     assertRefused(key("new ./a.json"), "already exists");
     assertRefused(key("import ./a.json", KEY), "already exists");
-    assertEquals(address, address(key("show ./a.json --json")));
-    assertNotEquals(address, address(key("new ./more/b.json --json")));
+    assertEquals(address, address(key("show ./a.json --json", "sesame")));
+    assertNotEquals(address, address(key("new ./more/b.json --json", "sesame", "sesame")));
 
     Files.createSymbolicLink(folder.resolve("link.json"), folder.resolve("elsewhere"));
     assertRefused(key("new ./link.json"), "already exists");
     assertRefused(key("new ./c.password"), "its own password file");
+  }
+
+  @Test
+  void withoutAPasswordNothingIsWritten() throws IOException {
+    assertRefused(key("new ./a.json"), "--password-file");
+    assertRefused(key("new ./a.json", " "), "--password-file");
+    assertRefused(key("import ./a.json", KEY), "--password-file");
+    assertEquals(List.of(), files());
   }
 
   @Test
@@ -141,6 +149,7 @@ final class KeyCommandTest {
         folder.resolve("hex"),
         " 0x" + KEY.toUpperCase(Locale.ROOT) + "\r\n",
         StandardCharsets.UTF_16);
+    Files.writeString(folder.resolve("a.password"), "old\n");
     assertEquals(ADDRESS, address(key("import ./a.json --private-key-file ./hex --json")));
 
     Files.writeString(folder.resolve("secret"), "sesame\n");
@@ -208,7 +217,9 @@ final class KeyCommandTest {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
       Files.writeString(folder.resolve("words"), text, charset);
       assertEquals(
-          ACCOUNT, algorandAccount(key("import ./" + charset + " --mnemonic-file ./words --json")));
+          ACCOUNT,
+          algorandAccount(
+              key("import ./" + charset + " --mnemonic-file ./words --json", "sesame", "sesame")));
     }
   }
 
@@ -217,18 +228,19 @@ final class KeyCommandTest {
   void importsTheLowestAndTheHighestSeed() {
     assertEquals(
         "HNVCPPGOW2SC2YVDVDICU3YNONSTEFLXDXREHJR2YBEKDC2Z3IUZSC6YGI",
-        algorandAccount(key("import ./a --mnemonic --json", "abandon ".repeat(24) + "invest")));
-    key("import ./b --mnemonic", "zoo ".repeat(23) + "abstract adapt");
+        algorandAccount(
+            key("import ./a --mnemonic --json", "abandon ".repeat(24) + "invest", "p", "p")));
+    key("import ./b --mnemonic", "zoo ".repeat(23) + "abstract adapt", "p", "p");
     assertEquals(
         "O2QVSICEU3SPKEJGLPFHHJQE3EFQKKOR35QCXYYKDGUSK5TA2H2Q3YZHOY",
-        algorandAccount(key("show ./b --json")));
+        algorandAccount(key("show ./b --json", "p")));
   }
 
   @Test
   void readsAMnemonicPastedOnManyLinesAndChangesItsPassword() {
     key("import ./a.json --mnemonic", (WORDS + " sesame sesame").split(" ", -1));
-    key("import ./b.json --keystore ./a.json", "sesame");
-    assertEquals(ACCOUNT, algorandAccount(key("show ./b.json --json")));
+    key("import ./b.json --keystore ./a.json", "sesame", "new", "new");
+    assertEquals(ACCOUNT, algorandAccount(key("show ./b.json --json", "new")));
   }
 
   @Test
@@ -236,8 +248,8 @@ final class KeyCommandTest {
     key(
         "import ./a.json --mnemonic",
         (WORDS.replace(" ", ",, ,") + ",sesame,sesame").split(",", -1));
-    key("import ./b.json --keystore ./a.json", "sesame");
-    assertEquals(ACCOUNT, algorandAccount(key("show ./b.json --json")));
+    key("import ./b.json --keystore ./a.json", "sesame", "new", "new");
+    assertEquals(ACCOUNT, algorandAccount(key("show ./b.json --json", "new")));
   }
 
   @Test
@@ -245,8 +257,8 @@ final class KeyCommandTest {
     key(
         "import ./a.json --mnemonic --address " + HD_ACCOUNT,
         (HD_WORDS + " sesame sesame").split(" ", -1));
-    key("import ./b.json --keystore ./a.json", "sesame");
-    assertEquals(HD_ACCOUNT, algorandAccount(key("show ./b.json --json")));
+    key("import ./b.json --keystore ./a.json", "sesame", "new", "new");
+    assertEquals(HD_ACCOUNT, algorandAccount(key("show ./b.json --json", "new")));
   }
 
   @Test
@@ -268,11 +280,12 @@ final class KeyCommandTest {
     assertRefused(key("import ./a --mnemonic", both, "q"), "one is missing");
     assertEquals(
         "EBBVXT7KXSMSX3GHHULADLAAUFYBFDGLIWTYATTB2K25KGQ3HQQIIC6TX4",
-        algorandAccount(key("import ./a --mnemonic --json", both, "smoke")));
+        algorandAccount(key("import ./a --mnemonic --json", both, "smoke", "p", "p")));
     String derived = "5PCIHM2UHR3VBMXIUE4VTNQUIOX4PZWCNY2LV7YJIBPUHCWRG273FYIADE";
     assertEquals(
         derived,
-        algorandAccount(key("import ./b --mnemonic --json --address " + derived, both, "q")));
+        algorandAccount(
+            key("import ./b --mnemonic --json --address " + derived, both, "q", "p", "p")));
   }
 
   @Test
