@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.picsou.internal.journal.JournalColumns;
 import dev.mallard.picsou.internal.journal.StoreFixtures;
 import dev.mallard.picsou.internal.journal.StoreIdentity;
 import dev.mallard.picsou.internal.kv.Family;
+import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.RsmId;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
@@ -195,6 +199,49 @@ class StoreFolderTest {
     assertRefused(folder(), StoreFixtures.identity(), "Corruption", "Nothing was repaired");
     assertEquals(bytes.length, Files.size(log));
     assertRefused(folder(), StoreFixtures.identity(), "Corruption");
+  }
+
+  @Test
+  @Tag("G-3")
+  void aStoreWithoutItsWriteAheadLogIsRefusedAndNotModified() throws Exception {
+    fill();
+    // An earlier run leaves the store's identity in a table file.
+    try (BridgeStore store = open(folder(), StoreFixtures.identity())) {
+      await(store.commit(StoreFixtures.built(21)));
+    }
+    for (Path log : files(folder(), ".log")) {
+      Files.delete(log);
+    }
+    Map<String, Long> before = sizes(folder());
+    assertRefused(folder(), StoreFixtures.identity(), "Nothing was repaired");
+    assertEquals(before, sizes(folder()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 2", "2, 4"})
+  @Tag("G-3")
+  void aStoreThatLacksSomeOfItsWriteAheadLogsIsRefused(int from, int to) throws Exception {
+    fill();
+    Path db = folder().resolve("db");
+    try (StoreDatabase database =
+        StoreDatabase.open(
+            folder(), db, StoreLimits.defaults(), BridgeStore.FAMILIES, StoreDatabase.Mode.WRITE)) {
+      // Each flush of the large values begins a log, and the small ones keep the older logs in use.
+      // A fourth log begins only once the flush that began the third is complete.
+      for (int i = 0; i < 1_000 && files(db, ".log").size() < 4; i++) {
+        database.putDurably(JournalColumns.META, new byte[] {-1}, new byte[] {(byte) i});
+        database.putDurably(Family.DEFAULT, new byte[] {-1, (byte) i}, new byte[1 << 18]);
+      }
+    }
+    List<Path> missing = files(db, ".log").subList(from, to);
+    for (Path log : missing) {
+      Files.move(log, parent.resolve(log.getFileName()));
+    }
+    assertRefused(folder(), StoreFixtures.identity(), "Nothing was repaired");
+    for (Path log : missing) {
+      Files.move(parent.resolve(log.getFileName()), log);
+    }
+    open(folder(), StoreFixtures.identity()).close();
   }
 
   @Test

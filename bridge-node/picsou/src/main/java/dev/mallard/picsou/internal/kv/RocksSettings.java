@@ -2,6 +2,8 @@ package dev.mallard.picsou.internal.kv;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
@@ -37,9 +39,13 @@ final class RocksSettings implements AutoCloseable {
    * Returns the database options. Recovery discards a torn record at the end of the write-ahead
    * log, which a crash leaves and which was never acknowledged. Any other damage makes opening
    * fail, whereas RocksDB's default would silently drop the acknowledged records after it ([G-3]).
+   * So does the loss of a closed log, which RocksDB records in its manifest.
    */
   DBOptions database(boolean create) {
-    return own(new DBOptions())
+    // The Java API has no setter for this option.
+    Properties tracking = new Properties();
+    tracking.setProperty("track_and_verify_wals_in_manifest", "true");
+    return own(Objects.requireNonNull(DBOptions.getDBOptionsFromProps(tracking)))
         .setCreateIfMissing(create)
         .setCreateMissingColumnFamilies(create)
         .setParanoidChecks(true)

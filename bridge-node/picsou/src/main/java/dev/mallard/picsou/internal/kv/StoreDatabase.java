@@ -103,6 +103,9 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
       descriptors.add(new ColumnFamilyDescriptor(family.titleBytes(), settings.family(family)));
     }
     try {
+      if (!create) {
+        WriteAheadLogs.requireNewest(folder, path, settings.database(false), descriptors);
+      }
       DBOptions options = settings.database(create);
       List<ColumnFamilyHandle> opened = new ArrayList<>();
       RocksDB rocks =
@@ -118,6 +121,9 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     } catch (RocksDBException e) {
       settings.close();
       throw StoreFailures.of(folder, create ? "create it" : "open it", e);
+    } catch (StoreException e) {
+      settings.close();
+      throw e;
     }
   }
 
