@@ -1,6 +1,8 @@
 package dev.mallard.picsou;
 
+import dev.mallard.picsou.internal.buffer.PooledBytes;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
+import dev.mallard.picsou.internal.journal.Journal;
 import dev.mallard.picsou.internal.log.LogFormat;
 import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
@@ -28,6 +30,7 @@ final class Outgoing {
   private final Signal progress;
   private final Consumer<Cluster> onMembers;
   private final LogFormat format;
+  private final TransmittedDigests digests;
   private final ReentrantLock transmitting = new ReentrantLock();
   private Epoch epoch;
   private volatile long transmitted;
@@ -42,6 +45,7 @@ final class Outgoing {
   Outgoing(
       Settings settings,
       BridgeReplica replica,
+      Journal journal,
       PeerTransport peers,
       Lifecycle lifecycle,
       Signal progress,
@@ -54,6 +58,7 @@ final class Outgoing {
     this.progress = progress;
     this.onMembers = onMembers;
     this.format = LogFormat.of(settings.protection());
+    this.digests = new TransmittedDigests(journal);
     this.transmitted = replica.recovered().lastSequence();
     this.epoch = replica.topology().locals().at(transmitted + 1).epoch();
     // A sender with a disk serves the retained entries itself, whatever their size.
@@ -65,7 +70,7 @@ final class Outgoing {
       throw new IllegalArgumentException(
           "an entry has 0 to " + Picsou.ENTRY_BYTES_MAX + " bytes, got " + size);
     }
-    append(index, () -> format.entry(source.stream(), index, epoch, size, writer));
+    append(index, () -> format.entry(source.stream(), index, epoch, size, writer), () -> {});
   }
 
   void transmitMembers(Cluster next) throws InterruptedException {
@@ -76,13 +81,12 @@ final class Outgoing {
     }
     append(
         next.index(),
-        () -> {
-          onMembers.accept(next);
-          return format.members(source.stream(), next.index(), epoch, next.registry());
-        });
+        () -> format.members(source.stream(), next.index(), epoch, next.registry()),
+        () -> onMembers.accept(next));
   }
 
-  private void append(long index, Supplier<BuiltBundle> builder) throws InterruptedException {
+  private void append(long index, Supplier<BuiltBundle> builder, Runnable onNew)
+      throws InterruptedException {
     Indexes.require("an entry's index", index, 1);
     if (transmitting.isHeldByCurrentThread()) {
       throw new IllegalStateException("an entry's writer must not transmit");
@@ -97,11 +101,17 @@ final class Outgoing {
       }
       if (index > transmitted) {
         boolean _ = awaitCapacity(Signal.FOREVER);
+        onNew.run();
         BuiltBundle bundle = builder.get();
+        digests.add(bundle.header());
         epoch = bundle.epochAfter();
         lag.onTransmitted(bundle.body().sizeBytes());
         source.onBundle(bundle);
         transmitted = index;
+      } else {
+        BuiltBundle repeat = builder.get();
+        PooledBytes.release(repeat.body().encoded());
+        digests.requireSame(repeat.header());
       }
     } finally {
       transmitting.unlock();

@@ -65,11 +65,13 @@ public final class Picsou implements AutoCloseable {
   /**
    * Transmits a committed entry, which the application writes straight into the library's memory.
    * Blocks while too many entries lack a quack, or receivers lag too far. An index below {@link
-   * #nextIndex} is ignored, so the application may replay its log.
+   * #nextIndex} is only compared with the entry that was transmitted. The replica keeps at least
+   * the last 4,096 entries for that, except those that {@link Builder#resume} has skipped.
    *
    * @param writer must put exactly {@code size} bytes, and must not keep the buffer
-   * @throws IllegalArgumentException if the index is above {@link #nextIndex}, the size is above
-   *     {@link #ENTRY_BYTES_MAX}, or the writer leaves bytes remaining. Nothing is then transmitted
+   * @throws IllegalArgumentException if the index is above {@link #nextIndex}, or below it and the
+   *     entry differs or cannot be compared; if the size is above {@link #ENTRY_BYTES_MAX}, or the
+   *     writer leaves bytes remaining. Nothing is then transmitted
    */
   public void transmit(long index, int size, Consumer<ByteBuffer> writer)
       throws InterruptedException {

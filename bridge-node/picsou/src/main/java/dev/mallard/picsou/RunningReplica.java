@@ -112,7 +112,8 @@ final class RunningReplica {
     closers.push(() -> storeConfirmed(journal));
     closers.push(replica::close);
     incoming.bind(replica.destination());
-    outgoing = new Outgoing(settings, replica, network, lifecycle, progress, this::connect);
+    outgoing =
+        new Outgoing(settings, replica, journal, network, lifecycle, progress, this::connect);
 
     replica.start();
     host.router().add(replica);

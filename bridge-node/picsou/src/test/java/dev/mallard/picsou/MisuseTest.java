@@ -127,6 +127,31 @@ final class MisuseTest {
   }
 
   @Test
+  void anIndexIsRepeatedOnlyWithItsOwnBytes() throws Exception {
+    link.start();
+    transmit(link.senders, 1, 2);
+    assertOnlyFaithfulRepeatsPass();
+    assertTrue(sender.picsou.awaitQuacked(2, TestLink.TIMEOUT));
+    sender.stop();
+    sender.start();
+    assertOnlyFaithfulRepeatsPass();
+    transmit(link.senders, 3, 3);
+    receiver.awaitReceived(entries(1, 3));
+  }
+
+  private void assertOnlyFaithfulRepeatsPass() throws InterruptedException {
+    refused("other content", () -> sender.picsou.transmit(2, bytes("ENTRY 2")));
+    refused("other content", () -> sender.picsou.transmitMembers(link.source.at(1)));
+    transmit(link.senders, 1, 2);
+  }
+
+  @Test
+  void aRepeatThatCannotBeComparedIsRefused() throws Exception {
+    sender.start(sender.builder().resume(5, 0));
+    refused("nextIndex()", () -> sender.picsou.transmit(1, bytes("numbered from 1 again")));
+  }
+
+  @Test
   void aRefusedCallChangesNothing() throws Exception {
     link.start();
     Picsou picsou = sender.picsou;

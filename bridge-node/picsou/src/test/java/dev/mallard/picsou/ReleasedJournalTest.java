@@ -2,6 +2,7 @@ package dev.mallard.picsou;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.Waiter;
@@ -46,7 +47,9 @@ final class ReleasedJournalTest {
       awaitReceived(expected);
       try (Picsou sender = sample.startSender()) {
         assertEquals(7, sender.nextIndex());
-        JournalSample.transmit(sender, 7, 7);
+        assertThrows(
+            IllegalArgumentException.class, () -> sender.transmit(6, TestLink.bytes("other")));
+        JournalSample.transmit(sender, 5, 7);
         assertTrue(sender.awaitQuacked(7, TestLink.TIMEOUT));
         expected.addAll(TestLink.entries(5, 7));
         awaitReceived(expected);
