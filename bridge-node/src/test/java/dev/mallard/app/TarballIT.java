@@ -172,6 +172,7 @@ final class TarballIT {
         "init",
         "--chain=a.toml",
         "--remote=b.toml",
+        "--rpc=" + chain(31337).rpc(),
         "--endpoint=bridge.example.org:" + peerPort,
         "--listen-host=127.0.0.1",
         "--api-port=" + restPort,

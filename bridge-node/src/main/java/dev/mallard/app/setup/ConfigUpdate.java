@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.tuweni.toml.TomlArray;
 import org.apache.tuweni.toml.TomlParseResult;
 import org.apache.tuweni.toml.TomlPosition;
@@ -125,6 +126,14 @@ public final class ConfigUpdate {
     set(option, section + ".", key, root -> table(root, section));
   }
 
+  /** Like {@link #adopt}, but keeps a higher number. */
+  public void raise(String option, String section, String key) throws IOException {
+    if (!(table(parse(text), section).get(key) instanceof Long present)
+        || present < table(wanted, section).getLong(key, () -> 0)) {
+      adopt(option, section, key);
+    }
+  }
+
   /** Like {@link #adopt}, but adds the section if the file lacks it. */
   public void adoptOptional(String option, String section, String key) throws IOException {
     if (parse(text).contains(section)) {
@@ -186,7 +195,10 @@ public final class ConfigUpdate {
 
   private static String format(Object value) {
     return switch (value) {
-      case TomlArray single -> "[" + format(single.get(0)) + "]";
+      case TomlArray array ->
+          array.toList().stream()
+              .map(ConfigUpdate::format)
+              .collect(Collectors.joining(", ", "[", "]"));
       case String string -> TomlText.quoted(string);
       default -> value.toString();
     };

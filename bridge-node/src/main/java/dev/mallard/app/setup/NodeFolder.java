@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.toml.TomlArray;
@@ -82,7 +83,8 @@ public final class NodeFolder {
   }
 
   /**
-   * Returns the text of a node configuration, which omits most optional keys.
+   * Returns the text of a node configuration, which omits most optional keys. The node signs from
+   * the RPC endpoint of {@code local}, which the caller must run.
    *
    * @param remotes the chains that are connected to the local chain
    * @param data the node's data folder; a relative path is resolved against the node's folder
@@ -94,7 +96,8 @@ public final class NodeFolder {
       Endpoint endpoint,
       String listenHost,
       int apiPort) {
-    return configOf(local, remotes, data, endpoint, listenHost, apiPort, Optional.empty());
+    OwnRpcs rpcs = new OwnRpcs(List.of(local.rpc()), OptionalInt.empty());
+    return configOf(local, rpcs, remotes, data, endpoint, listenHost, apiPort, Optional.empty());
   }
 
   /**
@@ -103,6 +106,7 @@ public final class NodeFolder {
    */
   public static String configOf(
       ChainDescriptor local,
+      OwnRpcs rpcs,
       List<ChainDescriptor> remotes,
       Path data,
       Endpoint endpoint,
@@ -110,6 +114,7 @@ public final class NodeFolder {
       int apiPort,
       Optional<Path> rpcCaFile) {
 
+    String urlsKey = Families.of(local).traits().texts().urlsKey();
     String ca =
         rpcCaFile
             .map(file -> "rpc-ca-file = " + TomlText.quoted(file.toString()) + "\n")
@@ -125,7 +130,7 @@ public final class NodeFolder {
             keystore = "bridge-key.json"
             password-file = "bridge-key.password"
 
-            # The local chain. Set %3$s to your own chain node.
+            # The local chain. The node signs what %3$s report, so list only endpoints that you trust.
             [chain]
             %4$s
             # The address at which the other validators of all these chains reach this node.
@@ -143,8 +148,8 @@ public final class NodeFolder {
             """,
             local.id().value(),
             TomlText.quoted(data.toString()),
-            Families.of(local).traits().texts().urlsKey(),
-            local.nodeKeys().chain() + ca,
+            urlsKey,
+            local.nodeKeys().chain() + rpcs.toToml(urlsKey) + ca,
             endpoint,
             listenHost,
             endpoint.port(),

@@ -31,7 +31,7 @@ public final class AlgorandCapabilities {
           /* executesInAnyOrder= */ true,
           /* keepsFailedMessages= */ false,
           /* hasCouncil= */ false,
-          /* admitsKeys= */ true,
+
           /* hasRangeQueries= */ false,
           /* canLogsLag= */ false,
           /* prunesEntries= */ true,

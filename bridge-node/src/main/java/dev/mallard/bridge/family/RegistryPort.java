@@ -38,7 +38,7 @@ public interface RegistryPort {
   /**
    * Reads the candidates, if no epoch has begun. Fails if they are too few to begin one.
    *
-   * @param admitted the only keys to include, where the administrator admits keys; empty for all
+   * @param admitted the only keys to include; empty for all
    */
   Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
       throws IOException;

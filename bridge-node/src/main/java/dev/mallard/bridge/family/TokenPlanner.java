@@ -50,7 +50,8 @@ public interface TokenPlanner {
 
   /**
    * Returns the call that sets the first limit of a token, which need not be registered yet. It
-   * counts as done once any limit is set.
+   * counts as done while the token has any limit. The choice of no limit is also done once it is
+   * recorded.
    *
    * @param form the form that the token has or will have on this chain
    * @param registration this planner's call that registers the token

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,17 @@ final class AdminCommands {
             "--key=" + home.resolve(ValidatorKeys.KEYSTORE),
             "--password-file=" + home.resolve(ValidatorKeys.PASSWORD));
     CommandResult.mallard(Stream.concat(Stream.of(arguments), key).toArray()).orThrow();
+  }
+
+  /** Runs {@code connect} on chain files, and admits all their registered validators. */
+  static void connect(NetworkFolder folder, List<Path> chains, Object... more) throws IOException {
+    List<Object> arguments = new ArrayList<>(List.of("connect"));
+    arguments.addAll(chains);
+    arguments.addAll(List.of(more));
+    for (Path chain : chains) {
+      arguments.addAll(RegisteredKeys.admitOptions(chain));
+    }
+    run(folder, arguments.toArray());
   }
 
   private static synchronized void saveKey(Path home) throws IOException {

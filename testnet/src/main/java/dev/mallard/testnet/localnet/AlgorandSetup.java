@@ -129,11 +129,9 @@ public final class AlgorandSetup {
     progress.onStep("connecting the chains");
     Side algorand = algorandSides().getLast();
     Side other = network.state().others(algorand).getFirst();
-    AdminCommands.run(
+    AdminCommands.connect(
         folder,
-        "connect",
-        folder.chainFile(other.chainId()),
-        folder.chainFile(algorand.chainId()),
+        List.of(folder.chainFile(other.chainId()), folder.chainFile(algorand.chainId())),
         "--no-limit",
         "--coin-value=" + (other.isAlgorand() ? BigDecimal.ONE : ALGO_PER_ETHER));
   }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.utils.Numeric;
 
@@ -86,7 +87,7 @@ record LedgerSetup(LocalNetwork network) {
    * administrator.
    */
   private void register(Side ledger, Side chain) throws IOException {
-    AdminCommands.run(network.folder(), "connect", file(chain), file(ledger));
+    AdminCommands.connect(network.folder(), List.of(file(chain)), file(ledger));
   }
 
   private Path file(Side side) {

@@ -29,6 +29,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -154,7 +155,11 @@ final class AlgorandConnectTest {
     algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 1);
     algorand.register(3);
     String[] options = {
-      RATE, "--wait", "--timeout=180", "--admit=" + algorand.register(2).address().toHex()
+      RATE,
+      "--wait",
+      "--timeout=180",
+      admit(evm.validator.address()),
+      admit(algorand.register(2).address())
     };
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
       Future<String> onEvm = thread.submit(() -> TestCli.run(connect(options)));
@@ -217,6 +222,7 @@ final class AlgorandConnectTest {
             "token",
             "add",
             token,
+            "--limit=1000",
             "--yes",
             "--key=" + keystore,
             account,
@@ -227,7 +233,7 @@ final class AlgorandConnectTest {
   }
 
   @Test
-  void twoAlgorandChainsNeedNoExchangeRate() throws Exception {
+  void twoAlgorandChainsConnect() throws Exception {
     AlgorandSetupChain other = new AlgorandSetupChain(algod, folder, 4_161, 0);
     algorand.register(2);
     other.register(2);
@@ -235,7 +241,7 @@ final class AlgorandConnectTest {
         2, connect(algorand.path, other.path, other.key, "--hand-over"), "has no council");
 
     assertContains(
-        TestCli.run(connect(algorand.path, other.path, other.key)),
+        TestCli.run(connect(algorand.path, other.path, other.key, "--coin-value=1")),
         CONNECTED,
         "Warning: contracts of chain 4161: an accepted message may fail after only 20 rounds");
     assertComplete(other.view);
@@ -243,7 +249,7 @@ final class AlgorandConnectTest {
   }
 
   @Test
-  void theFirstEpochHasTheLargestBondsThatAreNotLeftOut() throws Exception {
+  void theFirstEpochHasOnlyTheAdmittedBonds() throws Exception {
     evm.deploy(2);
     assertRefused(1, connect(RATE), "chain 4160 has no validators yet");
     BridgeAddress smallest = algorand.register(1).address();
@@ -258,10 +264,19 @@ final class AlgorandConnectTest {
     assertRefused(
         1, connect(RATE, "--leave-out=0x" + "12".repeat(20)), "no validator has registered");
     List<Long> blocks = blocks();
-    assertContains(TestCli.run(connect(RATE, "--dry-run")), smallest.toHex(), "excluded");
+    assertRefused(2, connect(RATE, admit(evm.validator.address())), "--admit 4160=KEY");
+    assertContains(
+        TestCli.run(connect(RATE, "--dry-run", admit(evm.validator.address()))),
+        smallest.toHex(),
+        "excluded");
     assertEquals(blocks, blocks());
 
-    TestCli.run(connect(RATE, "--leave-out=" + unwanted.toHex()));
+    Stream<BridgeAddress> expected =
+        Stream.concat(members.stream(), Stream.of(evm.validator.address()));
+    TestCli.run(
+        connect(
+            Stream.concat(Stream.of(RATE), expected.map(AlgorandConnectTest::admit))
+                .toArray(String[]::new)));
     assertEquals(
         members,
         Set.copyOf(
@@ -283,7 +298,7 @@ final class AlgorandConnectTest {
     algorand.send(
         List.of(algorand.chain.apps().registry().admit(algorand.admin.signer(), admittedEarlier)));
 
-    String output = TestCli.run(connect(RATE, "--admit=" + wanted.toHex()));
+    String output = TestCli.run(connect(RATE, admit(wanted), admit(evm.validator.address())));
     assertContains(output, CONNECTED, "exclude " + admittedEarlier.toHex());
     assertFalse(output.contains(unlisted.toHex()), output);
     assertEquals(
@@ -416,7 +431,9 @@ final class AlgorandConnectTest {
     }
     AlgorandSetupChain fourteenth = new AlgorandSetupChain(algod, folder, 14, 0);
     fourteenth.register(2);
-    assertContains(TestCli.run(connect(algorand.path, fourteenth.path, algorand.key)), CONNECTED);
+    assertContains(
+        TestCli.run(connect(algorand.path, fourteenth.path, algorand.key, "--coin-value=1")),
+        CONNECTED);
     assertRefused(1, connect(RATE), "already connected to 14 chains");
   }
 
@@ -521,6 +538,7 @@ final class AlgorandConnectTest {
         "init",
         "--chain=" + local,
         "--remote=" + remote,
+        Choices.rpc(local),
         "--dir=" + home,
         "--endpoint=127.0.0.1:" + ports.getFirst(),
         "--api-port=" + ports.getLast());
@@ -540,15 +558,30 @@ final class AlgorandConnectTest {
         evm.outbox().open(NUMBER, outbox.toHex(), algorand.chain.file().inbox().toHex()));
   }
 
+  private static String admit(BridgeAddress key) {
+    return "--admit=" + key.toHex();
+  }
+
   private String[] connect(String... options) {
     return connect(evm.path, algorand.path, evm.key, options);
   }
 
   private static String[] connect(Path first, Path second, String key, String... options) {
-    return Stream.concat(
-            Stream.of("connect", first.toString(), second.toString(), "--key", key, "--yes"),
-            Stream.of(options))
-        .toArray(String[]::new);
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                "connect",
+                first.toString(),
+                second.toString(),
+                "--key",
+                key,
+                "--yes",
+                "--limit=1000"));
+    words.addAll(List.of(options));
+    if (words.stream().noneMatch(word -> word.startsWith("--admit"))) {
+      words.addAll(Choices.admitAll(first.toString(), second.toString()));
+    }
+    return words.toArray(String[]::new);
   }
 
   /** Asserts that a command fails for a reason, and sends nothing to either chain. */

@@ -19,6 +19,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -71,13 +72,14 @@ final class AlgorandNodeOperationTest {
     config = temp.resolve("algorand").resolve("node.toml");
     NodeConfig onEvm = ValidatorHomes.join(temp.resolve("evm"), evm.file(), algorand.chain.file());
     TestCli.run(
-        "connect",
-        evm.path.toString(),
-        algorand.path.toString(),
-        "--key",
-        evm.key,
-        "--coin-value=10000",
-        "--yes");
+        Choices.complete(
+            "connect",
+            evm.path.toString(),
+            algorand.path.toString(),
+            "--key",
+            evm.key,
+            "--coin-value=10000",
+            "--yes"));
     started.add(MallardNode.start(onEvm));
     startNode();
     started.add(() -> node.close());

@@ -23,6 +23,7 @@ import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -86,13 +87,14 @@ final class AlgorandRestTest {
     assertTrue(warnings(IN, "").contains("not-connected"));
     assertEquals(List.of("not-connected"), warnings(OUT, ""));
     TestCli.run(
-        "connect",
-        evm.path.toString(),
-        algorand.path.toString(),
-        "--key",
-        evm.key,
-        "--coin-value=10000",
-        "--yes");
+        Choices.complete(
+            "connect",
+            evm.path.toString(),
+            algorand.path.toString(),
+            "--key",
+            evm.key,
+            "--coin-value=10000",
+            "--yes"));
     deployGreeter();
     await(() -> nodes.stream().allMatch(NodeApi::isReady));
   }

@@ -28,11 +28,16 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes32;
+import org.apache.tuweni.toml.Toml;
+import org.apache.tuweni.toml.TomlTable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the parts of {@code init} and {@code validator} for Algorand that need no algod. */
 final class AlgorandSetupCommandsTest {
@@ -52,9 +57,15 @@ final class AlgorandSetupCommandsTest {
     algorand(4160, RPC).write(folder.resolve("a"));
     // This chain's id equals that of its Inbox, as a chain without contracts has it.
     algorand(1003, TokenUrl.with(RPC, TOKEN)).write(folder.resolve("b"));
-    BridgeAddress contract = new RsmId(5).asAddress();
     new ChainFile(
-            new RsmId(1), RPC, contract, new RsmId(6).asAddress(), contract, contract, 1, List.of())
+            new RsmId(1),
+            RPC,
+            new RsmId(5).asAddress(),
+            new RsmId(6).asAddress(),
+            new RsmId(7).asAddress(),
+            new RsmId(8).asAddress(),
+            1,
+            List.of())
         .write(folder.resolve("evm"));
     Files.writeString(folder.resolve("token"), TOKEN + "\n");
     key =
@@ -105,12 +116,67 @@ final class AlgorandSetupCommandsTest {
 
   @Test
   void initShowsAMissingRemoteWithTheSameApplicationIdsButNotItsToken() {
-    TestCli.run(init("--chain=@evm --remote=@a"));
+    TestCli.run(init("--chain=@evm --remote=@a --rpc=" + RPC));
 
     String output = TestCli.run(init("--chain=@evm --remote=@a --remote=@b"));
 
     assertContains(output, "To serve chain 1003", "token:TOKEN@");
     assertFalse(output.contains("To serve chain 4160") || output.contains(TOKEN), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, evm", "evm, a"})
+  void initNeedsTheValidatorsOwnRpcsAndAQuorumOfThem(String local, String remote) {
+    String chains = "--chain=@" + local + " --remote=@" + remote;
+    String two = " --rpc=http://127.0.0.1:2 --rpc=http://127.0.0.1:3";
+    for (String rpcs :
+        List.of("", two, two + " --rpc-quorum=3", two + " --rpc-quorum=0", two + two)) {
+      assertEquals(2, TestCli.execute(init(chains + rpcs)), rpcs);
+      assertFalse(Files.exists(folder.resolve("node.toml")));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a, evm, 3, '', 2",
+    "evm, a, 3, '', 2",
+    "evm, a, 4, '', 3",
+    "evm, a, 2, --rpc-quorum=1, 1",
+    "a, evm, 2, --rpc-quorum=2, 2"
+  })
+  void initWritesTheQuorum(String local, String remote, int count, String option, long quorum)
+      throws IOException {
+    List<String> urls =
+        IntStream.range(2, 2 + count).mapToObj(port -> "http://127.0.0.1:" + port).toList();
+    TestCli.run(
+        init(
+            "--chain=@"
+                + local
+                + " --remote=@"
+                + remote
+                + " --rpc="
+                + String.join(" --rpc=", urls)
+                + " "
+                + option));
+
+    NodeConfig _ = config();
+    TomlTable chain = Toml.parse(folder.resolve("node.toml")).getTableOrEmpty("chain");
+    assertEquals(
+        urls, chain.getArrayOrEmpty(local.equals("a") ? "algod-urls" : "rpc-urls").toList());
+    assertEquals(quorum, chain.get("rpc-quorum"));
+  }
+
+  @Test
+  void onlyTheFirstRpcGetsTheToken() throws IOException {
+    TestCli.run(
+        init(
+            "--chain=@a --remote=@evm --rpc-token-file=@token --rpc-quorum=2 --rpc=http://127.0.0.1:2 --rpc=http://127.0.0.1:3"));
+
+    assertEquals(
+        List.of(
+            TokenUrl.with(URI.create("http://127.0.0.1:2"), TOKEN).toString(),
+            "http://127.0.0.1:3"),
+        Toml.parse(folder.resolve("node.toml")).getArrayOrEmpty("chain.algod-urls").toList());
   }
 
   @Test
@@ -123,7 +189,7 @@ final class AlgorandSetupCommandsTest {
 
   @Test
   void operationsThatAlgorandLacksAreUsageErrors() {
-    TestCli.run(init("--chain=@a --remote=@b"));
+    TestCli.run(init("--chain=@a --remote=@b --rpc=" + RPC));
     Map.of(
             "rotate-key --new-key=@bridge-key.json",
             "the new key's node.toml and a new bond",

@@ -12,6 +12,7 @@ import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -123,17 +124,24 @@ final class AlgorandTokenBridge implements AutoCloseable {
   }
 
   String[] connect(String... options) {
-    return Stream.concat(
-            Stream.of(
-                "connect",
-                evm.path.toString(),
-                algorand.path.toString(),
-                "--key",
-                evm.key,
-                "--coin-value=10000",
-                "--yes"),
-            Stream.of(options))
-        .toArray(String[]::new);
+    Stream<String> limits =
+        List.of(options).contains("--no-limit")
+            ? Stream.of()
+            : Stream.of("--limit=DUCK=10000", "--limit=GOLD=100000000000");
+    return Choices.complete(
+        Stream.of(
+                Stream.of(
+                    "connect",
+                    evm.path.toString(),
+                    algorand.path.toString(),
+                    "--key",
+                    evm.key,
+                    "--coin-value=10000",
+                    "--yes"),
+                limits,
+                Stream.of(options))
+            .flatMap(words -> words)
+            .toArray(String[]::new));
   }
 
   /** Splits a command at spaces, and adds the folder of the chain files. */

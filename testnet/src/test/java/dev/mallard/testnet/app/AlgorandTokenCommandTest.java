@@ -92,7 +92,7 @@ final class AlgorandTokenCommandTest {
   @Test
   void anAssetIsAddedByItsIdWithWarnings() throws IOException {
     long asset = newAsset("SILVER");
-    JsonObject refused = json(1, "token add " + asset + outsider);
+    JsonObject refused = json(1, "token add " + asset + " --limit 7" + outsider);
     assertEquals(3, refused.getJsonArray("warnings").size());
     assertContains(refused.encode(), "its administrator " + bridge.algorand.admin.address());
     assertContains(
@@ -124,7 +124,7 @@ final class AlgorandTokenCommandTest {
 
     assertRefused(1, "token add " + asset, "give --name and --symbol");
     assertContains(
-        run("token add " + asset + " --name Lead --symbol PB" + admin),
+        run("token add " + asset + " --name Lead --symbol PB --limit 5" + admin),
         "frozen by default",
         "to 5 PB at once");
 
@@ -141,7 +141,7 @@ final class AlgorandTokenCommandTest {
     BridgeAddress token = bridge.newErc20("n".repeat(40), "LONGSYMBOL", BigInteger.TEN.pow(33));
     String add = "token add " + token.toHex() + " --symbol LONGSYMBOL" + admin;
     assertContains(
-        run(add),
+        run(add + " --limit 1e13"),
         "2 decimals instead of 18",
         "at most 184467440737095516.15 LONGSYMB",
         "the name is cut",
@@ -150,6 +150,8 @@ final class AlgorandTokenCommandTest {
     run("token limit longsymb --none" + admin);
     assertContains(run(add), "as its administrator chose");
     assertEquals(BigInteger.ZERO, capacity(token));
+    run(add + " --limit 5");
+    assertEquals(BigInteger.valueOf(500), capacity(token));
     assertFalse(run("token list").contains("has the symbol"));
   }
 
@@ -214,7 +216,7 @@ final class AlgorandTokenCommandTest {
         TestCli.runFailing(bridge.command(propose + " Tin TIN 18" + validator)),
         "gives 18 decimals, but asset " + asset,
         "can take the escrow");
-    String add = "token add " + asset;
+    String add = "token add " + asset + " --limit 1000";
     assertContains(run(add + admin), "one of its validators must run");
     assertContains(run(add + validator), "propose to the council", "can take the escrow");
     bridge.evm.advanceTime(Duration.ofDays(1));

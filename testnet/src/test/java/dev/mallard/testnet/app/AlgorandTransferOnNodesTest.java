@@ -12,6 +12,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -77,7 +78,13 @@ final class AlgorandTransferOnNodesTest {
       NodeConfig two =
           ValidatorHomes.join(temp.resolve("two"), second.chain.file(), first.chain.file());
       TestCli.run(
-          "connect", first.path.toString(), second.path.toString(), "--yes", "--key", first.key);
+          Choices.complete(
+              "connect",
+              first.path.toString(),
+              second.path.toString(),
+              "--yes",
+              "--key",
+              first.key));
       long wrapped =
           second.chain.tokens().token(Origin.ofAsset(first.id(), 0)).orElseThrow().asset();
 

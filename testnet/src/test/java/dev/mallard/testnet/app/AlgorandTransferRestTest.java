@@ -90,7 +90,8 @@ final class AlgorandTransferRestTest {
       assertFalse(deployment.toString().contains(bridge.algod.token()));
     }
     long added = TestAsset.create(bridge.algod.client(), admin.signer(), "NEW").id();
-    TestCli.run(bridge.command("token add " + added + " --yes --key " + bridge.evm.key));
+    TestCli.run(
+        bridge.command("token add " + added + " --limit 10000 --yes --key " + bridge.evm.key));
     for (NodeApi node : bridge.nodes) {
       bridge.await(() -> node.read("/v1/deployment").findValuesAsString("symbol").contains("NEW"));
       assertToken(node.read("/v1/deployment"), "NEW", 6, bridge.wrappedErc20(added), added);

@@ -45,6 +45,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -146,6 +147,7 @@ final class AlgorandValidatorCommandsTest {
         "--dir=" + folder.resolve(name),
         "--chain=" + folder.resolve(local),
         "--remote=" + folder.resolve(remote),
+        Choices.rpc(folder.resolve(local)),
         "--endpoint=127.0.0.1:7001",
         "--api-port=" + algod.url().getPort());
   }
@@ -268,8 +270,18 @@ final class AlgorandValidatorCommandsTest {
     try (SetupChain evm = new SetupChain(folder, 31455, 0)) {
       TestCli.run(evm.deployCommand());
       String own = "--chain=" + published + " --remote=" + evm.path + " --key=" + keystore("owner");
-      String other = "--chain=" + evm.path + " --remote=" + published + " --key=" + evm.key;
-      assertContains(TestCli.runFailing(setup("a", own)), "Nothing was sent");
+      String other =
+          "--chain="
+              + evm.path
+              + " --remote="
+              + published
+              + " --rpc="
+              + evm.rpcUrl()
+              + " --key="
+              + evm.key;
+      assertEquals(2, TestCli.execute(setup("a", own)));
+      assertContains(
+          TestCli.runFailing(setup("a", own + " --rpc=" + algod.url())), "Nothing was sent");
       // This covers two deliveries, but not the account's minimum balance too.
       String[] tooLittle = setup("a", own + " --rpc=" + rpc);
       Arrays.asList(tooLittle).replaceAll(word -> word.replace("--fund=1", "--fund=0.65"));

@@ -15,6 +15,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.testnet.localnet.chain.Geth;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.signer.TestSafe;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -78,7 +79,15 @@ final class ArrivalGasTest {
     }
 
     String connect() {
-      return onPair("connect", "--wei-per-gas 1000000000 --yes --key " + a.key);
+      return TestCli.run(
+          Choices.complete(
+              "connect",
+              a.path.toString(),
+              b.path.toString(),
+              "--wei-per-gas=1000000000",
+              "--yes",
+              "--key",
+              a.key));
     }
 
     List<BigInteger> nonces() throws IOException {

@@ -15,6 +15,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -93,7 +94,7 @@ final class AuditedBridge implements AutoCloseable {
       List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
       connect.addAll(List.of(a.path.toString(), b.path.toString()));
       connect.addAll(options);
-      TestCli.run(connect.toArray(String[]::new));
+      TestCli.run(Choices.complete(connect.toArray(String[]::new)));
     }
   }
 

@@ -21,6 +21,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -174,8 +175,10 @@ final class ChainNetwork implements AutoCloseable {
     return joined;
   }
 
-  void connect(long one, long other) {
-    asAdmin("connect", file(one), file(other));
+  void connect(long one, long other, String... options) {
+    Stream<Object> command = Stream.of("connect", file(one), file(other));
+    asAdmin(
+        (Object[]) Choices.complete(words(Stream.concat(command, Stream.of(options)).toArray())));
   }
 
   Path file(long chain) {

@@ -15,6 +15,7 @@ import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,7 +99,8 @@ final class CompromisedSonicKeyTest {
     TestCli.run(join(authorize()));
     String a = chain.path.toString();
     String b = other.path.toString();
-    assertContains(TestCli.run("connect", a, b, "--key", chain.key, "--yes"), WEAKNESS);
+    assertContains(
+        TestCli.run(Choices.complete("connect", a, b, "--key", chain.key, "--yes")), WEAKNESS);
     assertContains(TestCli.run("audit", a, b), WEAKNESS);
     assertContains(TestCli.output("check", "--live", "--config=" + node.config()), WEAKNESS);
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.evm.admin.FirstEpoch;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.flow.connect.Comparison;
@@ -17,6 +18,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -169,6 +171,44 @@ final class ConnectCommandTest {
     TestCli.run(connect(a));
     TestCli.run(connect(b));
     TestCli.assertContains(TestCli.run(connect(a)), expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void withoutAReviewOnlyNamedKeysBeginTheFirstEpoch(int version) throws Exception {
+    a.deploy(2);
+    activate(a);
+    b.deploy(version);
+    // A validator of the other chain is as much a stranger here as any other account.
+    new Registration(b.file().registry(), b.admin(), a.validator.address())
+        .planJoin(a.validator, a.endpoint(), HolderChains.tokens(200))
+        .execute();
+    String stranger = a.validator.address().toHex();
+    String expected = b.validator.address().toHex();
+    String line =
+        "connect " + a.path + " " + b.path + " --coin-value 1 --limit 1000 --yes --key " + b.key;
+
+    long block = b.client.latestBlock();
+    for (String admitted :
+        List.of(
+            "",
+            " --wait --timeout 1",
+            " --admit 31431=" + stranger,
+            " --admit " + expected + " --admit " + stranger,
+            " --admit 7=" + expected)) {
+      assertEquals(2, TestCli.execute((line + admitted).split(" ", -1)), admitted);
+    }
+    line += " --admit " + expected + " --admit 31431=" + stranger;
+    TestCli.runFailing((line + " --admit 31432=0x" + "12".repeat(20)).split(" ", -1));
+    assertEquals(block, b.client.latestBlock());
+
+    TestCli.run(line.split(" ", -1));
+    assertEquals(
+        List.of(b.validator.address()),
+        new EvmDeployment(b.deployed())
+            .registry().validatorSet(BigInteger.ONE).orElseThrow().table().validators().stream()
+                .map(member -> member.key())
+                .toList());
   }
 
   @Test
@@ -334,6 +374,7 @@ final class ConnectCommandTest {
             a.path.toString(),
             file.toString(),
             "--coin-value=2",
+            "--admit=" + a.validator.address().toHex(),
             "--key",
             a.key,
             "--yes"),
@@ -351,10 +392,12 @@ final class ConnectCommandTest {
   }
 
   private String[] connect(SetupChain admin, String... options) {
-    return Stream.concat(
-            Stream.of("connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes"),
-            Stream.of(options))
-        .toArray(String[]::new);
+    return Choices.complete(
+        Stream.concat(
+                Stream.of(
+                    "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes"),
+                Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private static void activate(SetupChain chain) throws IOException {
@@ -396,6 +439,7 @@ final class ConnectCommandTest {
         "init",
         "--chain=" + a.path,
         "--remote=" + b.path,
+        Choices.rpc(a.path),
         "--endpoint=127.0.0.1:" + ports.getFirst(),
         "--api-port=" + ports.getLast(),
         "--dir=" + home);

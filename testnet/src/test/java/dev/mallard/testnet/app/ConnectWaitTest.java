@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.flow.connect.Comparison;
+import dev.mallard.testnet.repeat.Choices;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,14 +116,15 @@ final class ConnectWaitTest {
           file, Files.readString(b.path).replace(b.file().rpc().toString(), proxy.url()));
       String output =
           TestCli.run(
-              "connect",
-              a.path.toString(),
-              file.toString(),
-              "--key",
-              b.key,
-              "--yes",
-              "--wait",
-              "--timeout=180");
+              Choices.complete(
+                  "connect",
+                  a.path.toString(),
+                  file.toString(),
+                  "--key",
+                  b.key,
+                  "--yes",
+                  "--wait",
+                  "--timeout=180"));
       TestCli.assertContains(
           output, "Retrying after an error", "done: limit returns", "done: limit arrivals");
       assertTrue(refusals.get() < 0 && errors.get() < 0, "both faults occurred");
@@ -145,16 +147,17 @@ final class ConnectWaitTest {
   }
 
   private static String[] connect(SetupChain a, SetupChain b, SetupChain admin, String... options) {
-    return Stream.concat(
-            Stream.of(
-                "connect",
-                a.path.toString(),
-                b.path.toString(),
-                "--key",
-                admin.key,
-                "--yes",
-                "--wait"),
-            Stream.of(options))
-        .toArray(String[]::new);
+    return Choices.complete(
+        Stream.concat(
+                Stream.of(
+                    "connect",
+                    a.path.toString(),
+                    b.path.toString(),
+                    "--key",
+                    admin.key,
+                    "--yes",
+                    "--wait"),
+                Stream.of(options))
+            .toArray(String[]::new));
   }
 }

@@ -21,6 +21,7 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.DialectProxy.Rule;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -115,6 +116,7 @@ final class DialectBridge implements AutoCloseable {
         "--dir=" + home,
         "--chain=" + file(side),
         "--remote=" + file(1 - side),
+        Choices.rpc(file(side)),
         "--endpoint=127.0.0.1:" + ports.get(side),
         "--listen-host=127.0.0.1",
         "--api-port=" + ports.get(2 + side));
@@ -125,7 +127,7 @@ final class DialectBridge implements AutoCloseable {
   }
 
   String[] connect() {
-    return withAdminKey("connect", file(A), file(B));
+    return Choices.complete(withAdminKey("connect", file(A), file(B)));
   }
 
   void setUp() throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.testnet.repeat.Choices;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +65,8 @@ final class DirectCallsTest {
   @Test
   void onVersion1AForgeryIsFoundAndSlashedOnlyAfterTheFirstEpoch() throws Exception {
     deploy(1);
-    TestCli.run("connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes");
+    TestCli.run(
+        Choices.complete("connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes"));
     assertRefused("council call Outbox.announceReplacement 96", "needs contracts version 2");
     run("transfer --amount 1 --from 95");
     run("council call TokenBridge.setPaused 96 true");

@@ -111,6 +111,7 @@ final class EscrowCoverTest {
           "token",
           "add",
           usdt,
+          "--limit=1000",
           "--chain=" + a.path,
           "--chain=" + b.path,
           "--key=" + turn.key,

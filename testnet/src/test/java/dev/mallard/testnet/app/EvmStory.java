@@ -15,6 +15,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
@@ -82,7 +83,10 @@ public final class EvmStory {
     commands.run("validator join --config ./a/node.toml --bond 40 --fund 21" + admin);
     commands.run("validator leave --config ./leaver/node.toml" + admin);
     commands.run("validator withdraw --config ./leaver/node.toml" + admin);
-    commands.run("connect ./a.toml ./b.toml --wei-per-gas 2000000000 --hand-over" + admin);
+    commands.run(
+        "connect ./a.toml ./b.toml --coin-value 1 --limit 1000 --wei-per-gas 2000000000 --hand-over"
+            + Choices.admit(10, 11)
+            + admin);
     Story.key(chains.folder, "next", 13);
     commands.run(
         "validator rotate-key --config ./b/node.toml --new-key ./next.json --fund 1" + admin);

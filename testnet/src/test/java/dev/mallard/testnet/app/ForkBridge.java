@@ -49,7 +49,7 @@ final class ForkBridge implements AutoCloseable {
     network.asAdmin("deploy", "--rpc", geth.url(), "--out", network.file(GETH));
     nodes.add(network.join(ANVIL, GETH));
     nodes.add(network.join(GETH, ANVIL, geth.url().toString()));
-    network.asAdmin("connect", network.file(ANVIL), network.file(GETH), "--limit=" + LIMIT);
+    network.connect(ANVIL, GETH, "--limit=" + LIMIT);
     asAdmin(
         ("route deploy --lock " + ANVIL + "=native --new " + GETH)
             + (" --name Routed --symbol RT --limit " + LIMIT));

@@ -14,6 +14,7 @@ import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -289,14 +290,15 @@ final class GatewayCommandsTest {
       if (turn.chainEnd().isAdmin()) {
         output =
             TestCli.run(
-                with(
-                    options,
-                    "connect",
-                    a.path.toString(),
-                    b.path.toString(),
-                    "--key",
-                    turn.key,
-                    "--yes"));
+                Choices.complete(
+                    with(
+                        options,
+                        "connect",
+                        a.path.toString(),
+                        b.path.toString(),
+                        "--key",
+                        turn.key,
+                        "--yes")));
       }
     }
     return output;

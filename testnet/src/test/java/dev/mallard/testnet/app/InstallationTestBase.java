@@ -10,6 +10,7 @@ import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -67,7 +68,7 @@ abstract class InstallationTestBase {
     String betaFile = deploy("beta", 1002, admin);
     Validator alpha = setUp("alpha", "beta");
     Validator beta = setUp("beta", "alpha");
-    TestCli.run("connect", alphaFile, betaFile, admin, "--yes");
+    TestCli.run(Choices.complete("connect", alphaFile, betaFile, admin, "--yes"));
 
     Process alphaNode = startNode(alpha);
     Process betaNode = startNode(beta);
@@ -104,6 +105,7 @@ abstract class InstallationTestBase {
         "setup",
         "--chain=local.toml",
         "--remote=remote.toml",
+        Choices.rpc(home.resolve("local.toml")),
         "--endpoint=127.0.0.1:" + ports.getFirst(),
         "--listen-host=127.0.0.1",
         "--api-port=" + ports.getLast(),

@@ -13,6 +13,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import dev.mallard.testnet.repeat.Interrupter.Result;
@@ -51,7 +52,8 @@ final class LateActivationTest {
     run("deploy --out ./b.toml --rpc " + chains.b.anvil.rpcUrl()).expect(0);
     join(chains.a, "a.toml", 10);
     join(chains.b, "b.toml", 11);
-    String connect = "connect ./a.toml ./b.toml";
+    String connect =
+        "connect ./a.toml ./b.toml --coin-value 1 --limit 1000" + Choices.admit(10, 11);
     // The first transaction closes registration.
     var points = List.of(Point.NEVER, Point.BEFORE_SENDING).iterator();
     assertTrue(interrupter.run(connect + admin, points::next).isKilled());
@@ -66,7 +68,8 @@ final class LateActivationTest {
 
     assertContains(run(connect + " --dry-run").expect(1).err(), "has joined");
     assertContains(run(connect).expect(1).err(), "has joined", "deploy new contracts");
-    run(connect).expect(0);
+    assertContains(run(connect).expect(1).err(), address(12));
+    run(connect + Choices.admit(12)).expect(0);
   }
 
   private void join(HolderChains.Chain chain, String file, int account) throws IOException {

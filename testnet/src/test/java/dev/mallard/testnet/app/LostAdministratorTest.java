@@ -15,6 +15,7 @@ import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.flow.connect.SetVerdict;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,7 +131,8 @@ final class LostAdministratorTest {
     Stream<String> command =
         Stream.of(
             "connect", chain.path.toString(), other.path.toString(), "--key", chain.key, "--yes");
-    return TestCli.run(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    return TestCli.run(
+        Choices.complete(Stream.concat(command, Stream.of(options)).toArray(String[]::new)));
   }
 
   private List<Object> otherRulesAndFindings() throws Exception {

@@ -79,7 +79,7 @@ final class MonthTest {
     liveUntil(() -> priceOfA() >= 9 * GWEI);
     assertTrue(priceOfA() <= 11 * GWEI, "the price stops near the cost");
 
-    network.asAdmin("connect", network.file(B), network.file(C));
+    network.connect(B, C);
     Node b = nodes.get(B).getFirst();
     nodes.get(C).getFirst().start();
     TestCli.run(b.command("remote", "add", network.file(C)));
@@ -120,7 +120,7 @@ final class MonthTest {
     nodes.put(A, List.of(network.join(A, B), network.join(A, B)));
     nodes.put(B, List.of(network.join(B, A, rpcOfB.url())));
     nodes.put(C, List.of(network.join(C, B)));
-    network.asAdmin("connect", network.file(A), network.file(B), "--wei-per-gas", 2 * GWEI);
+    network.connect(A, B, "--wei-per-gas=" + 2 * GWEI);
     try (ChainClient client = client(A)) {
       WritableChain chain =
           new WritableChain(ChainFile.read(network.file(A)), client, Wallet.open(client, 0));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -67,8 +68,8 @@ final class NamedChainsTest {
     ValidatorHomes.join(folder.resolve("beta"), beta, alpha);
     run(
         """
-        connect ALPHA BETA --coin-value 1 KEY --dry-run
-        connect ALPHA BETA --coin-value 1 KEY
+        connect ALPHA BETA --coin-value 1 --limit 1000 KEY --dry-run
+        connect ALPHA BETA --coin-value 1 --limit 1000 ADMIT KEY
         price ALPHA BETA --coin-value 1
         price ALPHA BETA --coin-value 2 --set KEY --dry-run
         token limit BBB --capacity 1 DIR KEY
@@ -105,6 +106,10 @@ final class NamedChainsTest {
       case "!" -> Stream.of();
       case "ALPHA" -> Stream.of(folder.resolve("6001.toml").toString());
       case "BETA" -> Stream.of(folder.resolve("6002.toml").toString());
+      case "ADMIT" ->
+          Choices.admitAll(
+              folder.resolve("6001.toml").toString(), folder.resolve("6002.toml").toString())
+              .stream();
       case "DIR" -> Stream.of("--dir=" + folder);
       case "NODE" -> Stream.of("--config=" + folder.resolve("alpha/node.toml"));
       case "KEY" -> Stream.of("--key=" + folder.resolve("admin6001.json"), "--yes");

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs docs/tutorials/your-own-bridge.md in two shells. It differs from a reader only in that it
- * uses free ports, and confirms with {@code --yes}. {@code -Dmallard.package=FOLDER} runs an
- * unpacked package instead of this build's classes.
+ * uses free ports, and confirms with {@code --yes} and {@code --admit}. {@code
+ * -Dmallard.package=FOLDER} runs an unpacked package instead of this build's classes.
  */
 final class OwnBridgeTutorial {
   private static final int COMMANDS_MAX = 14;
@@ -33,6 +33,8 @@ final class OwnBridgeTutorial {
       List.of(
           "8545 8546 8081 8082 4001 7001 7002 7003 7004 8001 8002 8003 8004 8005 8006".split(" "));
   private static final Pattern FINGERPRINT = Pattern.compile("Fingerprint: sha256=([0-9a-f]{64})");
+
+  private static final Pattern BRIDGE_KEY = Pattern.compile("your bridge key: (0x\\p{XDigit}{40})");
 
   /** Enters an organisation's folder, or runs {@code mallard} without a path that leaves it. */
   private static final Pattern ISOLATED_COMMAND =
@@ -43,6 +45,7 @@ final class OwnBridgeTutorial {
       """
       #!/bin/sh
       echo "$1" >> "$HOME/commands"
+      if [ "$1" = connect ]; then set -- "$@" $(cat "$HOME/admitted"); fi
       case $1 in deploy | validator | connect | transfer | token) set -- "$@" --yes ;; esac
       exec PROGRAM "$@"
       """;
@@ -92,7 +95,13 @@ final class OwnBridgeTutorial {
       String urls = withFingerprints(first.run(deploy));
       first.run(urls);
       second.run(urls);
-      first.run(register);
+      Files.write(
+          home.resolve("admitted"),
+          BRIDGE_KEY
+              .matcher(first.run(register))
+              .results()
+              .map(key -> "--admit=" + key.group(1))
+              .toList());
       first.start(connect.getFirst().script());
       first.awaitOutput("Waiting for the administrator");
       second.run(connect.subList(1, connect.size()));

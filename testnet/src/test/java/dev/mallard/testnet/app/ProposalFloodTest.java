@@ -57,7 +57,7 @@ final class ProposalFloodTest {
     network.deploy(A, B);
     List<Node> nodes = List.of(network.join(A, B), network.join(A, B));
     Node _ = network.join(B, A);
-    network.asAdmin("connect", network.file(A), network.file(B));
+    network.connect(A, B);
     DialectProxy rpc = network.newRpc(A);
     ChainFile file = ChainFile.read(network.file(A));
     try (ChainClient client = ChainClient.open(A, rpc.url());

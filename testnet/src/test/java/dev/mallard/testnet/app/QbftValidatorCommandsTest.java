@@ -20,6 +20,7 @@ import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -271,7 +272,8 @@ final class QbftValidatorCommandsTest {
 
   private void connect() {
     TestCli.run(
-        "connect", chain.path.toString(), other.path.toString(), "--key", chain.key, "--yes");
+        Choices.complete(
+            "connect", chain.path.toString(), other.path.toString(), "--key", chain.key, "--yes"));
   }
 
   private Home newNode() throws IOException {

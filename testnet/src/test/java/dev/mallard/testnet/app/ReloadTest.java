@@ -48,8 +48,8 @@ final class ReloadTest {
     Node a = onA.getFirst();
     Node b = network.join(B, A);
     Node c = network.join(C, A);
-    network.asAdmin("connect", network.file(A), network.file(B));
-    network.asAdmin("connect", network.file(A), network.file(C));
+    network.connect(A, B);
+    network.connect(A, C);
     for (Node node : List.of(a, onA.getLast(), b, c)) {
       node.start();
     }
@@ -162,7 +162,7 @@ final class ReloadTest {
             "keystore = .*\npassword-file = .*",
             "signer = \"" + retired.url() + "\"\nsigner-key = \"" + retired.publicKey() + '"');
         network.join(a);
-        network.asAdmin("connect", network.file(A), network.file(B));
+        network.connect(A, B);
         a.start();
         b.start();
         b.awaitStatus(network.transfer(A, B, 1), "delivered");
@@ -182,7 +182,7 @@ final class ReloadTest {
     network.deploy(A, B);
     Node a = network.join(A, B);
     Node b = network.join(B, A);
-    network.asAdmin("connect", network.file(A), network.file(B));
+    network.connect(A, B);
     network.holdBaseFee(B, 1_000_000_000);
     b.edit("\\[chain]", "[chain]\nfee-wei-max = 1000\ntip-wei-min = 1");
     a.start();
@@ -235,7 +235,7 @@ final class ReloadTest {
     DialectProxy rpc = network.newRpc(A);
     Node a = network.join(A, B, rpc.url());
     Node b = network.join(B, A);
-    network.asAdmin("connect", network.file(A), network.file(B));
+    network.connect(A, B);
     a.start();
     b.start();
     a.await("the stream", () -> a.health("stream").isPresent());
@@ -263,7 +263,7 @@ final class ReloadTest {
     DialectProxy rpc = network.newRpc(A);
     Node a = network.join(A, B, rpc.url());
     Node b = network.join(B, A);
-    network.asAdmin("connect", network.file(A), network.file(B));
+    network.connect(A, B);
     a.edit("(?m)^(bridge|chain-files) = .*\n", "");
     // The node then indexes as one that does not ask its contracts.
     String getter = Hash.sha3String("bridge()").substring(0, 10);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ final class RemoteChecksTest {
         "init",
         "--chain=" + local.path,
         "--remote=" + remote.path,
+        Choices.rpc(local.path),
         "--endpoint=127.0.0.1:" + ports.getFirst(),
         "--api-port=" + ports.getLast(),
         "--dir=" + home);

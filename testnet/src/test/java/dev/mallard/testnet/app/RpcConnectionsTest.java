@@ -218,6 +218,7 @@ final class RpcConnectionsTest {
     run(
         0,
         ("init --chain own.toml --remote remote.toml --listen-host 127.0.0.1 --dir=~/" + name)
+            + (" --rpc " + url)
             + (" --endpoint 127.0.0.1:" + ports.get(0) + " --api-port " + ports.get(1) + CA)
             + String.join("", options));
     return folder.resolve(name).resolve("node.toml");

@@ -16,6 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.signer.FakeSigner;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -79,6 +80,7 @@ final class SetupCommandsTest {
           files.get(side),
           "--remote",
           files.get(1 - side),
+          Choices.rpc(Path.of(files.get(side))),
           "--endpoint",
           "127.0.0.1:" + ports.get(2 + node),
           "--listen-host",
@@ -105,7 +107,15 @@ final class SetupCommandsTest {
     }
     String connected =
         TestCli.run(
-            "connect", files.get(0), files.get(1), "--coin-value", "2", "--key", admin, "--yes");
+            Choices.complete(
+                "connect",
+                files.get(0),
+                files.get(1),
+                "--coin-value",
+                "2",
+                "--key",
+                admin,
+                "--yes"));
     assertTrue(connected.contains("50 %  127.0.0.1:" + ports.get(2)), connected);
     assertTrue(connected.contains("set the price of messages to chain 31402: 0.0"), connected);
     handOver(files, admin);

@@ -39,6 +39,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -194,7 +195,7 @@ final class StakeSourceCommandsTest {
       String a = chain.path.toString();
       String b = other.path.toString();
       assertContains(
-          TestCli.run("connect", a, b, "--key", chain.key, "--yes"),
+          TestCli.run(Choices.complete("connect", a, b, "--key", chain.key, "--yes")),
           "60 % of the chain's stake, less than two thirds",
           "the owners of the SFC",
           "unverified custom adapter",

@@ -21,6 +21,7 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -99,9 +100,8 @@ final class TokenCommandTest {
   }
 
   private String[] connectCommand(SetupChain admin) {
-    return new String[] {
-      "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes"
-    };
+    return Choices.complete(
+        "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes");
   }
 
   @BeforeEach
@@ -156,8 +156,8 @@ final class TokenCommandTest {
   }
 
   private void addUsdt() {
-    run("token add " + usdt, b.key);
-    run("token add " + usdt, a.key);
+    run("token add --limit 1000 " + usdt, b.key);
+    run("token add --limit 1000 " + usdt, a.key);
   }
 
   private void handOver() throws IOException {
@@ -187,7 +187,7 @@ final class TokenCommandTest {
     String output = TestCli.runFailing(connectCommand(b));
     Files.writeString(a.path, file);
     assertContains(output, "reports no name or symbol or decimals", "mallard token add");
-    String add = "token add " + ancient;
+    String add = "token add --limit 1000 " + ancient;
     assertRefused(1, add + " --symbol OLD", b.key, "give --name and --decimals");
 
     assertContains(
@@ -200,7 +200,7 @@ final class TokenCommandTest {
 
   @Test
   void twoAdministratorsAddATokenInTurn() throws Exception {
-    String add = "token add " + usdt;
+    String add = "token add --limit 1000 " + usdt;
     assertContains(run(add + " --dry-run", b.key), TETHER);
     assertEquals(NATIVE, wrapped(usdt));
     assertRefused(1, add, first, "neither an administrator nor a validator");
@@ -229,7 +229,7 @@ final class TokenCommandTest {
 
   @Test
   void aMismatchOrAWrongAddressIsRefused() throws Exception {
-    String add = "token add " + usdt;
+    String add = "token add --limit 1000 " + usdt;
     assertRefused(1, add + " --decimals 18", b.key, "gives 18 decimals, but token " + usdt);
     assertRefused(1, add + " --symbol USDC", b.key, "has \"USDT\"");
     assertRefused(1, add + " --name Tether", b.key, "has \"Tether USD\"");
@@ -247,7 +247,8 @@ final class TokenCommandTest {
     b.send(
         b.bridge(),
         b.bridge().registerWrapped(a.id, usdt, "Tether USD", "USDT", BigInteger.valueOf(18)));
-    assertRefused(1, "token add " + usdt, a.key, "has 18 decimals, but the original has 6");
+    assertRefused(
+        1, "token add --limit 1000 " + usdt, a.key, "has 18 decimals, but the original has 6");
 
     a.send(a.bridge(), a.bridge().registerHome(usdt));
     assertContains(
@@ -259,7 +260,7 @@ final class TokenCommandTest {
   @Test
   void afterTheHandOverTheValidatorsRepeatTheSameCommand() throws Exception {
     handOver();
-    String add = "token add " + usdt;
+    String add = "token add --limit 1000 " + usdt;
     assertContains(run(add, a.key), "one of its validators must run this command");
     assertContains(run(add, first), "propose to the council: create the wrapped token", TETHER);
     assertRefused(0, add, first, "more validators must run this command");
@@ -311,7 +312,7 @@ final class TokenCommandTest {
         VALIDATORS.getLast(), council, council.approve(BigInteger.ONE, true).encodeFunctionCall());
     b.advanceTime(Duration.ofDays(1));
     assertRefused(1, "council approve 1 --at 62", second, "without a name");
-    assertContains(run("token add " + usdt, first), "proposal 2 has");
+    assertContains(run("token add --limit 1000 " + usdt, first), "proposal 2 has");
   }
 
   @Test
@@ -431,8 +432,8 @@ final class TokenCommandTest {
   void symbolSharedByTwoTokensIsRejectedAsAmbiguous() throws Exception {
     addUsdt();
     String twin = TokenFixtures.deploy(folder, a.client, "Tether");
-    run("token add " + twin, b.key);
-    run("token add " + twin, a.key);
+    run("token add --limit 1000 " + twin, b.key);
+    run("token add --limit 1000 " + twin, a.key);
 
     assertRefused(2, "token limit USDT --none", b.key, " or token " + twin);
     assertRefused(2, "transfer --token USDT", a.key, " or token " + twin);

@@ -75,7 +75,7 @@ final class TokenOnNodesTest {
 
   private static String[] addTokenCommand(String token, Path key, String dir) {
     return new String[] {
-      "token", "add", token, "--from=31337", "--key=" + key, "--yes", "--dir=" + dir
+      "token", "add", token, "--limit=1000", "--from=31337", "--key=" + key, "--yes", "--dir=" + dir
     };
   }
 

@@ -17,6 +17,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -265,6 +266,7 @@ final class ValidatorCommandsTest {
         local,
         "--remote",
         remote.toString(),
+        Choices.rpc(Path.of(local)),
         "--endpoint",
         "127.0.0.1:" + (700 + number),
         "--api-port",

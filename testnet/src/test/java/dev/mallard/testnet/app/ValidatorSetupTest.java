@@ -18,6 +18,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.node.MallardNode;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -294,13 +295,14 @@ final class ValidatorSetupTest {
             () -> node.view().status().health().toString().contains("mallard connect"));
         assertContains(TestCli.run(first.setup()), "pending node, start");
         TestCli.run(
-            "connect",
-            one.path.toString(),
-            other.path.toString(),
-            "--coin-value=1",
-            "--key",
-            one.key,
-            "--yes");
+            Choices.complete(
+                "connect",
+                one.path.toString(),
+                other.path.toString(),
+                "--coin-value=1",
+                "--key",
+                one.key,
+                "--yes"));
         assertContains(
             TestCli.run(
                 "transfer",
@@ -403,7 +405,7 @@ final class ValidatorSetupTest {
     String[] init(String... options) {
       Stream<String> shared =
           Stream.of(setup(options))
-              .filter(word -> word.matches("--(dir|chain|remote|remote-rpc|endpoint)=.*"));
+              .filter(word -> word.matches("--(dir|chain|remote|rpc|remote-rpc|endpoint)=.*"));
       return Stream.concat(Stream.of("init"), shared).toArray(String[]::new);
     }
 

@@ -49,7 +49,7 @@ final class WaitingReceiptsTest {
     while (onB.size() < validatorsOfB) {
       onB.add(network.join(B, A));
     }
-    network.asAdmin("connect", network.file(A), network.file(B));
+    network.connect(A, B);
   }
 
   private static void startWaiting(Node node) throws Exception {

@@ -14,6 +14,7 @@ import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
@@ -186,7 +187,9 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     cli.expect(
         0,
         "init --chain ./algorand.toml --remote ./evm.toml --dir ./node --endpoint 127.0.0.1:"
-            + FreePorts.pick(1).getFirst());
+            + FreePorts.pick(1).getFirst()
+            + " --rpc "
+            + TokenUrl.with(algod.url(), algod.token()));
     String config = " --config ./node/node.toml";
     cli.expect(
         0,

@@ -13,6 +13,7 @@ import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
@@ -79,7 +80,10 @@ public final class AlgorandStory {
     commands.run(Story.setup(own.resolve("leaver"), 12, "./new/a.toml", "./new/b.toml") + key);
     bridge.cli.expect(0, Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml") + key);
     commands.run("validator join --config ./new/a/node.toml --bond 40 --fund 21" + key);
-    commands.run("connect ./new/b.toml ./new/a.toml --coin-value 10000" + key);
+    commands.run(
+        "connect ./new/b.toml ./new/a.toml --coin-value 10000 --limit 1000"
+            + Choices.admit(10, 11, 12)
+            + key);
   }
 
   private void leave(Path folder) throws Exception {

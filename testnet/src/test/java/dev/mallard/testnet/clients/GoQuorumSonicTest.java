@@ -19,6 +19,7 @@ import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.GoQuorumNetwork.ValidatorList;
 import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -91,7 +92,10 @@ final class GoQuorumSonicTest {
     Parallel.forEach(sides, side -> side.deploy("--test-network", "--epoch-seconds=15"));
     Parallel.forEach(sides, side -> side.joinAll((side == quorum ? sonic : quorum).file()));
     assertContains(
-        quorum.runAs(ADMIN, "connect", quorum.file(), sonic.file()),
+        quorum.runAs(
+            ADMIN,
+            (Object[])
+                Choices.complete("connect", quorum.file().toString(), sonic.file().toString())),
         "Chain 1337: the bridge's validators have 100",
         "Chain 4003: the bridge's validators have 100");
     quorum.acceptShortTrustingPeriod();

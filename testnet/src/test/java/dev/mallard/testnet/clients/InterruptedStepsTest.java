@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.config.SecretFile;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import dev.mallard.testnet.repeat.Interrupter.Result;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that the repeat of a step on Algorand sends the recorded group, and no second one. */
 @Tag("clients")
 final class InterruptedStepsTest {
-  private static final String CONNECT = "connect ./new/b.toml ./new/a.toml --coin-value 10000";
+  private static final String CONNECT =
+      "connect ./new/b.toml ./new/a.toml --coin-value 10000 --limit 1000" + Choices.admit(10, 11);
   private static final String FILES = " --chain ./algorand.toml --chain ./evm.toml";
 
   @TempDir private Path folder;

@@ -6,6 +6,7 @@ import dev.mallard.app.Mallard;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Two chains that keep making blocks, and their validators, set up with the operators' commands.
@@ -74,13 +76,22 @@ final class TwoChains implements AutoCloseable {
                     + " --remote "
                     + file(1 - side))
                 + (" --endpoint 127.0.0.1:" + port + " --api-port " + (port + 1))
+                + (" " + Choices.rpc(file(side)))
                 + " --listen-host 127.0.0.1 --set chain.head-age-seconds-max=86400"
                 + (" --fund 1000 --bond " + stakes.get(side).get(i) + admin));
         nodes.add(new TestNode(home));
       }
     }
     int coinValue = chains.getLast() instanceof AlgorandTestChain ? 10_000 : 1;
-    run("connect " + file(0) + " " + file(1) + " --no-limit --coin-value " + coinValue + admin);
+    run(
+        "connect "
+            + file(0)
+            + " "
+            + file(1)
+            + " --no-limit --coin-value "
+            + coinValue
+            + Choices.admit(IntStream.range(10, 10 + nodes.size()).toArray())
+            + admin);
     for (int side = 0; side < 2; side++) {
       chains.get(side).open(file(side));
       chains.get(side).limit(true);

@@ -7,6 +7,7 @@ import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class AnvilBridge implements AutoCloseable {
           "--yes");
       SecretFile.writePassword(node(side).resolve("api.token"), random);
     }
-    mallard("connect", file(1).toString(), file(2).toString(), "--coin-value=1", key(), "--yes");
+    mallard(Choices.complete("connect", file(1).toString(), file(2).toString(), key(), "--yes"));
   }
 
   Path node(int side) {

@@ -8,6 +8,7 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -40,6 +41,17 @@ public interface Story {
     List<Integer> ports = FreePorts.pick(2);
     return ("validator setup --dir " + home + " --chain " + chain + " --remote " + remote)
         + (" --endpoint 127.0.0.1:" + ports.getFirst() + " --api-port " + ports.getLast())
+        + (" " + Choices.rpc(fileOf(home, chain)))
         + " --listen-host 127.0.0.1 --set chain.head-age-seconds-max=86400 --bond 10 --fund 20";
+  }
+
+  /** Finds a file that is named relative to the story's folder, which contains the node's. */
+  private static Path fileOf(Path home, String name) throws IOException {
+    for (Path folder = home; folder != null; folder = folder.getParent()) {
+      if (Files.exists(folder.resolve(name))) {
+        return folder.resolve(name);
+      }
+    }
+    throw new NoSuchFileException(name);
   }
 }

@@ -17,6 +17,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
@@ -69,7 +70,9 @@ final class MultisignatureTest extends OneChain {
             + anvil.rpcUrl()
             + " --account "
             + Wallet.testCredentials(0).getAddress();
-    String connect = "connect ./evm.toml ./algorand.toml --coin-value 10000";
+    String connect =
+        "connect ./evm.toml ./algorand.toml --coin-value 10000 --limit 1000"
+            + Choices.admit(10, 11);
     cli.run(
             "deploy --out ./evm.toml --rpc "
                 + anvil.rpcUrl()
@@ -103,7 +106,11 @@ final class MultisignatureTest extends OneChain {
             evm.wallet(), TestToken.BINARY, List.of(new Utf8String("Test"), new Utf8String("T")));
     expect(
         0,
-        "token add " + token + " --from 71 --dry-run" + FILES + ExportLoop.options(safe.address),
+        "token add "
+            + token
+            + " --from 71 --limit 100 --dry-run"
+            + FILES
+            + ExportLoop.options(safe.address),
         "allows deposits before chain 4160 has set its rate limit");
     for (String line :
         List.of("token add " + token + " --from 71 --limit 100", "pause", "resume")) {
@@ -160,7 +167,11 @@ final class MultisignatureTest extends OneChain {
         .expect(0);
     cli.run(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml") + deployer)
         .expect(0);
-    cli.run("connect ./evm.toml ./algorand.toml --coin-value 10000" + deployer).expect(0);
+    cli.run(
+            "connect ./evm.toml ./algorand.toml --coin-value 10000 --limit 1000"
+                + Choices.admit(10, 11)
+                + deployer)
+        .expect(0);
 
     expect(0, "role set admin " + safe.address + FILES + deployer, "a 2-of-3 Safe");
     bySafe(safe, "role set guardian " + safe.address + FILES);
@@ -192,7 +203,11 @@ final class MultisignatureTest extends OneChain {
     cli.run("deploy --chain-id 4160 --out ./algorand.toml" + rpc + key).expect(0);
     cli.run(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml") + key).expect(0);
     cli.run(Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml") + key).expect(0);
-    cli.run("connect ./evm.toml ./algorand.toml --coin-value 10000" + key).expect(0);
+    cli.run(
+            "connect ./evm.toml ./algorand.toml --coin-value 10000 --limit 1000"
+                + Choices.admit(10, 11)
+                + key)
+        .expect(0);
 
     cli.run(payment(payer.toString())).expect(ExitCode.EXPORTED);
     String send = "key send " + multisig.members.getFirst() + " --amount 1" + rpc;

@@ -107,7 +107,9 @@ final class SafeExportTest extends OneChain {
         folder.resolve("b.toml"),
         Files.readString(folder.resolve("a.toml")).replace("id = 71", "id = 72"));
     Story.key(folder.resolve("a"), "bridge-key", 10);
-    cli.run("init --dir ./a --chain ./a.toml --remote ./b.toml --endpoint 127.0.0.1:7000")
+    cli.run(
+            "init --dir ./a --chain ./a.toml --remote ./b.toml --endpoint 127.0.0.1:7000 --rpc "
+                + anvil.rpcUrl())
         .expect(0);
     String join =
         "validator join --config ./a/node.toml --bond 10 --yes" + ExportLoop.options(safe.address);

@@ -1,23 +1,28 @@
 package dev.mallard.app.cli.admin;
 
 import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.setup.LedgerFile;
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.flow.connect.AdmittedKeys;
 import dev.mallard.bridge.flow.connect.Connection;
 import dev.mallard.bridge.flow.connect.ConnectionTerms;
 import dev.mallard.bridge.flow.connect.Dialog;
 import dev.mallard.bridge.flow.connect.LedgerConnection;
 import dev.mallard.bridge.flow.connect.WaitProgress;
 import dev.mallard.bridge.flow.connect.WaitingConnection;
+import dev.mallard.bridge.flow.register.LimitSetup;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -42,7 +47,7 @@ import picocli.CommandLine.Parameters;
       "Register each chain's validator set, token bridge and tokens on the other chain.",
       "On a chain without an epoch, lists the registered validators and starts the first epoch with"
           + " them.",
-      "Proposes a rate limit for each token and direction that never had one."
+      "Sets the rate limit of --limit for each token and direction that has none."
     },
     footer = {
       "",
@@ -78,10 +83,8 @@ public final class ConnectCommand extends BaseCommand {
       converter = Converters.Decimal.class,
       paramLabel = "N",
       description =
-          "The value of one native token of the first chain in native tokens of the second"
-              + " (default: 1; required between Algorand and an EVM chain)."
-              + " The price of messages depends on it, and can later change only"
-              + " slowly.")
+          "The value of one native token of the first chain in native tokens of the second."
+              + " Required until both chains have a price of messages, which depends on it and can later change only slowly.")
   private @Nullable BigDecimal coinValue;
 
   @Option(
@@ -94,12 +97,12 @@ public final class ConnectCommand extends BaseCommand {
 
   @Option(
       names = "--admit",
-      paramLabel = "KEY",
-      converter = Converters.Address.class,
+      paramLabel = "[CHAIN=]KEY",
       description =
-          "On Algorand, begin the first epoch with only these bridge keys; give it once for each"
-              + " (default: the largest bonds).")
-  private List<BridgeAddress> admittedKeys = List.of();
+          "The bridge key of an expected validator; give it once for each. All other keys of its chain are"
+              + " excluded. With --yes, required to begin a first epoch. CHAIN is a name or ID (default: the one chain"
+              + " on which KEY has registered).")
+  private List<String> admissions = List.of();
 
   @Option(
       names = "--hand-over",
@@ -115,7 +118,7 @@ public final class ConnectCommand extends BaseCommand {
       names = "--wait",
       description = {
         "Wait for the other chain's administrator, and finish in one run. The validators of both chains must have registered.",
-        "Shows both lists of validators at the start, and stops if either changes, also with --yes. --leave-out and --admit may then name keys of either chain."
+        "Shows both lists of validators at the start, and stops if either changes, also with --yes.  --leave-out may then name keys of either chain."
       })
   private boolean wait;
 
@@ -145,7 +148,8 @@ public final class ConnectCommand extends BaseCommand {
     if (!wait) {
       warnOfUnused("without --wait", "--timeout");
     }
-    for (BridgeAddress key : admittedKeys) {
+    for (String admission : admissions) {
+      BridgeAddress key = admittedKey(admission);
       require(!excludedKeys.contains(key), "--admit and --leave-out both name " + key.toHex());
     }
     for (List<Path> pair : List.of(files, files.reversed())) {
@@ -162,7 +166,7 @@ public final class ConnectCommand extends BaseCommand {
     AccountKey key = options.openAccount();
     try {
       return exitCode(connect(firstFile, secondFile, key));
-    } catch (ConnectionTerms.Unsuitable unsuitable) {
+    } catch (ConnectionTerms.Unsuitable | LimitSetup.Unchosen unsuitable) {
       throw usageError(String.valueOf(unsuitable.getMessage()));
     }
   }
@@ -170,19 +174,19 @@ public final class ConnectCommand extends BaseCommand {
   private Dialog.Result connect(
       ChainDescriptor firstFile, ChainDescriptor secondFile, AccountKey key) throws IOException {
     Dialog dialog = new CommandDialog(options);
+    ConnectionTerms terms = terms(List.of(firstFile, secondFile));
     if (wait) {
       if (!options.isDryRun()) {
         dialog.println(
             "If this command is interrupted, repeat it: it skips the steps that are complete.");
       }
       WaitingConnection connection =
-          new WaitingConnection(
-              () -> open(firstFile), () -> open(secondFile), key, terms(), dialog);
+          new WaitingConnection(() -> open(firstFile), () -> open(secondFile), key, terms, dialog);
       return options.isDryRun()
           ? connection.preview()
           : connection.run(new WaitProgress(Duration.ofSeconds(timeoutSeconds), dialog::println));
     }
-    return new Connection(open(firstFile).as(key), open(secondFile).as(key), terms(), dialog).run();
+    return new Connection(open(firstFile).as(key), open(secondFile).as(key), terms, dialog).run();
   }
 
   private int connect(ChainDescriptor file, LedgerFile ledger) throws IOException {
@@ -190,7 +194,10 @@ public final class ConnectCommand extends BaseCommand {
     try {
       Dialog.Result end =
           new LedgerConnection(
-                  open(file).as(key), ledger.validators(), terms(), new CommandDialog(options))
+                  open(file).as(key),
+                  ledger.validators(),
+                  terms(List.of(file)),
+                  new CommandDialog(options))
               .run();
       if (end.isDone()) {
         println(
@@ -204,16 +211,33 @@ public final class ConnectCommand extends BaseCommand {
     }
   }
 
-  private ConnectionTerms terms() {
+  private ConnectionTerms terms(List<ChainDescriptor> chains) {
     return new ConnectionTerms(
         Optional.ofNullable(coinValue),
         Optional.ofNullable(weiPerGas),
         Set.copyOf(excludedKeys),
-        Set.copyOf(admittedKeys),
-        LimitOptions.NAMES.stream().anyMatch(this::isGiven)
-            ? Optional.of(limitOptions)
-            : Optional.empty(),
+        new AdmittedKeys(admissions.stream().map(text -> admission(text, chains)).toList()),
+        options.isDryRun() || !isGiven("--yes"),
+        limitOptions,
         isHandOverRequested);
+  }
+
+  private AdmittedKeys.Entry admission(String text, List<ChainDescriptor> chains) {
+    int split = text.lastIndexOf('=');
+    if (split < 0) {
+      return new AdmittedKeys.Entry(Optional.empty(), admittedKey(text));
+    }
+    try {
+      long id = ChainName.resolve(text.substring(0, split), chains);
+      RsmId chain = new TokenChoice(this).chain("--admit", id, chains).id();
+      return new AdmittedKeys.Entry(Optional.of(chain), admittedKey(text));
+    } catch (IllegalArgumentException unknown) {
+      throw usageError("--admit: " + unknown.getMessage());
+    }
+  }
+
+  private BridgeAddress admittedKey(String admission) {
+    return address("--admit", admission.substring(admission.lastIndexOf('=') + 1));
   }
 
   /** Opens a chain. The comparison of the chains reports a wrong chain id. */

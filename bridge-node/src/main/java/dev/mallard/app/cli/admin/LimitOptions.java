@@ -36,12 +36,12 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
       names = "--limit",
       paramLabel = "[TOKEN=]N",
       description = {
-        "Rate limit: whole tokens that may arrive at once in each direction, or none (default:"
-            + " about 1 %% of a token's supply; 10 %% of the stake, and at least 1000, for"
-            + " a native token). May be repeated. TOKEN is a symbol, an origin address or asset ID, native or"
+        "Rate limit, required for each token that has none yet: whole tokens that may arrive at once in each"
+            + " direction, or none. A forgery can take that many, so keep it well below the escrow. May be repeated."
+            + " TOKEN is a symbol, an origin address or asset ID, native or"
             + " native:CHAIN; without it, N applies to all other tokens.",
         QUEUE_HELP,
-        "A limit that was set or removed before is never changed: see `mallard token limit`."
+        "An existing limit is never changed: see `mallard token limit`."
       })
   private List<String> limits = List.of();
 
@@ -56,13 +56,10 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
       description = "Set no rate limits, and record that choice on the chains.")
   private boolean isUnlimited;
 
-  /**
-   * Returns a phrase that says whether token rate limits will be set. It gives no amounts, because
-   * a dry run prints it before they can be computed.
-   */
+  /** Returns a phrase that says whether token rate limits will be set. */
   @Override
   public String describe() {
-    return isUnlimited ? "set no rate limits" : DEFAULT.describe();
+    return isUnlimited ? "set no rate limits" : LimitChoices.super.describe();
   }
 
   /**

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "Register a token on its origin chain, and create its wrapped token on the others.",
       "Name, symbol and decimals are read from the token, and are permanent.",
       "On Algorand, a wrapped asset has at most 8 decimals, and its name and symbol may be cut.",
-      "Proposes a rate limit for each direction that never had one."
+      "Sets the rate limit of --limit for each direction that has none."
     },
     footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenAddCommand extends BaseCommand {
@@ -142,7 +142,11 @@ final class TokenAddCommand extends BaseCommand {
     LimitChoice limit = limitOptions.choose(List.of(asset)).values().iterator().next();
     LimitSetup limits = new LimitSetup();
     for (Planner destination : destinations) {
-      limits.add(asset, destination, limit);
+      try {
+        limits.add(asset, destination, limit);
+      } catch (LimitSetup.Unchosen unchosen) {
+        throw usageError(String.valueOf(unchosen.getMessage()));
+      }
     }
     List<String> warnings = new ArrayList<>(asset.token().warnings());
     for (Planner destination : destinations) {

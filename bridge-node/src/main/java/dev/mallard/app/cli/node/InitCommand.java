@@ -51,18 +51,16 @@ public final class InitCommand extends BaseCommand {
     }
     println(
         isNew
-            ? node.config()
-                + " is written"
-                + (!isGiven("--rpc")
-                    ? "; set chain." + texts.urlsKey() + " to your own chain node."
-                    : ".")
+            ? node.config() + " is written."
             : node.config() + " already exists and was not changed.");
     if (!isNew) {
       warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
       warnOfUnused("on an existing node.toml: set http.proxy there", "--proxy");
       warnOfUnused("on an existing node.toml: set http.headers-file there", "--headers-file");
       warnOfUnused(
-          "on an existing node.toml: set chain." + texts.urlsKey() + " there", "--rpc-token-file");
+          "on an existing node.toml: set chain." + texts.urlsKey() + " there",
+          List.of("--rpc", "--rpc-token-file"));
+      warnOfUnused("on an existing node.toml: set chain.rpc-quorum there", "--rpc-quorum");
       warnOfUnused("on an existing node.toml: set remote.rpc-urls there", "--remote-rpc");
       printMissingRemotes(node, files.remotes());
     }

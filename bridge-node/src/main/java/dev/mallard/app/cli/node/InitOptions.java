@@ -11,15 +11,18 @@ import dev.mallard.app.cli.Terminal;
 import dev.mallard.app.setup.ConfigUpdate;
 import dev.mallard.app.setup.LedgerFile;
 import dev.mallard.app.setup.NodeFolder;
+import dev.mallard.app.setup.OwnRpcs;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.chain.internal.QuorumSetting;
 import dev.mallard.config.input.Urls;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,9 +69,16 @@ public final class InitOptions extends CommandSupport {
       paramLabel = "URL",
       converter = Converters.Url.class,
       description =
-          "The RPC URL of your own node of the chain (default: the one in the chain's file,"
-              + " which a third party runs).")
-  private @Nullable URI rpc;
+          "The RPC URL of your own node of the chain, required for a new node.toml. The validator signs what it"
+              + " reports. Repeat it for a quorum of independent endpoints; --rpc-token-file is for the first.")
+  private List<URI> rpcs = List.of();
+
+  @Option(
+      names = "--rpc-quorum",
+      paramLabel = "N",
+      description =
+          "How many of the --rpc endpoints must agree (default: a majority; required with two endpoints).")
+  private @Nullable Integer quorum;
 
   @Option(
       names = "--remote-rpc",
@@ -145,14 +156,13 @@ public final class InitOptions extends CommandSupport {
     ChainDescriptor local = Families.read(chain);
     Family family = Families.of(local);
 
-    // Without --rpc, the token would go to the third party whose URL is in the chain's file.
-    require(!token.isGiven() || rpc != null, "--rpc-token-file requires --rpc");
+    require(!token.isGiven() || !rpcs.isEmpty(), "--rpc-token-file requires --rpc");
     require(
         !token.isGiven() || family.traits().capabilities().takesRpcToken(),
         "--rpc-token-file: the nodes of chain "
             + local.id()
             + " take no API token; write any credentials into --rpc");
-    URI ownRpc = rpc == null ? local.rpc() : token.applyTo(rpc);
+    OwnRpcs own = ownRpcs(local);
     List<Path> withContracts = new ArrayList<>();
     StringBuilder ledgers = new StringBuilder();
     for (Path file : remotes) {
@@ -167,7 +177,8 @@ public final class InitOptions extends CommandSupport {
         Optional.ofNullable(urls.get(other.id())).map(other::withPrivateRpc).orElse(other));
     String config =
         NodeFolder.configOf(
-            local.withRpc(ownRpc),
+            local,
+            own,
             remoteChains,
             data == null ? Path.of("data") : data.toAbsolutePath(),
             endpoint(),
@@ -176,10 +187,49 @@ public final class InitOptions extends CommandSupport {
             HttpOptions.caFile(command(), System.getenv()));
     // Commands that read the copy need the token too.
     ChainDescriptor copy =
-        TokenUrl.token(ownRpc).isPresent() ? local.withPrivateRpc(ownRpc) : local;
+        own.urls().stream()
+            .findFirst()
+            .filter(url -> TokenUrl.token(url).isPresent())
+            .map(local::withPrivateRpc)
+            .orElse(local);
     List<Path> sources = Stream.concat(Stream.of(chain), withContracts.stream()).toList();
     String http = HttpOptions.httpTable(command(), System.getenv());
     return new NodeFiles(listen.folder(), copy, remoteChains, config + ledgers + http, sources);
+  }
+
+  /**
+   * Returns the endpoints of {@code --rpc}, which only an existing configuration can do without.
+   */
+  private OwnRpcs ownRpcs(ChainDescriptor local) throws IOException {
+    if (rpcs.isEmpty()) {
+      require(
+          Files.exists(listen.folder().config()),
+          ("give --rpc URL, your own node of " + local.label())
+              + ": the validator signs what that endpoint reports, and is slashed for a false message");
+      require(quorum == null, "--rpc-quorum requires --rpc");
+      return new OwnRpcs(List.of(), OptionalInt.empty());
+    }
+    int count = rpcs.size();
+    require(
+        count <= QuorumSetting.URLS_MAX, "give --rpc at most " + QuorumSetting.URLS_MAX + " times");
+    require(Set.copyOf(rpcs).size() == count, "--rpc names the same endpoint twice");
+    require(
+        quorum != null || count != 2,
+        "two --rpc endpoints have no majority, so choose: with --rpc-quorum 2 the node stops signing while either"
+            + " is down, and with --rpc-quorum 1 either can get it slashed. Or give a third endpoint");
+    int agreeing = quorum == null ? count / 2 + 1 : quorum;
+    require(
+        agreeing >= 1 && agreeing <= count,
+        "--rpc-quorum "
+            + agreeing
+            + " is not between 1 and "
+            + count
+            + ", the number of --rpc endpoints");
+    List<URI> urls = new ArrayList<>(rpcs);
+    // The other endpoints have other operators, who must not see the token.
+    urls.set(0, token.applyTo(urls.getFirst()));
+    return new OwnRpcs(
+        urls, count == 1 && quorum == null ? OptionalInt.empty() : OptionalInt.of(agreeing));
   }
 
   /**
@@ -193,6 +243,10 @@ public final class InitOptions extends CommandSupport {
       update.adoptDataFolder();
     }
     adopt(update, "--rpc", "chain", Families.of(files.local()).traits().texts().urlsKey());
+    if (quorum == null && rpcs.size() > 1) {
+      update.raise("--rpc", "chain", "rpc-quorum");
+    }
+    adopt(update, "--rpc-quorum", "chain", "rpc-quorum");
     adopt(update, "--rpc-ca-file", "chain", "rpc-ca-file");
     for (String key : List.of("proxy", "headers-file")) {
       if (isGiven("--" + key)) {

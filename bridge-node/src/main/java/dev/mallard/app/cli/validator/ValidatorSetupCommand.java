@@ -139,10 +139,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     files.keptListings().forEach(this::warn);
     Path path = files.folder().config();
     if (update.isEmpty()) {
-      if (!isGiven("--rpc")) {
-        warn(
-            "without --rpc, the node trusts the RPC endpoint in the chain file, whose operator could get this validator slashed: give your own chain node");
-      }
+
       if (!files.folder().hasKey()) {
         say(
             "Creating a new bridge key in "

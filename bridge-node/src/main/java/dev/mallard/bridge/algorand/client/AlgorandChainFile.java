@@ -258,17 +258,15 @@ public record AlgorandChainFile(
             """
             id = %d
             family = "%s"
-            # For an API token, write http://token:TOKEN@HOST:PORT, or set algod-token-file.
-            algod-urls = ["%s"]
             genesis-hash = "%s"
             outbox-app = %d
             inbox-app = %d
             registry-app = %d
             deployment-block = %d
+            # For an API token, write http://token:TOKEN@HOST:PORT, or set algod-token-file.
             """,
             id.value(),
             family(),
-            rpc,
             genesisHash.toBase64String(),
             apps.outbox().id(),
             apps.inbox().id(),

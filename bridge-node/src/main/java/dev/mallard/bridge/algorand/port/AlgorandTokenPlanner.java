@@ -137,8 +137,19 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
         new Step(
             description,
             GROUP_FEES,
-            () -> deployment.tokenBridge().wasLimitSet(token, from),
+            () ->
+                rate.isNone()
+                    ? deployment.tokenBridge().wasLimitSet(token, from)
+                    : hasLimit(token, from),
             task));
+  }
+
+  private boolean hasLimit(TokenId token, RsmId from) throws IOException {
+    return deployment
+        .tokens()
+        .route(origin(token), from)
+        .filter(route -> route.capacity().signum() != 0)
+        .isPresent();
   }
 
   /** Setting a limit refills its capacity, so a second execution would release more. */

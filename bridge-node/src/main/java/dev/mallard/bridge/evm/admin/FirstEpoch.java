@@ -62,11 +62,16 @@ public final class FirstEpoch {
    */
   public static FirstEpoch read(WritableChain deployment, Set<BridgeAddress> excluded)
       throws IOException {
-    return new FirstEpoch(deployment, readCandidates(deployment, excluded));
+    return new FirstEpoch(deployment, readCandidates(deployment, excluded, Set.of()));
   }
 
-  /** Reads the candidates as {@link #read} does, without an account. */
-  public static Candidates readCandidates(DeployedChain deployment, Set<BridgeAddress> excluded)
+  /**
+   * Reads the candidates as {@link #read} does, without an account.
+   *
+   * @param admitted the only keys to include; empty for all
+   */
+  public static Candidates readCandidates(
+      DeployedChain deployment, Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
       throws IOException {
     List<Candidate> candidates = new ArrayList<>();
     boolean hasEpoch = callView(deployment.registry().epoch()).signum() > 0;
@@ -75,7 +80,9 @@ public final class FirstEpoch {
         var registered = (StakeRegistry.Validator) waiting;
         BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
         Optional<Endpoint> endpoint = Endpoint.parse(registered.endpoint);
-        candidates.add(new Candidate(key, registered.stake, endpoint, excluded.contains(key)));
+        boolean isExcluded =
+            excluded.contains(key) || (!admitted.isEmpty() && !admitted.contains(key));
+        candidates.add(new Candidate(key, registered.stake, endpoint, isExcluded));
       }
     }
     Candidates read = new Candidates(deployment.id(), stakeUnit(deployment), candidates);

@@ -339,7 +339,6 @@ public record ChainFile(
                 Locale.ROOT,
                 """
                 id = %d
-                rpc-urls = ["%s"]
                 outbox = "%s"
                 inbox = "%s"
                 registry = "%s"
@@ -347,7 +346,6 @@ public record ChainFile(
                 deployment-block = %d
                 """,
                 id.value(),
-                rpc,
                 outbox.toHex(),
                 inbox.toHex(),
                 registry.toHex(),

@@ -80,7 +80,7 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
   @Override
   public Candidates candidates(Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
       throws IOException {
-    return FirstEpoch.readCandidates(chain, excluded);
+    return FirstEpoch.readCandidates(chain, excluded, admitted);
   }
 
   @Override

@@ -84,7 +84,8 @@ public interface ChainDescriptor {
   /**
    * The lines of node.toml that name this deployment.
    *
-   * @param chain those of {@code [chain]}, for a validator of this chain
+   * @param chain those of {@code [chain]}, for a validator of this chain, which names its own RPC
+   *     endpoints below them
    * @param remote those of {@code [[remote]]}, for a validator of another chain
    */
   record NodeKeys(String chain, String remote) {}

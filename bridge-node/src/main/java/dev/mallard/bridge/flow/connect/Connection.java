@@ -10,7 +10,6 @@ import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.connect.Candidates;
 import dev.mallard.bridge.family.model.connect.GatewayLinks;
 import dev.mallard.bridge.flow.connect.Dialog.Result;
-import dev.mallard.bridge.flow.register.LimitChoices;
 import dev.mallard.bridge.flow.register.TokenLink;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
@@ -128,7 +127,10 @@ public final class Connection {
       review.get().verifyBoth(first);
     } else {
       describeChains();
-      FirstEpochs.checkKeys(List.of(first.chain(), second.chain()), terms, dialog);
+      FirstEpochs.checkExcluded(chains(), terms.excluded());
+      if (Awaited.epochs(first.chain(), second.chain()).isPresent()) {
+        terms.admitted().requireUnambiguous(chains());
+      }
       review.get().show(first, second, pricing);
     }
     requireUnexpired();
@@ -137,7 +139,8 @@ public final class Connection {
 
   private State beginEpochs() throws IOException {
     List<Planner> planners = administered.stream().map(Side::planner).toList();
-    return afterEarlyPlan(FirstEpochs.begin(planners, terms, dialog, review), Phase.OPEN_EARLY);
+    return afterEarlyPlan(
+        FirstEpochs.begin(planners, chains(), terms, dialog, review), Phase.OPEN_EARLY);
   }
 
   /**
@@ -156,7 +159,9 @@ public final class Connection {
   private State afterEarlyPlan(Result end, Phase next) {
     if (end == Result.ONLY_SHOWN) {
       dialog.println(
-          "Later, once both chains have an epoch: connect them, and " + limits().describe() + ".");
+          "Later, once both chains have an epoch: connect them, and "
+              + terms.limits().describe()
+              + ".");
     }
     return end.isDone() ? next : new Stopped(end);
   }
@@ -178,9 +183,7 @@ public final class Connection {
     MessagePrice price = price();
     Map<Side, Plan> later = new LinkedHashMap<>();
     for (Side side : administered) {
-      if (review.isPresent()) {
-        review.get().verifyLimits(side.id(), tokens.limits());
-      }
+
       later.put(side, Stages.planLast(side, pricing.on(side, price), tokens));
     }
 
@@ -330,7 +333,7 @@ public final class Connection {
   }
 
   private TokenLink prepareTokens() throws IOException {
-    TokenLink tokens = new TokenLink(first.planner(), second.planner(), limits());
+    TokenLink tokens = new TokenLink(first.planner(), second.planner(), terms.limits());
     for (String warning : tokens.check(administered.stream().map(Side::id).toList())) {
       dialog.println("Warning: " + warning + ".");
     }
@@ -387,12 +390,7 @@ public final class Connection {
             + side.remote().label()
             + ":");
     members.lines().forEach(line -> dialog.println("  " + line));
-    for (Candidates.Candidate member : members.all()) {
-      if (terms.excluded().contains(member.key())) {
-        dialog.println(
-            "Warning: --leave-out does not remove " + member.key().toHex() + " from this set.");
-      }
-    }
+    terms.requireExpected(side.remote(), members);
   }
 
   /**
@@ -456,20 +454,16 @@ public final class Connection {
               + " Next: the administrator there runs this command too.");
     }
     if (isDone) {
-      printForgeryPrecautions();
+      printWatcherAdvice();
     }
     printRemainingPowers(isHandingOver);
     return end;
   }
 
-  private void printForgeryPrecautions() {
+  private void printWatcherAdvice() {
     dialog.println(
         "Before users deposit, run `mallard watch` with the guardian's key. It pauses payouts if"
             + " validators forge a transfer; see docs/operate/WATCHER.md.");
-    dialog.println(
-        "A forgery can take a rate limit's whole capacity at once, before any pause, and without a"
-            + " limit the whole escrow. Keep each capacity well below its escrow with"
-            + " `mallard token limit`; `mallard audit` shows both.");
   }
 
   private Result linkGateways(Side side) throws IOException {
@@ -545,7 +539,7 @@ public final class Connection {
     return administered.stream().filter(Side::hasCouncil).toList();
   }
 
-  private LimitChoices limits() {
-    return terms.limits().orElse(LimitChoices.DEFAULT);
+  private List<Deployment> chains() {
+    return List.of(first.chain(), second.chain());
   }
 }

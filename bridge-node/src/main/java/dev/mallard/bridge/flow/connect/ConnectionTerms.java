@@ -17,16 +17,15 @@ import java.util.Set;
  * @param coinValue the value of the first chain's native token in native tokens of the second
  * @param weiPerGas the price of gas on the first chain, or empty to use the chains' current costs
  * @param excluded the bridge keys to leave out of a first epoch
- * @param admitted the only bridge keys of a first epoch, on a chain that admits keys; empty to
- *     consider all
- * @param limits the rate limits, or empty if the user has chosen none
+ * @param isReviewed whether a person sees the validators before a first epoch begins with them
  */
 public record ConnectionTerms(
     Optional<BigDecimal> coinValue,
     Optional<BigInteger> weiPerGas,
     Set<BridgeAddress> excluded,
-    Set<BridgeAddress> admitted,
-    Optional<LimitChoices> limits,
+    AdmittedKeys admitted,
+    boolean isReviewed,
+    LimitChoices limits,
     boolean isHandOverRequested) {
 
   /** Signals, before any transaction, that the terms do not suit this pair of chains. */
@@ -40,6 +39,18 @@ public record ConnectionTerms(
 
   /** Reads the candidates of a chain, and marks those that these terms exclude. */
   Candidates candidates(Deployment chain) throws IOException {
-    return chain.registry().candidates(excluded, admitted);
+    return chain.registry().candidates(excluded, admitted.on(chain));
+  }
+
+  /** Fails if the set with which a chain's stream begins has a key that these terms exclude. */
+  void requireExpected(Deployment chain, Candidates set) throws IOException {
+    Set<BridgeAddress> named = admitted.on(chain);
+    for (BridgeAddress key : set.stakes().keySet()) {
+      if (excluded.contains(key) || (!named.isEmpty() && !named.contains(key))) {
+        throw new Refusal(
+            (chain.label() + " has begun an epoch with " + key.toHex())
+                + ", which --leave-out or --admit excludes: ask its administrator");
+      }
+    }
   }
 }

@@ -19,23 +19,36 @@ public final class FirstEpochs {
   /**
    * Begins each chain's first epoch if the administrator approves. It shows the candidates, or
    * accepts only those that a review has shown.
+   *
+   * @param chains all chains of the connection that have a registry
    */
   static Dialog.Result begin(
-      List<Planner> planners, ConnectionTerms terms, Dialog dialog, Optional<Review> review)
+      List<Planner> planners,
+      List<Deployment> chains,
+      ConnectionTerms terms,
+      Dialog dialog,
+      Optional<Review> review)
       throws IOException {
     if (review.isEmpty()) {
-      checkKeys(planners.stream().map(Planner::deployment).toList(), terms, dialog);
+      checkExcluded(planners.stream().map(Planner::deployment).toList(), terms.excluded());
     }
     List<Plan> plans = new ArrayList<>();
     for (Planner planner : planners) {
-      Candidates candidates = terms.candidates(planner.deployment());
+      Deployment chain = planner.deployment();
+      if (chain.registry().epoch().signum() > 0) {
+        continue;
+      }
+      Set<BridgeAddress> named = terms.admitted().on(chain);
+      terms.admitted().requireUnambiguous(chains);
+      Candidates candidates = chain.registry().candidates(terms.excluded(), named);
       if (candidates.all().isEmpty()) {
         continue;
       }
+      requireVouchedFor(chain, candidates, named, terms);
       if (review.isPresent()) {
         review.get().verify(candidates);
       } else {
-        dialog.println("Registered validators on " + planner.deployment().label() + ":");
+        dialog.println("Registered validators on " + chain.label() + ":");
         candidates.lines().forEach(line -> dialog.println("  " + line));
       }
       plans.add(planner.beginFirstEpoch(candidates));
@@ -48,36 +61,25 @@ public final class FirstEpochs {
     return result;
   }
 
-  /** Checks the keys that the terms exclude or admit against the given chains. */
-  static void checkKeys(List<Deployment> sides, ConnectionTerms terms, Dialog dialog)
-      throws IOException {
-    checkExcluded(sides, terms.excluded());
-    checkAdmitted(
-        sides.stream()
-            .filter(chain -> chain.family().traits().capabilities().admitsKeys())
-            .toList(),
-        terms.admitted(),
-        dialog);
-  }
-
-  private static void checkAdmitted(
-      List<Deployment> sides, Set<BridgeAddress> admitted, Dialog dialog) throws IOException {
-    if (admitted.isEmpty()) {
-      return;
-    }
-    if (sides.isEmpty()) {
+  /**
+   * Fails unless a person reviews the candidates, or they are named. All named keys must take part,
+   * because the others would have a larger share than the administrator expects.
+   */
+  private static void requireVouchedFor(
+      Deployment chain, Candidates candidates, Set<BridgeAddress> named, ConnectionTerms terms)
+      throws Refusal {
+    if (named.isEmpty() && !terms.isReviewed()) {
       throw new ConnectionTerms.Unsuitable(
-          "this key administers no chain that supports --admit: use --leave-out");
+          ("any account can register as a validator of " + chain.label())
+              + (", and --yes skips their review: give --admit " + chain.id() + "=KEY")
+              + " for each bridge key that its validators have given you, or omit --yes");
     }
-    for (BridgeAddress key : admitted) {
-      requireRegistered(sides, key, "admitted");
-    }
-    for (Deployment side : sides) {
-      // This is not an error, because an unfinished connection is resumed with the same options.
-      if (side.registry().epoch().signum() > 0) {
-        dialog.println(
-            ("Warning: --admit has no effect on " + side.label())
-                + ", whose first epoch has begun. `mallard validator status` lists its validators.");
+    for (BridgeAddress key : named) {
+      if (!candidates.stakes().containsKey(key)) {
+        throw new Refusal(
+            (key.toHex() + " is to be admitted, but has no place among the candidates of ")
+                + (chain.label()
+                    + ": it must register first. --dry-run without --admit lists them"));
       }
     }
   }
@@ -101,12 +103,12 @@ public final class FirstEpochs {
                   + ": it can no longer be excluded");
         }
       }
-      requireRegistered(sides, key, "excluded");
+      requireRegistered(sides, key);
     }
   }
 
   /** Fails if no chain knows the key, unless every first epoch has begun. */
-  private static void requireRegistered(List<Deployment> sides, BridgeAddress key, String action)
+  private static void requireRegistered(List<Deployment> sides, BridgeAddress key)
       throws IOException {
     boolean isNeeded = false;
     boolean isKnown = false;
@@ -116,7 +118,7 @@ public final class FirstEpochs {
     }
     if (isNeeded && !isKnown) {
       throw new Refusal(
-          ("no validator has registered " + key.toHex() + ", which is to be " + action)
+          ("no validator has registered " + key.toHex() + ", which is to be excluded")
               + ": check the list of candidates");
     }
   }

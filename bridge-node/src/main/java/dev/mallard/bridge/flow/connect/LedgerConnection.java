@@ -27,7 +27,8 @@ public record LedgerConnection(
             + ledger.table().rsm()
             + " pays no fees: this chain's validators pay the gas for all its messages.");
     chain.registry().describeStake(terms.excluded()).forEach(dialog::println);
-    Dialog.Result end = FirstEpochs.begin(List.of(admin), terms, dialog, Optional.empty());
+    Dialog.Result end =
+        FirstEpochs.begin(List.of(admin), List.of(chain), terms, dialog, Optional.empty());
     if (end.isDone()) {
       new Finality(dialog).awaitEpoch(chain);
       BigInteger price = terms.weiPerGas().orElse(chain.inbox().gasCosts().weiPerGas());

@@ -10,8 +10,8 @@ import java.util.Optional;
 /** Chooses the price of messages between two chains, and refuses one that cannot work. */
 record Pricing(Side first, Side second, ConnectionTerms terms) {
   /**
-   * Checks the price before any transaction, and returns the exchange rate for the user to review
-   * if the chains' native tokens are of different families.
+   * Checks the price before any transaction, and returns the exchange rate for the user to review,
+   * unless both prices are set.
    */
   Optional<String> check() throws IOException {
     if (terms.weiPerGas().isPresent()
@@ -26,16 +26,10 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
     if (isFirstPriced && isSecondPriced) {
       return Optional.empty();
     }
-    boolean areAlike =
-        first
-            .chain()
-            .family()
-            .traits()
-            .currency()
-            .equals(second.chain().family().traits().currency());
-    if (!areAlike && terms.coinValue().isEmpty()) {
+    if (terms.coinValue().isEmpty()) {
       throw new ConnectionTerms.Unsuitable(
-          "these chains have unlike native tokens, so give --coin-value N, where " + rate("N"));
+          "the price of messages depends on the exchange rate, so give --coin-value N, where "
+              + rate("N"));
     }
     MessagePrice price = now();
     if (!isFirstPriced) {
@@ -45,9 +39,7 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
       requireStorable(second, price.onSecond());
     }
     requireCovered(price);
-    return areAlike
-        ? Optional.empty()
-        : Optional.of("Prices assume that " + rate(coinValue().toPlainString()) + ".");
+    return Optional.of("Prices assume that " + rate(coinValue().toPlainString()) + ".");
   }
 
   /** Returns a note if a price option was given, but the side's price is already set. */
@@ -99,6 +91,7 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
     }
   }
 
+  /** {@link #check} lets the rate be missing only if both prices are set, when it has no effect. */
   private BigDecimal coinValue() {
     return terms.coinValue().orElse(BigDecimal.ONE);
   }

@@ -1,25 +1,19 @@
 package dev.mallard.bridge.flow.connect;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
-
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.connect.Candidates;
-import dev.mallard.bridge.flow.register.LimitSetup;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -34,7 +28,6 @@ final class Review {
   private final ConnectionTerms terms;
   private final Consumer<String> output;
   private final Map<RsmId, Shown> shown = new HashMap<>();
-  private final Set<LimitSetup.Target> plannedLimits = new HashSet<>();
 
   /**
    * One chain's values at the start.
@@ -61,7 +54,9 @@ final class Review {
 
       Candidates current = current(side);
       Candidates first = unregisteredFirstSet(side, current.currency()).orElse(current);
-      requireChosen(side, first);
+      if (side.remote().inbox().trustedSet(side.id()).isEmpty()) {
+        terms.requireExpected(side.chain(), first);
+      }
       BigInteger weiPerGas = pricing.on(side, price);
       read.put(side.id(), new Shown(current, first, weiPerGas));
       lines.add("Registered validators on " + side.label() + ":");
@@ -88,22 +83,6 @@ final class Review {
     lines.add("Review both lists of validators. This command stops if either changes.");
     lines.forEach(output);
     shown.putAll(read);
-  }
-
-  /** Fails if the other administrator has not followed this run's choice of keys. */
-  private void requireChosen(Side side, Candidates first) throws IOException {
-    if (side.remote().inbox().trustedSet(side.id()).isPresent()) {
-      return;
-    }
-    boolean isRestricted =
-        side.chain().family().traits().capabilities().admitsKeys() && !terms.admitted().isEmpty();
-    for (BridgeAddress key : first.stakes().keySet()) {
-      if (terms.excluded().contains(key) || (isRestricted && !terms.admitted().contains(key))) {
-        throw new Refusal(
-            (side.label() + " has begun an epoch with " + key.toHex())
-                + ", which --leave-out or --admit excludes: ask its administrator");
-      }
-    }
   }
 
   /** Reads both chains' validators again, and fails if they have changed. */
@@ -135,22 +114,6 @@ final class Review {
           ("gas prices have risen: a message from " + side.label() + " would cost ")
               + (fee(side, weiPerGas, gas) + " instead of " + fee(side, before, gas))
               + ". Repeat this command to accept that, or choose a price with --wei-per-gas");
-    }
-  }
-
-  /**
-   * Fails if a rate limit that an earlier attempt planned on a chain is now skipped. An error
-   * between a token's registration and its limit must not leave the token unlimited.
-   */
-  void verifyLimits(RsmId chain, LimitSetup limits) throws IOException {
-    plannedLimits.addAll(limits.planned());
-    for (LimitSetup.Target limit : limits.skipped()) {
-      if (limit.chain().equals(chain) && plannedLimits.contains(limit)) {
-        throw new IOException(
-            "a planned rate limit is missing on "
-                + chainLabel(chain)
-                + ": see the warning above, and set it with `mallard token limit`");
-      }
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
  * The rate limit that a user has chosen for a token.
  *
  * @param capacity the capacity in the token's smallest unit on its origin chain; zero for no limit,
- *     and empty for the default
+ *     and empty if the user has given none
  * @param refill the time in which an exhausted capacity refills
  */
 public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {

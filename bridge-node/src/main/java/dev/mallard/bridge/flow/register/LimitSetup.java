@@ -3,36 +3,40 @@ package dev.mallard.bridge.flow.register;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.TokenBridgePort;
 import dev.mallard.bridge.family.model.Change;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.RateLimit;
-import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.token.Wrapping;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Plans the initial rate limits of tokens, one for each direction of transfer. If {@code setLimit}
- * was ever called for a direction, that direction is left unchanged: another call would reset the
- * used capacity, or restore a limit that was removed on purpose. If the user chooses no limit,
- * {@code setLimit} is called with capacity zero, so that later runs see that choice.
+ * Plans the initial rate limits of tokens, one for each direction of transfer. An existing limit is
+ * left unchanged, because another call would reset the used capacity. A direction without a limit
+ * needs the user's choice, unless an earlier choice of no limit is on record: that is a call of
+ * {@code setLimit} with capacity zero.
  */
 public final class LimitSetup {
-  private static final String REMEDY = "`mallard token limit`";
 
   private final List<Change> changes = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private final Set<Target> planned = new HashSet<>();
-  private final Set<Target> skipped = new HashSet<>();
 
-  /** Identifies a rate limit between two chains by its token and the chain that enforces it. */
-  public record Target(TokenId token, RsmId chain) {}
+  /** Signals, before any transaction, that the user must choose a token's limit. */
+  public static final class Unchosen extends Refusal {
+    private static final long serialVersionUID = 1L;
+
+    private Unchosen(Direction direction) {
+      super(
+          (direction.enforcer() + " needs a rate limit on " + direction.label())
+              + ": give --limit N, the tokens that may be paid out at once. A forgery can take"
+              + " that many, so keep it well below the escrow that you expect");
+    }
+  }
 
   /**
    * One direction in which a token is transferred. The chain {@code to} enforces its limit.
@@ -46,18 +50,31 @@ public final class LimitSetup {
           new Direction(asset, other, asset.origin(), Wrapping.exact(asset.metadata())));
     }
 
-    Target target() {
-      return new Target(asset.id(), to.id());
-    }
-
     boolean isReturn() {
       return to.id().equals(asset.origin().id());
     }
 
-    boolean isInUse() throws IOException {
-      TokenBridgePort origin = asset.origin().deployment().tokenBridge();
-      RsmId remote = (isReturn() ? from : to).id();
-      return origin.escrowed(asset.address(), remote).signum() > 0;
+    /** Returns the limit of a registered token. */
+    Optional<RateLimit> limit() throws IOException {
+      TokenBridgePort bridge = to.deployment().tokenBridge();
+      Optional<LocalToken> token = bridge.find(asset.id());
+      return token.isEmpty() ? Optional.empty() : bridge.limit(token.get().address(), from.id());
+    }
+
+    /** Returns whether a registered token's limit was ever set, or empty if the RPC cannot tell. */
+    Optional<Boolean> wasLimitSet() {
+      try {
+        return Optional.of(to.deployment().tokenBridge().wasLimitSet(asset.id(), from.id()));
+      } catch (IOException pruned) {
+        return Optional.empty();
+      }
+    }
+
+    /** Fails unless the direction has a limit, or is known to have none by choice. */
+    void requireDecided() throws IOException {
+      if (!registration().call().isDone() || (limit().isEmpty() && !wasLimitSet().orElse(false))) {
+        throw new Unchosen(this);
+      }
     }
 
     String label() {
@@ -104,15 +121,6 @@ public final class LimitSetup {
       return rate;
     }
 
-    /** Converts a default capacity, and moves it into the range that the chain accepts. */
-    Rate fitted(BigInteger capacity, LimitChoice choice) {
-      BigInteger units = form.fromOrigin(capacity).max(BigInteger.ONE);
-      while (!canStore(choice.rate(units))) {
-        units = units.divide(BigInteger.TEN);
-      }
-      return choice.rate(units);
-    }
-
     String describe(Rate rate, LimitChoice choice) {
       return rate.isNone()
           ? "set NO rate limit on " + label() + ": a forged transfer would be paid out immediately"
@@ -120,10 +128,15 @@ public final class LimitSetup {
     }
   }
 
-  /** Fails if either chain cannot set the user's limit. It needs no epoch. */
+  /**
+   * Fails if either chain cannot set the user's limit, or needs one that is missing. It needs no
+   * epoch.
+   */
   static void check(BridgedAsset asset, Planner other, LimitChoice choice) throws IOException {
     for (Direction direction : Direction.both(asset, other)) {
-      Optional<Rate> _ = direction.chosen(choice);
+      if (direction.chosen(choice).isEmpty()) {
+        direction.requireDecided();
+      }
     }
   }
 
@@ -148,113 +161,45 @@ public final class LimitSetup {
     return List.copyOf(notes);
   }
 
-  /** Returns the limits that {@link #changes} set. */
-  public Set<Target> planned() {
-    return Set.copyOf(planned);
-  }
-
-  /**
-   * Returns the absent limits that are not planned, although no administrator is known to have
-   * chosen that.
-   */
-  public Set<Target> skipped() {
-    return Set.copyOf(skipped);
-  }
-
   /** Plans a token's rate limits in both directions between its origin chain and another chain. */
   public void add(BridgedAsset asset, Planner other, LimitChoice choice) throws IOException {
     for (Direction direction : Direction.both(asset, other)) {
-      int before = changes.size();
       add(direction, choice);
-      if (changes.size() > before) {
-        planned.add(direction.target());
-      }
     }
   }
 
   private void add(Direction direction, LimitChoice choice) throws IOException {
-
-    Change registration = direction.registration();
     Optional<Rate> chosen = direction.chosen(choice);
-    if (chosen.isPresent()) {
-      // The change is planned first: it notices every call that the check below is too early to
-      // see.
-      Change change =
-          direction.set(registration, chosen.get(), direction.describe(chosen.get(), choice));
-      if (!registration.call().isDone() || !isAlreadyDecided(direction, chosen)) {
-        changes.add(change);
+    if (chosen.isEmpty()) {
+      direction.requireDecided();
+      if (direction.limit().isEmpty()) {
+        notes.add(noLimit(direction) + ", as its administrator chose.");
       }
       return;
     }
-    boolean isRegistered = registration.call().isDone();
-    if (isRegistered && isAlreadyDecided(direction, chosen)) {
+    Rate rate = chosen.get();
+    Change registration = direction.registration();
+    // The change is planned first: it notices every call that the reads below are too early to see.
+    Change change = direction.set(registration, rate, direction.describe(rate, choice));
+    if (!registration.call().isDone()) {
+      changes.add(change);
       return;
     }
-    DefaultLimit proposed = DefaultLimit.read(direction.asset());
-    List<Change> candidates = new ArrayList<>();
-    for (BigInteger capacity : proposed.withNeighbours()) {
-      Rate rate = direction.fitted(capacity, choice);
-      String basis =
-          rate.capacity().equals(direction.form().fromOrigin(capacity))
-              ? proposed.basis()
-              : "the default, moved into this chain's range";
-      Change change =
-          direction.set(
-              registration,
-              rate,
-              direction.describe(rate, choice) + " (" + basis + "; see --limit)");
-      if (change.status().proposal().isPresent()) {
-        changes.add(change);
-        return;
-      }
-      candidates.add(change);
-    }
-    if (isRegistered && direction.isInUse()) {
-      skipped.add(direction.target());
-      notes.add(
-          noLimit(direction)
-              + ". The token is in use, so no default is proposed; --limit sets one.");
-    } else {
-      changes.add(candidates.getFirst());
-    }
-  }
-
-  /**
-   * Returns whether a registered token's rate limit must be left unchanged, because {@code
-   * setLimit} was called before or the logs needed to tell are unavailable. In that case it also
-   * adds a note for the user if the token has no limit, or a different one than the user chose.
-   */
-  private boolean isAlreadyDecided(Direction direction, Optional<Rate> chosen) throws IOException {
-    TokenBridgePort bridge = direction.to().deployment().tokenBridge();
-    Optional<LocalToken> token = bridge.find(direction.asset().id());
-    Optional<RateLimit> limit =
-        token.isEmpty()
-            ? Optional.empty()
-            : bridge.limit(token.get().address(), direction.from().id());
+    Optional<RateLimit> limit = direction.limit();
     if (limit.isPresent()) {
-      if (chosen.isPresent() && !chosen.get().matches(limit)) {
+      if (!rate.matches(limit)) {
         notes.add(
             ("Note: " + direction.enforcer() + " keeps its limit on " + direction.label() + ", ")
                 + TokenSetup.describe(
                     direction.form().metadata(), limit.get().capacity(), limit.get().perSecond())
-                + ("; only " + REMEDY + " changes it."));
+                + "; only `mallard token limit` changes it.");
       }
-      return true;
+    } else if (rate.isNone() && direction.wasLimitSet().orElse(true)) {
+      // Without the logs, each repeat would pay to record this choice again.
+      notes.add(noLimit(direction) + ".");
+    } else {
+      changes.add(change);
     }
-    String none = noLimit(direction);
-    try {
-      if (bridge.wasLimitSet(direction.asset().id(), direction.from().id())) {
-        notes.add(none + ", as its administrator chose; only " + REMEDY + " sets one.");
-      } else {
-        return false;
-      }
-    } catch (IOException unread) {
-      skipped.add(direction.target());
-      notes.add(
-          (none + ". None is proposed, because its administrator may have removed one (")
-              + (unread.getMessage() + "); " + REMEDY + " sets one."));
-    }
-    return true;
   }
 
   private static String noLimit(Direction direction) {

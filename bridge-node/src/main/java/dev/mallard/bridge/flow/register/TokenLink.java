@@ -26,8 +26,8 @@ public final class TokenLink {
   private record End(Planner admin, ListedTokens originals) {}
 
   /**
-   * Matches the rate limit options to both chains' tokens, so that an invalid option fails the
-   * command before any transaction is sent.
+   * Matches the rate limit options to both chains' tokens, so that an invalid or missing option
+   * fails the command before any transaction is sent.
    */
   public TokenLink(Planner one, Planner other, LimitChoices options) throws IOException {
     left = new End(one, new ListedTokens(one, other));
@@ -56,10 +56,7 @@ public final class TokenLink {
     return warnings;
   }
 
-  /**
-   * Chooses the rate limits that were never set, and returns notes about the others. A native
-   * token's default depends on the stake, so both chains must have an epoch.
-   */
+  /** Chooses the rate limits that were never set, and returns notes about the others. */
   public List<String> chooseLimits() throws IOException {
     for (var choice : choices.entrySet()) {
       BridgedAsset asset = choice.getKey();
@@ -94,11 +91,6 @@ public final class TokenLink {
       plans.add(limit.plan());
     }
     return plans;
-  }
-
-  /** Returns the result of {@link #chooseLimits}. */
-  public LimitSetup limits() {
-    return setup;
   }
 
   /** Returns the chosen limits that are not set yet, on the chains that have bound their peer. */

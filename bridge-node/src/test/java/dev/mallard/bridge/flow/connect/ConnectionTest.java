@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.price.GasCosts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -25,8 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ConnectionTest {
   private static final Optional<BigDecimal> RATE = Optional.of(BigDecimal.TEN);
   private static final ConnectionTerms USUAL = atCoinValue(BigDecimal.TEN);
-  private static final ConnectionTerms HAND_OVER =
-      new ConnectionTerms(RATE, Optional.empty(), Set.of(), Set.of(), Optional.empty(), true);
+  private static final ConnectionTerms HAND_OVER = FakeTerms.of(RATE, Set.of(), true);
 
   private final FakeChain evm = new FakeChain(101);
   private final FakeChain algorand = new FakeChain(102);
@@ -73,15 +73,11 @@ final class ConnectionTest {
   }
 
   @Test
-  void eachAdministratorsLastRunLeadsToTheWatcherAndTheLimits() throws IOException {
+  void eachAdministratorsLastRunLeadsToTheWatcher() throws IOException {
     assertThrows(IOException.class, () -> runAs(algorand, USUAL));
     assertFalse(runAs(evm, USUAL).contains("mallard watch"));
     for (String output : List.of(runAs(algorand, USUAL), runAs(evm, HAND_OVER))) {
-      for (String advice :
-          List.of(
-              "`mallard watch`", "capacity at once", "`mallard token limit`", "`mallard audit`")) {
-        assertTrue(output.contains(advice), output);
-      }
+      assertTrue(output.contains("`mallard watch`"), output);
     }
   }
 
@@ -109,18 +105,22 @@ final class ConnectionTest {
     algorand.isAdmin = false;
     evm.isAdmin = true;
     evm.beginEpoch();
-    ConnectionTerms terms =
-        new ConnectionTerms(
-            RATE, Optional.empty(), Set.of(former), Set.of(), Optional.empty(), false);
+    for (ConnectionTerms terms :
+        List.of(
+            FakeTerms.of(RATE, Set.of(former), false),
+            FakeTerms.unreviewed(algorand.id().asAddress()))) {
+      assertThrows(Refusal.class, () -> run(terms));
+      assertTrue(evm.held.isEmpty());
+    }
 
     StringBuilder before = new StringBuilder();
     Dialog dialog = unattended(line -> before.append(evm.held.isEmpty() ? line : ""));
     assertEquals(
-        Dialog.Result.DONE, new Connection(evm.planner(), algorand.planner(), terms, dialog).run());
+        Dialog.Result.DONE, new Connection(evm.planner(), algorand.planner(), USUAL, dialog).run());
 
     String shown = before.toString();
     assertTrue(shown.matches(".*validators of chain 102.*" + former.toHex() + " +3 ALGO.*"), shown);
-    assertTrue(shown.contains("--leave-out does not remove " + former.toHex()), shown);
+
     assertTrue(evm.held.isPresent());
   }
 
@@ -203,24 +203,27 @@ final class ConnectionTest {
   }
 
   @Test
-  void anAdmittedKeyNeedsABondOnAChainThatAdmitsKeys() {
-    Set<BridgeAddress> unknown = Set.of(BridgeAddress.fromHex("0x" + "12".repeat(20)));
-    ConnectionTerms terms =
-        new ConnectionTerms(RATE, Optional.empty(), Set.of(), unknown, Optional.empty(), false);
-    assertRefused(terms, "no chain that supports --admit");
-    algorand.admitsKeys = true;
-    assertRefused(terms, "which is to be admitted");
+  void withoutAReviewEachChainBeginsWithExactlyItsNamedKeys() throws IOException {
+    BridgeAddress onEvm = evm.id().asAddress();
+    BridgeAddress onAlgorand = algorand.id().asAddress();
+    BridgeAddress stranger = BridgeAddress.fromHex("0x" + "12".repeat(20));
+    assertRefused(FakeTerms.unreviewed(onEvm, onAlgorand, stranger), "which is to be admitted");
+    evm.bonds.put(stranger, BigInteger.TEN.pow(30));
+    algorand.bonds.put(stranger, BigInteger.TEN.pow(30));
+    assertRefused(FakeTerms.unreviewed(), "--admit 101=KEY");
+    assertRefused(FakeTerms.unreviewed(onEvm), "--admit 102=KEY");
+    assertRefused(FakeTerms.unreviewed(onEvm, onAlgorand, stranger), "on both chains");
+
+    run(FakeTerms.unreviewed(onEvm, onAlgorand));
+    assertEquals(Set.of(onEvm), evm.bonds.keySet());
+    assertEquals(Set.of(onAlgorand), algorand.bonds.keySet());
+    run(FakeTerms.unreviewed());
   }
 
   @Test
-  void admittingKeysAfterTheFirstEpochGetsAWarning() throws IOException {
-    algorand.admitsKeys = true;
-    Set<BridgeAddress> bonded = Set.of(algorand.id().asAddress());
-    ConnectionTerms terms =
-        new ConnectionTerms(RATE, Optional.empty(), Set.of(), bonded, Optional.empty(), false);
-    assertFalse(run(terms).contains("--admit"));
-    assertTrue(run(terms).contains("Warning: --admit has no effect on chain 102"));
-    assertFalse(run(USUAL).contains("--admit"));
+  void chainsWithTheSameCurrencyNeedARateToo() {
+    algorand.currency = evm.currency;
+    assertRefused(FakeTerms.of(Optional.empty(), Set.of(), false), "give --coin-value");
   }
 
   @Test
@@ -239,8 +242,9 @@ final class ConnectionTest {
         rate,
         Optional.of(BigInteger.valueOf(weiPerGas)),
         Set.of(),
-        Set.of(),
-        Optional.empty(),
+        AdmittedKeys.NONE,
+        true,
+        FakeTerms.LIMITS,
         false);
   }
 
@@ -267,8 +271,7 @@ final class ConnectionTest {
 
   /** Returns the default terms at an exchange rate. */
   private static ConnectionTerms atCoinValue(BigDecimal coinValue) {
-    return new ConnectionTerms(
-        Optional.of(coinValue), Optional.empty(), Set.of(), Set.of(), Optional.empty(), false);
+    return FakeTerms.of(Optional.of(coinValue), Set.of(), false);
   }
 
   /** Returns a dialog that approves every plan. */

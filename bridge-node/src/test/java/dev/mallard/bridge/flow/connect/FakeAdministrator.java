@@ -22,14 +22,7 @@ import java.util.concurrent.Semaphore;
  */
 final class FakeAdministrator implements Dialog, AutoCloseable {
   final List<String> lines = new ArrayList<>();
-  ConnectionTerms terms =
-      new ConnectionTerms(
-          Optional.of(BigDecimal.ONE),
-          Optional.empty(),
-          Set.of(),
-          Set.of(),
-          Optional.empty(),
-          true);
+  ConnectionTerms terms = FakeTerms.of(Optional.of(BigDecimal.ONE), Set.of(), true);
 
   /** The run's result or exception, or empty while it runs. */
   String end = "";

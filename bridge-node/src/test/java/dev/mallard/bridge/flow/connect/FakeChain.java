@@ -61,7 +61,7 @@ public final class FakeChain {
   public boolean isAdmin = true;
   public boolean hasCouncil = true;
   public boolean isHandedOver;
-  public boolean admitsKeys;
+
   public boolean hasOpening = true;
   public int validatorsMax = 100;
   public long epoch;
@@ -208,9 +208,7 @@ public final class FakeChain {
   public FamilyTraits traits() {
     return FakePorts.family(
         currency,
-        FakePorts.with(
-            Capabilities.DEFAULT,
-            Map.of("hasCouncil", hasCouncil, "admitsKeys", admitsKeys, "needsPeer", true)));
+        FakePorts.with(Capabilities.DEFAULT, Map.of("hasCouncil", hasCouncil, "needsPeer", true)));
   }
 
   public KeyStatus status(BridgeAddress key) {
@@ -251,7 +249,12 @@ public final class FakeChain {
     }
     List<Candidates.Candidate> all = new ArrayList<>();
     bonds.forEach((key, stake) ->
-        all.add(new Candidates.Candidate(key, stake, Optional.empty(), excluded.contains(key))));
+        all.add(
+            new Candidates.Candidate(
+                key,
+                stake,
+                Optional.empty(),
+                excluded.contains(key) || (!admitted.isEmpty() && !admitted.contains(key)))));
     Candidates candidates = new Candidates(id, currency, all);
     candidates.requireStake(BigInteger.ZERO);
     return candidates;

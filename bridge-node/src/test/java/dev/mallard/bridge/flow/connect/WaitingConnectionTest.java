@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.family.model.price.GasCosts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
@@ -161,9 +162,7 @@ final class WaitingConnectionTest {
   @ValueSource(booleans = {true, false})
   void theOtherAdministratorMustLeaveOutTheSameKeys(boolean agrees) throws IOException {
     b.bonds.put(NEWCOMER, BigInteger.TEN);
-    adminA.terms =
-        new ConnectionTerms(
-            Optional.empty(), Optional.empty(), Set.of(NEWCOMER), Set.of(), Optional.empty(), true);
+    adminA.terms = FakeTerms.of(Optional.of(BigDecimal.ONE), Set.of(NEWCOMER), true);
     if (agrees) {
       adminB.terms = adminA.terms;
       assertBothFinish(1);
@@ -236,8 +235,8 @@ final class WaitingConnectionTest {
           }
         };
     alternate(2 * STOPS, 1);
-    assertEnds("a planned rate limit is missing");
-    assertTrue(a.isAdmin);
+    assertEquals(2, a.tokens.limits.size());
+    assertFalse(a.isAdmin);
   }
 
   @Test

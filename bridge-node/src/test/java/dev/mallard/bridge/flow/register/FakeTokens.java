@@ -194,7 +194,9 @@ public final class FakeTokens {
       String description) {
     return call(
         description,
-        () -> limits.containsKey(addressOf(token)),
+        () ->
+            limits.containsKey(addressOf(token))
+                && (rate.isNone() || !Rate.NONE.equals(limits.get(addressOf(token)))),
         () -> limits.put(addressOf(token), rate));
   }
 

@@ -25,6 +25,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the registration of tokens between a chain with full decimals and one that drops ten. */
 final class TokenLinkTest {
+  private static final LimitChoices UNCHOSEN =
+      tokens -> Map.of(tokens.getFirst(), new LimitChoice(Optional.empty(), Duration.ofDays(1)));
+
   private final FakeTokens wide = new FakeTokens(1);
   private final FakeTokens narrow = new FakeTokens(2);
   private final TokenId coin = new TokenId(wide.id(), BridgeAddress.ZERO);
@@ -60,31 +63,40 @@ final class TokenLinkTest {
   }
 
   @Test
-  void aDefaultLimitIsLoweredUntilItFits() throws IOException {
-    narrow.limitBits = 30;
-    assertTrue(run(LimitChoices.DEFAULT).contains("moved into this chain's range"));
-    assertEquals(units("10e8"), wrappedLimit().capacity());
+  void aMissingLimitIsRefused() throws IOException {
+    assertThrows(LimitSetup.Unchosen.class, () -> run(UNCHOSEN));
+    run(capacity("0"));
+    narrow.hasLogs = false;
+    assertThrows(LimitSetup.Unchosen.class, () -> run(UNCHOSEN));
+  }
+
+  @Test
+  void aGivenLimitReplacesNoneWithOrWithoutLogs() throws IOException {
+    run(capacity("0"));
+    narrow.hasLogs = false;
+    run(capacity("5e18"));
+    assertEquals(units("5e8"), wrappedLimit().capacity());
   }
 
   @Test
   void theChoiceOfNoLimitStays() throws IOException {
     run(capacity("0"));
-    assertTrue(run(LimitChoices.DEFAULT).contains("as its administrator chose"));
+    assertTrue(run(UNCHOSEN).contains("as its administrator chose"));
     assertEquals(Rate.NONE, wrappedLimit());
   }
 
   @Test
   void noDepositsOpenTowardsAWrongUnit() throws IOException {
     wrap(8, 4);
-    assertRefused(LimitChoices.DEFAULT, "12 decimals, but the original has 18");
+    assertRefused(capacity("1e18"), "12 decimals, but the original has 18");
     wide.allowDeposits(BridgeAddress.ZERO, narrow.id(), "").plan().run(_ -> {});
-    assertRefused(LimitChoices.DEFAULT, "12 decimals, but the original has 18");
+    assertRefused(capacity("1e18"), "12 decimals, but the original has 18");
   }
 
   @Test
   void bothAdministratorsAreWarnedOfAnIssuer() throws IOException {
     narrow.issuerWarnings = List.of("it can be frozen");
-    TokenLink link = new TokenLink(wide.planner(), narrow.planner(), LimitChoices.DEFAULT);
+    TokenLink link = new TokenLink(wide.planner(), narrow.planner(), capacity("1e18"));
     assertEquals(
         List.of("the native token of chain 2: it can be frozen"), link.check(List.of(wide.id())));
     assertEquals(
@@ -107,7 +119,7 @@ final class TokenLinkTest {
 
   @Test
   void theCatalogCountsDroppedDecimals() throws IOException {
-    run(LimitChoices.DEFAULT);
+    run(capacity("1e18"));
     TokenCatalog catalog =
         new TokenCatalog(List.of(wide.planner().deployment(), narrow.planner().deployment()));
     assertEquals(List.of(catalog.entry(coin)), catalog.withAddress(narrow.addressOf(coin)));

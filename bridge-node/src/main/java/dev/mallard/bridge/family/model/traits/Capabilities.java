@@ -28,7 +28,6 @@ import java.math.BigDecimal;
  * @param keepsFailedMessages whether the Inbox keeps a failed message for a retry, if its sender
  *     asks for that
  * @param hasCouncil whether the validators can become the administrator
- * @param admitsKeys whether a key takes part in the first epoch only if the administrator admits it
  * @param hasRangeQueries whether one request can read the events of many blocks
  * @param canLogsLag whether an RPC may show a delivery in its state before it returns the
  *     delivery's log
@@ -57,7 +56,6 @@ public record Capabilities(
     boolean executesInAnyOrder,
     boolean keepsFailedMessages,
     boolean hasCouncil,
-    boolean admitsKeys,
     boolean hasRangeQueries,
     boolean canLogsLag,
     boolean prunesEntries,
@@ -86,7 +84,7 @@ public record Capabilities(
           /* executesInAnyOrder= */ false,
           /* keepsFailedMessages= */ true,
           /* hasCouncil= */ true,
-          /* admitsKeys= */ false,
+
           /* hasRangeQueries= */ true,
           /* canLogsLag= */ true,
           /* prunesEntries= */ false,

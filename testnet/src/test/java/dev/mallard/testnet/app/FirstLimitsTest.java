@@ -36,16 +36,19 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
- * Tests the rate limits that {@code connect} and {@code token add} propose. The fixture has two
- * chains with different administrators. Chain 71 has version 1 contracts, and its chain file lists
- * an ERC-20 token named LISTED. Chain 72 has version 2 contracts. A council there needs the
- * approval of both {@code VALIDATORS}.
+ * Tests the rate limits that {@code connect} and {@code token add} set. The fixture has two chains
+ * with different administrators. Chain 71 has version 1 contracts, and its chain file lists an
+ * ERC-20 token named LISTED. Chain 72 has version 2 contracts. A council there needs the approval
+ * of both {@code VALIDATORS}.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
-final class DefaultLimitsTest {
+final class FirstLimitsTest {
   private static final List<Integer> VALIDATORS = List.of(3, 4);
+
+  private static final String RATE = " --coin-value 1";
+  private static final String LIMITS = " --limit 1000 --limit LISTED=50000";
 
   private Path folder;
   private SetupChain a;
@@ -99,13 +102,12 @@ final class DefaultLimitsTest {
   @Test
   void eachAdministratorLimitsIncomingTransfersBeforeTheHandOver() throws Exception {
     assertContains(
-        TestCli.run(connectCommand(b.key, " --dry-run")),
+        TestCli.run(connectCommand(b.key, LIMITS + " --dry-run")),
         "limit arrivals of LISTED from chain 71 to 50000 LISTED at once, refilled in 24 hours",
-        "(the default: about 1 % of its supply; see --limit)",
         "limit returns of C72 from chain 71 to 1000 C72 at once");
     String output = "";
     for (SetupChain turn : List.of(b, a, b, a)) {
-      output += TestCli.run(connectCommand(turn.key, " --hand-over"));
+      output += TestCli.run(connectCommand(turn.key, LIMITS + " --hand-over"));
     }
     assertContains(output, "The chains are connected");
     assertFalse(a.chainEnd().isAdmin() || b.chainEnd().isAdmin(), output);
@@ -114,6 +116,24 @@ final class DefaultLimitsTest {
     assertEquals(List.of("1000", "1000"), capacities(b, NATIVE));
     assertEquals(List.of(), audit().getJsonArray("missingLimits").getList());
     assertFalse(audit().encode().contains("no rate limit"));
+  }
+
+  @Test
+  void theRateAndEachLimitMustBeGiven() throws Exception {
+    assertUsageError("", "--limit");
+    assertUsageError(" --limit LISTED=5 --limit native:71=5", "--limit");
+    long before = blocks();
+    String withoutRate = String.join(" ", connectCommand(b.key, LIMITS)).replace(RATE, "");
+    assertEquals(2, TestCli.execute(withoutRate.split(" ", -1)));
+    assertEquals(before, blocks());
+
+    connect(LIMITS);
+    before = blocks();
+    for (SetupChain turn : List.of(a, b)) {
+      assertEquals(2, TestCli.execute(arguments("token add " + later, turn.key)));
+      TestCli.run("connect", a.path.toString(), b.path.toString(), "--yes", "--key", turn.key);
+    }
+    assertEquals(before, blocks());
   }
 
   @Test
@@ -168,8 +188,8 @@ final class DefaultLimitsTest {
   }
 
   @Test
-  void aRepeatedCommandChangesNoLimitAndRestoresNone() throws Exception {
-    connect("");
+  void aRepeatedCommandChangesNoLimitAndSetsOnlyOneThatIsGiven() throws Exception {
+    connect(LIMITS);
     run("token limit LISTED --capacity 5 --from 72", a.key);
     run("token limit LISTED --none", b.key);
     for (SetupChain turn : List.of(a, b)) {
@@ -177,18 +197,20 @@ final class DefaultLimitsTest {
       assertContains(
           assertSendsNothing(connectCommand(turn.key, " --no-limit")),
           "5 LISTED at once, refilled by about 5 LISTED a day");
-      assertContains(
-          assertSendsNothing(arguments("token add " + listed + " --limit 9", turn.key)),
-          "chain 71 keeps its limit on returns of LISTED from chain 72, 5 LISTED at once",
-          "chain 72 has no rate limit on arrivals of LISTED");
     }
     assertEquals(List.of("0", "5"), capacities(a, listed));
+
+    String add = "token add " + listed + " --limit 9";
+    assertContains(
+        assertSendsNothing(arguments(add, a.key)),
+        "chain 71 keeps its limit on returns of LISTED from chain 72, 5 LISTED at once");
+    run(add, b.key);
+    assertEquals(List.of("9", "5"), capacities(a, listed));
   }
 
   @Test
-  void anRpcWithoutOldLogsRestoresNoRemovedLimit() throws Exception {
-    connect("");
-    run("token limit LISTED --none --from 72", a.key);
+  void anRpcWithoutOldLogsLeavesNoTokenWithoutItsLimit() throws Exception {
+    registerWithoutLimits();
     List<String> pruned =
         List.of(
             EventEncoder.encode(TokenBridge.HOMEREGISTERED_EVENT),
@@ -199,62 +221,52 @@ final class DefaultLimitsTest {
           List.of(call -> pruned.stream().anyMatch(call.json().encode()::contains) ? none : null));
       Path file = folder.resolve("pruned.toml");
       Files.writeString(file, a.file().withRpc(URI.create(proxy.url())).toToml());
-      assertContains(
-          assertSendsNothing(
-              "connect", file.toString(), b.path.toString(), "--key", a.key, "--yes"),
-          "None is proposed",
-          " lacks the log of the token's registration");
+      String add =
+          String.join(" ", arguments("token add " + later, a.key))
+              .replace(a.path.toString(), file.toString());
+
+      TestCli.run((add + " --limit 7").split(" ", -1));
+      assertEquals(List.of("0", "7"), capacities(a, later));
     }
   }
 
   @Test
   void aTokenThatWasRegisteredWithoutADecisionGetsItsLimits() throws Exception {
-    connect("");
-    a.send(a.bridge(), a.bridge().registerHome(later));
-    b.send(
-        b.bridge(),
-        b.bridge().registerWrapped(a.id, later, "LATER", "LATER", BigInteger.valueOf(18)));
+    registerWithoutLimits();
+    String add = "token add " + later + " --limit 200";
     assertContains(
-        assertSendsNothing(arguments("token add " + later, first)),
+        assertSendsNothing(arguments(add, first)),
         "The token is registered. Its rate limits are not all set yet.");
 
-    JsonObject report =
-        TokenFixtures.json(0, String.join(" ", arguments("token add " + later, first)));
+    JsonObject report = TokenFixtures.json(0, String.join(" ", arguments(add, first)));
     assertEquals(
         List.of(true, false),
         List.of(report.getBoolean("isComplete"), report.getBoolean("hasAllSteps")));
 
-    assertContains(run("token add " + later, a.key), "Still to do on chain 72: limit arrivals");
+    assertContains(run(add, a.key), "Still to do on chain 72: limit arrivals");
     assertEquals(List.of("0", "200"), capacities(a, later));
     assertTrue(
-        TokenFixtures.json(0, String.join(" ", arguments("token add " + later, b.key)))
-            .getBoolean("hasAllSteps"));
+        TokenFixtures.json(0, String.join(" ", arguments(add, b.key))).getBoolean("hasAllSteps"));
     assertEquals(List.of("200", "200"), capacities(a, later));
   }
 
   @Test
-  void aTokenInUseGetsOnlyALimitThatIsAskedFor() throws Exception {
-    connect("");
-    a.send(a.bridge(), a.bridge().registerHome(later));
-    b.send(
-        b.bridge(),
-        b.bridge().registerWrapped(a.id, later, "LATER", "LATER", BigInteger.valueOf(18)));
+  void aRepeatAfterTheFirstDepositStillNeedsALimit() throws Exception {
+    registerWithoutLimits();
     TestCli.run(arguments("transfer --amount 1 --from 71 --token " + later, a.key));
 
-    assertContains(
-        assertSendsNothing(arguments("token add " + later, a.key)), "The token is in use");
+    assertEquals(2, TestCli.execute(arguments("token add " + later, a.key)));
     run("token add " + later + " --limit 7", a.key);
     assertEquals(List.of("0", "7"), capacities(a, later));
   }
 
   @Test
-  void aCouncilDecidesOnATokenAndItsLimitInOneRoundWhileTheSupplyGrows() throws Exception {
-    connect("");
+  void aCouncilDecidesOnATokenAndItsLimitInOneRound() throws Exception {
+    connect(LIMITS);
     CouncilClient.handOver(b.chainEnd()).remaining().execute();
-    String add = "token add " + later;
+    String add = "token add " + later + " --limit 200";
     run(add, a.key);
     assertContains(run(add, first), "propose to the council: limit arrivals of LATER");
-    TokenFixtures.mint(a.client, later, a.admin().address(), HolderChains.tokens(1));
     assertContains(
         run(add, second), "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
     b.advanceTime(Duration.ofDays(1));
@@ -264,31 +276,23 @@ final class DefaultLimitsTest {
   }
 
   @Test
-  void aCouncilsOpenLimitProposalIsStillRecognisedAfterADeposit() throws Exception {
-    connect("");
-    CouncilClient.handOver(b.chainEnd()).remaining().execute();
-    String add = "token add " + later;
-    run(add, a.key);
-    run(add, first);
-    run("council approve 1 --at 72", second);
-    b.advanceTime(Duration.ofDays(1));
-    assertContains(run(add, b.key), "execute proposal 1");
-    run("transfer --amount 1 --from 71 --token " + later, a.key);
-
-    String output = run(add, second);
-    assertContains(output, "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
-    assertFalse(output.contains("The token is in use"), output);
-  }
-
-  @Test
   void aCouncilsLimitWaitsForItsToken() throws Exception {
-    connect("");
+    connect(LIMITS);
     CouncilClient.handOver(b.chainEnd()).remaining().execute();
     String add = "token add " + later + " --limit 30";
     run(add, first);
     run("council approve 2 --at 72", second);
     b.advanceTime(Duration.ofDays(1));
     assertContains(assertSendsNothing(arguments(add, first)), "proposal 1 has");
+  }
+
+  /** Leaves a token as a {@code token add} does that is killed before it sets the limits. */
+  private void registerWithoutLimits() throws IOException {
+    connect(LIMITS);
+    a.send(a.bridge(), a.bridge().registerHome(later));
+    b.send(
+        b.bridge(),
+        b.bridge().registerWrapped(a.id, later, "LATER", "LATER", BigInteger.valueOf(18)));
   }
 
   private String token(String symbol, int supply) throws IOException {
@@ -300,7 +304,8 @@ final class DefaultLimitsTest {
   }
 
   private String[] connectCommand(String key, String flags) {
-    return ("connect " + a.path + " " + b.path + " --yes --key " + key + flags).split(" ", -1);
+    return ("connect " + a.path + " " + b.path + RATE + " --yes --key " + key + flags)
+        .split(" ", -1);
   }
 
   private String connect(String flags) {
