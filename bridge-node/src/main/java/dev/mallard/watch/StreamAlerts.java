@@ -25,9 +25,7 @@ record StreamAlerts(WatchedStream stream, Path folder) {
         stream.hasRecovery()
             ? "recover with "
                 + recover("run")
-                + ", as docs/operate/RECOVERY.md describes. Unless "
-                + source()
-                + " has lost finalized blocks, slash the signers with `mallard recover report --from "
+                + ", as docs/operate/RECOVERY.md describes. Slash the signers with `mallard recover report --from "
                 + stream.id().source()
                 + "`"
             : "follow \"After a forgery\" in docs/operate/ALGORAND.md at once";
@@ -44,13 +42,11 @@ record StreamAlerts(WatchedStream stream, Path folder) {
 
   /** Returns a subcommand of {@code mallard recover} for this stream and watcher. */
   String recover(String verb) {
-    return "`mallard recover "
-        + verb
-        + " --from "
-        + stream.id().source()
-        + " --evidence "
-        + ShellWord.of(folder.toString())
-        + "`";
+    return "`mallard recover " + verb + " --from " + stream.id().source() + evidence() + "`";
+  }
+
+  private String evidence() {
+    return " --evidence " + ShellWord.of(folder.toString());
   }
 
   Alert forgedPayouts(List<WaitingPayout> payouts, boolean isPaused) {
@@ -176,18 +172,23 @@ record StreamAlerts(WatchedStream stream, Path folder) {
             + (isVerified ? "have proved genuine" : "are still unchecked, or forged"),
         isVerified
             ? "if `mallard audit` passes and the pause has no other reason, the guardian runs "
-                + command("resume")
+                + command("resume", evidence())
                 + ". A longer pause has a longer cooldown"
             : "see the other alerts");
   }
 
   private String command(String verb) {
+    return command(verb, "");
+  }
+
+  private String command(String verb, String options) {
     return "`mallard "
         + verb
         + " --at "
         + stream.id().destination()
         + " --with "
         + stream.id().source()
+        + options
         + "`";
   }
 

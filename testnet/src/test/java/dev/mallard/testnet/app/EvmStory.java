@@ -166,7 +166,7 @@ public final class EvmStory {
     run(bridge, "pause --at 72" + admin);
     bridge.deliverAsValidator(delayed).expect(0);
     run(bridge, "council call TokenBridge.cancel 1 --at 72" + admin);
-    run(bridge, "resume --at 72" + admin);
+    run(bridge, "resume --at 72 --accept no-evidence" + admin);
     run(bridge, "release 2 --at 72" + holder);
     bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0);
     run(bridge, "claim " + cancelled + holder);
@@ -189,7 +189,7 @@ public final class EvmStory {
     bridge.deliver(waiting).expect(0);
     run(bridge, "route pause" + holder);
     run(bridge, "route cancel " + waiting + holder);
-    run(bridge, "route resume" + admin);
+    run(bridge, "route resume --accept no-evidence" + admin);
   }
 
   private void sponsor(HolderBridge bridge) throws Exception {
@@ -202,7 +202,7 @@ public final class EvmStory {
     run(bridge, "gas-pool fund --at 72 --amount 1" + admin);
     run(bridge, "gas-pool withdraw --at 72 --amount all" + admin);
     run(bridge, "gas-pool pause" + admin);
-    run(bridge, "gas-pool resume" + admin);
+    run(bridge, "gas-pool resume --accept no-evidence" + admin);
     run(bridge, "gas-pool sponsor " + address(HOLDER) + " --at 71" + admin);
   }
 
@@ -223,7 +223,7 @@ public final class EvmStory {
         RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
       Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
       forger.deliver(List.of(forger.noOpMessage(2), forger.noOpMessage(3)), 2);
-      run(bridge, "recover report --from 71" + holder);
+      run(bridge, "recover report --from 71 --accept reorg" + holder);
       run(bridge, "recover run --from 71" + admin);
       // These forgers deliver nothing more, so the notice need not wait for their set to expire.
       chains.b.asAdmin(destination.bridge, destination.bridge.setPaused(source.id, false));

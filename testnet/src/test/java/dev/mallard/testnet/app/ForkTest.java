@@ -217,8 +217,8 @@ final class ForkTest {
     expect("paused mint", GETH, wrapped, send(ANVIL, NATIVE, 1, ZERO).recipient(), 1);
     bridge.awaitIdle();
     assertEquals(waiting + 1, waitingPayouts());
-    bridge.asAdmin("resume");
-    bridge.asAdmin("route resume");
+    bridge.asAdmin("resume --accept no-evidence");
+    bridge.asAdmin("route resume --accept no-evidence");
   }
 
   private ChainNetwork.Node join(long chain) throws IOException {

@@ -89,7 +89,8 @@ final class NamedChainsTest {
         ! transfer --from Alpha --amount 1 DIR KEY --dry-run
         ! transfer --from Beta --amount 1 DIR KEY --dry-run
         audit DIR
-        resume DIR KEY
+        ! resume DIR KEY
+        resume DIR KEY --accept no-evidence
         """);
   }
 

@@ -48,6 +48,7 @@ import org.web3j.utils.Numeric;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RecoverCommandsTest {
+  private static final String REPORT = "recover report --accept reorg";
   private static final String SAVINGS = "0x0000000000000000000000000000000000005afe";
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -91,7 +92,7 @@ final class RecoverCommandsTest {
         run("recover status"),
         "Chain 93 to chain 94: the Inbox agrees",
         "Chain 94 to chain 93: the Inbox agrees");
-    assertContains(run("recover report" + holder), "Chain 94 to chain 93: no signer to slash");
+    assertContains(run(REPORT + holder), "Chain 94 to chain 93: no signer to slash");
     assertContains(run("recover unwind" + holder), "Chain 94 to chain 93: nothing to unwind");
     assertContains(
         runFailing("recover status --from 7"), "none of these chains receives from chain 7");
@@ -130,9 +131,9 @@ final class RecoverCommandsTest {
     assertContains(runFailing("recover unwind --from 94" + holder), "no rewind has begun");
     run("council call TokenBridge.setPaused 94 true" + admin);
 
-    run("recover report --dry-run" + holder);
+    run(REPORT + " --dry-run" + holder);
     assertEquals(BigInteger.ZERO, source.registry.slashed().send());
-    run("recover report" + holder);
+    run(REPORT + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
     assertContains(run("recover report --from 94" + holder), "no signer to slash");
     assertContains(runFailing("recover status"), "call TokenBridge.cancelRange 94 2 3 --at 93");
@@ -148,8 +149,7 @@ final class RecoverCommandsTest {
     }
 
     run("council call Outbox.announceReplacement 94" + admin);
-    assertContains(
-        run("council call TokenBridge.setPaused 94 false" + admin), "does not check for a forgery");
+    run("council call TokenBridge.setPaused 94 false --despite-forgery" + admin);
     origin.advanceTime(DAY.multipliedBy(29));
     source.advanceTime(DAY.multipliedBy(29));
     BridgeKey successor = newEpoch(5);
@@ -196,7 +196,7 @@ final class RecoverCommandsTest {
     assertContains(
         runFailing("council propose Inbox.reanchor 94" + validator(0)), "signed a forgery");
     assertContains(
-        run("recover report" + holder), "done: prove to the StakeRegistry that 94-93-2 was sent");
+        run(REPORT + holder), "done: prove to the StakeRegistry that 94-93-2 was sent");
     BridgeKey successor = newEpoch(5);
     byte[] forgers = source.registry.tableUpdate(BigInteger.ONE).send();
     byte[] genuine = source.registry.tableUpdate(BigInteger.TWO).send();
@@ -264,7 +264,7 @@ final class RecoverCommandsTest {
     forger.deliver(List.of(forger.validatorSet(2, table)), 1_000);
 
     assertContains(runFailing("recover status"), "forged validator set: epoch 2", "forged entry 2");
-    run("recover report" + holder);
+    run(REPORT + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
   }
 
@@ -284,10 +284,9 @@ final class RecoverCommandsTest {
         "Later: deliver the next validator set of chain 93");
     assertContains(
         run(resume + admin),
-        "1 delayed payout from chain 94 waits on chain 93",
-        "cancel the forged ones first");
+        "1 delayed payout from chain 94 waits on chain 93");
 
-    run("recover report" + holder);
+    run(REPORT + holder);
     assertContains(
         run("council call TokenBridge.cancel 1" + admin),
         "it cancels payout 1 from chain 94: 1 native token");
@@ -423,7 +422,7 @@ final class RecoverCommandsTest {
     source.rpc.order("evm_revert", snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
-    run("recover report" + holder);
+    run(REPORT + holder);
     assertContains(
         runFailing("recover status --from 94"),
         "on chain 94, as a refund: forged payout 1: 3 C93 (token 0x",

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.fixture.StubHttpServer;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
 import static dev.mallard.testnet.app.HolderChains.tokens;
@@ -88,7 +89,7 @@ final class RecoverRunTest {
         origin.bridge, origin.bridge.setLimit(NATIVE, source.id, BigInteger.ONE, BigInteger.ONE));
     forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
     assertContains(
-        run("recover run --dry-run" + admin),
+        run("recover run --dry-run --accept reorg" + admin),
         "pause the",
         "cancel 1",
         "Permanent: the signers are slashed");
@@ -102,7 +103,7 @@ final class RecoverRunTest {
     assertFalse(origin.bridge.isPaused(source.id).send());
 
     assertContains(
-        TestCli.runFailing(words("recover run --yes" + admin)),
+        TestCli.runFailing(words("recover run --yes --accept reorg" + admin)),
         "--confirm slash",
         "--confirm cancel");
     assertTrue(origin.bridge.isPaused(source.id).send());
@@ -111,7 +112,7 @@ final class RecoverRunTest {
     assertFalse(isSlashed());
 
     bridge
-        .run("recover run --confirm slash,cancel")
+        .run("recover run --confirm slash,cancel --accept reorg")
         .expect(0, "Next: cancel the forged payouts", "(the administrator of chain 71, before ");
     assertTrue(isSlashed());
     assertEquals(tokens(1), escrow());
@@ -120,6 +121,30 @@ final class RecoverRunTest {
         "/ok=false",
         "/streams/1/steps/0/action='replace_validators'");
     assertEquals(tokens(10), escrow());
+  }
+
+  @Test
+  void signersAreSlashedOnlyIfTheirNodeRulesOutAReorg() throws Exception {
+    String beforeTheEntry = source.rpc.ask("evm_snapshot");
+    bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
+    forger.deliver(forger.pending(), 2);
+    source.rpc.order("evm_revert", beforeTheEntry);
+
+    String row = "{\"streams\": [{\"id\": \"72-71\", \"side\": \"source\"";
+    String halt = ", \"halted\": \"replaced\", \"haltCode\": \"reorg\"";
+    try (StubHttpServer halted = StubHttpServer.responding(_ -> row + halt + "}]}");
+        StubHttpServer running = StubHttpServer.responding(_ -> row + "}]}")) {
+      String both = " --node " + running.url() + " --node " + halted.url();
+      for (String command : List.of("recover report", "recover run --confirm slash")) {
+        for (String nodes : List.of("", both)) {
+          bridge.run(command + nodes).expect(1, "--accept reorg");
+          assertFalse(isSlashed());
+        }
+      }
+      bridge.run("recover report --dry-run --accept reorg" + both).expect(0);
+      bridge.run("recover report --node " + running.url()).expect(0);
+      assertTrue(isSlashed());
+    }
   }
 
   @Test
@@ -153,7 +178,7 @@ final class RecoverRunTest {
     }
     forger.deliver(List.of(forger.payout(902, tokens(9))), 11);
 
-    run("recover run --from 72 --yes --confirm slash,cancel" + admin);
+    run("recover run --from 72 --yes --confirm slash,cancel --accept reorg" + admin);
     assertEquals(tokens(10), escrow());
     List<Log> logs =
         origin.client.logs(
@@ -208,7 +233,7 @@ final class RecoverRunTest {
       forger.deliver(forger.pending(), 4);
       waiting.awaitOutput("the chains show no forgery");
       awaitProlongation(waiting);
-      bridge.run("recover report").expect(0, "done: slash");
+      bridge.run("recover report --accept reorg").expect(0, "done: slash");
       awaitProlongation(waiting);
       chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
       waiting.awaitOutput("No stream needs a recovery");

@@ -113,7 +113,7 @@ final class RemedyCommandsTest extends HolderTestBase {
         "/payouts/0/recipient='" + address(OTHER) + "'",
         "/payouts/0/ready=false",
         "/payouts/2/number='3'");
-    runAs(ADMIN, bridge, "resume")
+    runAs(ADMIN, bridge, "resume --accept no-evidence")
         .expect(0, "no pause to end on chain 71", "is not paused for chain 71");
     execute(arguments(bridge, "release --list"))
         .expect(0, "from chain 71: 1.5 W (token 0x", "  ready");

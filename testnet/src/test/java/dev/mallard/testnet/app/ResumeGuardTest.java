@@ -62,7 +62,6 @@ final class ResumeGuardTest {
 
   @Test
   void resumesOnlyAfterTheSetHasExpiredAndTheForgedPayoutsAreCancelled() throws Exception {
-    assertFalse(TestCli.run(resume("--dry-run")).contains(UNCHECKED));
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
     chains.a.asAdmin(origin.bridge, origin.bridge.cancel(TWO));
     assertRefused(resume(""), "did not send", "can cause more payouts", "mallard recover status");
@@ -95,8 +94,8 @@ final class ResumeGuardTest {
   void theSourceStaysPausedUntilTheForgersRefundIsCancelled() throws Exception {
     bridge.transfer("--from 72 --amount 2 --token " + bridge.b.wrapped(bridge.a, NATIVE));
     chains.b.asAdmin(source.bridge, source.bridge.setPaused(origin.id, true));
-    String files = String.join(" ", bridge.files("--chain"));
-    String[] resumeSource = ("resume --at 72 --yes --key " + guardian + " " + files).split(" ", -1);
+    String[] resumeSource =
+        ("resume --at 72 --accept no-evidence --yes --key " + guardian + " " + files()).split(" ", -1);
     Inbox.Entry copy = forger.pending().getFirst();
     Inbox.Entry expired =
         new Inbox.Entry(
@@ -125,7 +124,7 @@ final class ResumeGuardTest {
     chains.b.asAdmin(source.outbox, source.outbox.setPaused(origin.id, true));
     forger.deliver(forger.pending(), 4);
     assertRefused(resume(""), "bundle number");
-    assertRefused(command("--chain " + bridge.a.file()), UNCHECKED, "bundle number");
+    assertRefused(command("--chain " + bridge.a.file()), "bundle number");
   }
 
   @Test
@@ -157,28 +156,52 @@ final class ResumeGuardTest {
   }
 
   @Test
-  void anUnreadableSourceOnlyWarnsButAStandingProofStillCounts(@TempDir Path folder)
+  void anUnreadableSourceRefusesAndOnlyItsOwnOverrideResumes(@TempDir Path folder)
       throws Exception {
-    writeProof(folder);
-    assertRefused(resume("--evidence " + folder), "a watcher's proof stands");
-    assertRefused(resume("--evidence " + folder.resolve("missing")), "is not a folder");
-
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
+    writeProof(folder);
     Path wrongRpc = folder.resolve("wrong-rpc.toml");
     ChainFile.read(bridge.b.file()).withRpc(chains.a.anvil.rpcUrl()).write(wrongRpc);
     for (String other : List.of("", " --chain " + wrongRpc)) {
       String files = "--chain " + bridge.a.file() + other;
-      assertContains(TestCli.run(command(files + " --dry-run")), UNCHECKED);
-      assertRefused(command(files + " --evidence " + folder), UNCHECKED, "a watcher's proof");
+      assertRefused(command(files), "--accept stream-unchecked", "--accept no-evidence");
+      assertRefused(command(files + " --despite-forgery --accept no-evidence"), UNCHECKED);
+      assertRefused(command(files + " --accept stream-unchecked --evidence " + folder), "a watcher's proof");
+      TestCli.run(command(files + " --accept stream-unchecked,no-evidence --dry-run"));
     }
   }
 
   @Test
-  void missingOrUnreadableEvidenceIsExplained(@TempDir Path folder) throws Exception {
-    assertContains(TestCli.run(resume("--dry-run")), "no watcher's proofs were read", "--evidence");
+  void onlyAWatchersFolderShowsThatNoEntryCameEarly(@TempDir Path folder) throws Exception {
+    assertRefused(resume(""), "--evidence", "--accept no-evidence");
+    assertRefused(resume("--despite-forgery --accept stream-unchecked"), "--accept no-evidence");
+    TestCli.run(resume("--accept no-evidence --dry-run"));
 
+    writeProof(folder);
+    assertRefused(resume("--accept no-evidence --evidence " + folder), "a watcher's proof stands");
+    TestCli.run(
+        ("recover dismiss --yes --evidence " + folder + " " + files()).split(" ", -1));
+    TestCli.run(resume("--evidence " + folder));
+    assertFalse(origin.bridge.isPaused(source.id).send());
+  }
+
+  @Test
+  void noOverrideSkipsUnreadableEvidence(@TempDir Path folder) throws Exception {
+    String all = "--despite-forgery --accept stream-unchecked,no-evidence --evidence ";
+    assertRefused(resume(all + folder.resolve("missing")), "is not a folder");
     Path identity = Files.createDirectory(folder.resolve("watcher.json"));
-    assertRefused(resume("--evidence " + folder), identity + " cannot be read", "Fix that error");
+    assertRefused(resume(all + folder), identity + " cannot be read");
+  }
+
+  @Test
+  void aDirectCallMakesTheSameCheck() throws Exception {
+    String call =
+        "council call TokenBridge.setPaused 72 false --at 71 --yes --key " + guardian + " " + files();
+    assertRefused(call.split(" ", -1), "--accept no-evidence");
+    forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
+    assertRefused((call + " --accept no-evidence").split(" ", -1), "did not send");
+    TestCli.run((call + " --despite-forgery").split(" ", -1));
+    assertFalse(origin.bridge.isPaused(source.id).send());
   }
 
   @Test
@@ -247,7 +270,11 @@ final class ResumeGuardTest {
   }
 
   private String[] resume(String options) {
-    return command((String.join(" ", bridge.files("--chain")) + " " + options).strip());
+    return command((files() + " " + options).strip());
+  }
+
+  private String files() {
+    return String.join(" ", bridge.files("--chain"));
   }
 
   private String[] command(String options) {

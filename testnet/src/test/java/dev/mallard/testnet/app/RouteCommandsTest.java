@@ -321,11 +321,11 @@ final class RouteCommandsTest {
     asIssuer("route roles --guardian " + address(HOLDER)).expect(0, "mallard route list 0x");
     bridge.run("route pause --route cn --at 72").expect(0);
     read("route status").expect(0, "chain 72 has paused");
-    bridge.run("route resume").expect(1, "only the issuer");
+    bridge.run("route resume --accept no-evidence").expect(1, "only the issuer");
     bridge.run("route cancel " + first).expect(0);
     bridge.run("route cancel " + first).expect(1, "no payout of");
     assertEquals(2, status("route").at("/routes/0/at/1/waiting").asInt());
-    asIssuer("route resume").expect(0, "2 waiting payouts");
+    asIssuer("route resume --accept no-evidence").expect(0, "2 waiting payouts");
     bridge.run("route cancel --all-from 71").expect(0);
     assertEquals(0, status("route").at("/routes/0/at/1/waiting").asInt());
 
@@ -343,6 +343,10 @@ final class RouteCommandsTest {
     asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
     asIssuer(SALE).expect(0);
     asIssuer("route pause").expect(0);
+    asIssuer("route resume").expect(1, "--accept no-evidence");
+    asIssuer("route resume --accept no-evidence", List.of("--chain", bridge.b.file().toString()))
+        .expect(1, "--accept stream-unchecked");
+    asIssuer("gas-pool pause --at 72").expect(0);
     try (RecoveryChain source = new RecoveryChain(bridge.a.file());
         RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
       Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
@@ -354,8 +358,10 @@ final class RouteCommandsTest {
         () -> read("gas-pool status").expect(1, sign),
         () -> bridge.run("release 71-72-1").expect(1, "chain 72 has accepted", "a forgery"),
         () -> bridge.run("release 71-72-2").expect(1, "check the ID"));
-    asIssuer("route resume").expect(1, sign);
-    asIssuer("route resume --despite-forgery").expect(0, "done: resume");
+    for (String resume : List.of("route resume --at 72", "gas-pool resume --at 72")) {
+      asIssuer(resume + " --accept no-evidence,stream-unchecked").expect(1, "did not send");
+      asIssuer(resume + " --despite-forgery").expect(0, "done: resume");
+    }
   }
 
   @Test
@@ -457,7 +463,7 @@ final class RouteCommandsTest {
     asIssuer("gas-pool fund --at 72 --amount 2").expect(0, "now has 2 native tokens");
     asIssuer("gas-pool pause").expect(0);
     assertEquals(List.of("true", "true"), status("gas-pool").findValuesAsString("paused"));
-    asIssuer("gas-pool resume --at 72").expect(0);
+    asIssuer("gas-pool resume --at 72 --accept no-evidence").expect(0);
     assertEquals(List.of("true", "false"), status("gas-pool").findValuesAsString("paused"));
   }
 
@@ -476,7 +482,7 @@ final class RouteCommandsTest {
     asIssuer("gas-pool pause").expect(0);
     bridge.deliver(purchase);
     bridge.deliver(bridge.b.lastMessageId(bridge.a));
-    asIssuer("gas-pool resume").expect(0);
+    asIssuer("gas-pool resume --accept no-evidence").expect(0);
     BigInteger before = chains.a.client.balance(address(OTHER));
     bridge.run("retry " + purchase).expect(0);
     assertEquals(before.add(amount.shiftLeft(1)), chains.a.client.balance(address(OTHER)));

@@ -59,7 +59,7 @@ final class StoredForgeryTest {
       chain.send(OTHER, payer, tokens(6), deposit);
 
       chain.asAdmin(payer, payer.setPaused(source.id, true));
-      bridge.run("recover report").expect(0);
+      bridge.run("recover report --accept reorg").expect(0);
       replaceValidators(chains.b, source);
       chain.asAdmin(destination.outbox, destination.outbox.announceReplacement(source.id));
       assertContains(nextStep(status), "keep payouts held");

@@ -102,16 +102,14 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
   }
 
   @Test
-  void aPrunedSourceOnlyWarns() throws IOException {
+  void aPrunedSourceKeepsThePauseUnlessThatRiskIsAccepted() throws IOException {
     toEvm(ALGO, 1, Fate.ARRIVES);
     asAdmin(0, "pause --at 31337");
     prune();
-    asAdmin(
-        0,
-        "resume --at 31337 --chain ./proxy/algorand.toml --chain ./evm.toml",
-        "could not be checked for a forgery",
-        "has pruned",
-        "is not paused");
+    String resume =
+        "resume --at 31337 --chain ./proxy/algorand.toml --chain ./evm.toml --accept no-evidence";
+    asAdmin(1, resume, "has pruned", "--accept stream-unchecked");
+    asAdmin(0, resume + ",stream-unchecked", "is not paused");
   }
 
   @Test

@@ -122,7 +122,7 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
         "Still to do on chain " + EVM);
     assertEquals(300_000, bridge.algorand.reader().stream(EVM).orElseThrow().value().price());
     cli.expect(0, "pause" + asRekeyed, "is paused until", "Not paused for chain 4160");
-    cli.expect(0, "resume" + asRekeyed, "is not paused");
+    cli.expect(0, "resume --accept no-evidence" + asRekeyed, "is not paused");
     cli.expect(0, "council call Outbox.announceReplacement " + EVM + " --at 4160" + asRekeyed);
     cli.expect(0, "price --from 4160", "transfers pay the lowest price");
   }

@@ -166,7 +166,7 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     asAdmin(0, "pause --at 4160", "is paused until", "Payouts are held until");
     asAdmin(
         0,
-        "resume --at 4160",
+        "resume --at 4160 --accept no-evidence",
         "1 delayed payout from chain 31337 waits on chain 4160",
         "end the administrator's hold",
         "is not paused.");

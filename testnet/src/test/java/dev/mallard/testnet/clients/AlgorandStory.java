@@ -154,7 +154,7 @@ public final class AlgorandStory {
             + FolderCli.key(0).address().toHex()
             + holder);
     commands.run("pause --at 4160" + admin);
-    commands.run("resume --at 4160" + admin);
+    commands.run("resume --at 4160 --accept no-evidence" + admin);
     bridge.advanceTime(Duration.ofHours(26));
     commands.run("price --set --from 4160 --wei-per-gas 8000000000000" + admin);
     commands.run("council call TokenBridge.prolongPause 31337 --at 4160" + admin);

@@ -92,7 +92,7 @@ final class Defenders {
 
   private void run(Advice.Step step, Interlude others) throws Exception {
     String line =
-        ("recover run --confirm slash,cancel,resume,reanchor --from " + network.source.id)
+        ("recover run --confirm slash,cancel,resume,reanchor --accept reorg --from " + network.source.id)
             + (" --node " + nodes.url() + " --evidence " + evidence);
     if (!style.hasCouncil() || !step.actor().equals("ADMINISTRATOR")) {
       recordSteps(commands.run(line, keyOf(step)));
@@ -117,7 +117,9 @@ final class Defenders {
   }
 
   private void type(Advice.Step step, String printed, Interlude others) throws Exception {
-    String line = printed.replace("URL", nodes.url());
+    // The game has no node of the source that could rule out a reorg.
+    String line =
+        printed.replace("URL", nodes.url()) + (step.action().equals("SLASH") ? " --accept reorg" : "");
     GameChain chain = network.chain(step.chain());
     if (step.actor().equals("OPERATOR")) {
       commands.run(line + " --yes");

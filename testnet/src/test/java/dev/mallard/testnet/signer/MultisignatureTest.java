@@ -113,7 +113,7 @@ final class MultisignatureTest extends OneChain {
             + ExportLoop.options(safe.address),
         "allows deposits before chain 4160 has set its rate limit");
     for (String line :
-        List.of("token add " + token + " --from 71 --limit 100", "pause", "resume")) {
+        List.of("token add " + token + " --from 71 --limit 100", "pause", "resume --accept no-evidence")) {
 
       byMultisig(line + FILES);
       bySafe(safe, line + FILES);

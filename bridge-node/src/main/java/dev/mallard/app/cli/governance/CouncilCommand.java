@@ -1,5 +1,7 @@
 package dev.mallard.app.cli.governance;
 
+import org.web3j.utils.Numeric;
+import java.math.BigInteger;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BridgeOptions;
@@ -204,7 +206,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.renewTable 1002")
           List<String> words,
       @Mixin ChainSelection at,
-      @Mixin EvidenceOptions evidence,
+      @Mixin ResumeGuard guard,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -214,10 +216,10 @@ public final class CouncilCommand extends CommandGroup {
         options,
         OptionalLong.empty(),
         (chain, council, wallet) -> {
-          AdminCalls calls = calls(chain, at, evidence);
+          AdminCalls calls = calls(chain, at, guard.evidence());
           String data = calls.encode(call, arguments(what), true);
           warnOfNominee(chain, call, what.getLast());
-          warnOfUncheckedResumption(call, what.getLast());
+          checkResumption(CouncilCall.read(call.contract(), Numeric.hexStringToByteArray(data)), at, guard);
           return council.planProposal(wallet, call, data);
         });
   }
@@ -243,7 +245,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.reanchor 1002")
           List<String> words,
       @Mixin ChainSelection at,
-      @Mixin EvidenceOptions evidence,
+      @Mixin ResumeGuard guard,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -256,7 +258,7 @@ public final class CouncilCommand extends CommandGroup {
     }
     CouncilCall call = named(what);
     if (REPLACEMENT_CALLS.contains(call.name())) {
-      return callReplacement(call.name(), what.getLast(), at, evidence, options);
+      return callReplacement(call.name(), what.getLast(), at, guard.evidence(), options);
     }
     ChainDescriptor file = at.descriptor();
     if (call.name().equals(CouncilCall.HOLD)
@@ -268,10 +270,10 @@ public final class CouncilCommand extends CommandGroup {
     }
     EvmDeployment deployment = at.open();
     DeployedChain chain = deployment.chain();
-    AdminCalls calls = calls(chain, at, evidence);
+    AdminCalls calls = calls(chain, at, guard.evidence());
     String data = calls.encode(call, arguments(what), false);
     warnOfNominee(chain, call, what.getLast());
-    warnOfUncheckedResumption(call, what.getLast());
+    checkResumption(CouncilCall.read(call.contract(), Numeric.hexStringToByteArray(data)), at, guard);
     Wallet wallet = deployment.as(options.open()).chain().wallet();
     return execute(calls.planCall(wallet, call, data), deployment, what, options);
   }
@@ -283,10 +285,25 @@ public final class CouncilCommand extends CommandGroup {
                 remote.file(), openChains().open(chain.file()), at.bridge.findDescriptors()));
   }
 
-  private void warnOfUncheckedResumption(CouncilCall call, String isPaused) {
-    if (call.name().equals("TokenBridge.setPaused") && isPaused.equals("false")) {
-      warn("unlike `mallard resume` and `mallard recover run`, this does not check for a forgery");
+  /** Makes the check of {@code mallard resume}, if a call ends a pause. */
+  private static void checkResumption(
+      Optional<CouncilCall.Invocation> invocation, ChainSelection at, ResumeGuard guard)
+      throws IOException {
+    if (invocation.isEmpty() || !invocation.get().call().function().equals("setPaused")) {
+      return;
     }
+    List<String> arguments = invocation.get().arguments();
+    if (!Boolean.parseBoolean(arguments.getLast())) {
+      guard.check(
+          at.open(),
+          new BigInteger(arguments.getFirst()),
+          partsOf(invocation.get().call()),
+          at.bridge.findDescriptors());
+    }
+  }
+
+  private static List<Part> partsOf(CouncilCall call) {
+    return Stream.of(Part.values()).filter(part -> part.toString().equals(call.contract())).toList();
   }
 
   /** Unlike {@code role set}, this only warns, because released scripts may make these calls. */
@@ -317,10 +334,8 @@ public final class CouncilCommand extends CommandGroup {
     if (!call.function().equals("prolongPause")) {
       return;
     }
-    List<Part> parts =
-        Stream.of(Part.values()).filter(part -> part.toString().equals(call.contract())).toList();
     try {
-      for (PauseSwitch pauseSwitch : PauseSwitch.all(chain, parts)) {
+      for (PauseSwitch pauseSwitch : PauseSwitch.all(chain, partsOf(call))) {
         if (pauseSwitch.remote().longValue() == Long.parseUnsignedLong(arguments.getFirst())) {
           println(pauseSwitch.state());
         }
@@ -456,7 +471,7 @@ public final class CouncilCommand extends CommandGroup {
       @Option(names = "--not", description = "Withdraw an earlier approval of the proposal.")
           boolean isRefused,
       @Mixin ChainSelection at,
-      @Mixin EvidenceOptions evidence,
+      @Mixin ResumeGuard guard,
       @Mixin TransactionOptions options)
       throws IOException {
     return runAction(
@@ -468,12 +483,15 @@ public final class CouncilCommand extends CommandGroup {
           if (proposal.isMade()) {
             throw new IOException(proposal.text() + " was already executed");
           }
+          if (!isRefused) {
+            checkResumption(council.call(id), at, guard);
+          }
           if (proposal.isReady() && !isRefused) {
-            council.verifyTokenProposal(id, calls(chain, at, evidence));
+            council.verifyTokenProposal(id, calls(chain, at, guard.evidence()));
             return council.planExecution(wallet, id);
           }
           if (!isRefused) {
-            council.verifyProposal(id, calls(chain, at, evidence));
+            council.verifyProposal(id, calls(chain, at, guard.evidence()));
           }
           Plan vote = council.planApproval(wallet, id, !isRefused);
           if (vote.remaining().descriptions().isEmpty()) {

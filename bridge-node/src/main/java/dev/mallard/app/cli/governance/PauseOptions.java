@@ -205,25 +205,15 @@ final class PauseOptions extends CommandSupport {
   }
 
   /** Reports and returns the pauses that must not end. Those for one remote chain stay together. */
-  private List<PauseSwitch> refused(Deployment chain, List<PauseSwitch> ending) throws IOException {
+  private List<PauseSwitch> refused(Deployment chain, List<PauseSwitch> ending) {
     List<PauseSwitch> refused = new ArrayList<>();
     for (BigInteger remote : ending.stream().map(PauseSwitch::remote).distinct().toList()) {
-      // An Outbox can be opened to any 64-bit id, but no chain file or watcher can name such a
-      // chain.
-      if (remote.longValue() <= 0) {
-        continue;
-      }
       List<PauseSwitch> group = ending.stream().filter(one -> one.remote().equals(remote)).toList();
-      Optional<String> refusal =
-          guard
-              .orElseThrow()
-              .refusal(
-                  chain,
-                  new RsmId(remote.longValueExact()),
-                  group.stream().map(PauseSwitch::part).toList(),
-                  bridge.findDescriptors());
-      if (refusal.isPresent()) {
-        fail(refusal.get());
+      List<Part> ended = group.stream().map(PauseSwitch::part).toList();
+      try {
+        guard.orElseThrow().check(chain, remote, ended, bridge.findDescriptors());
+      } catch (IOException refusal) {
+        fail(String.valueOf(refusal.getMessage()));
         refused.addAll(group);
       }
     }
@@ -239,8 +229,7 @@ final class PauseOptions extends CommandSupport {
       return;
     }
     String advice =
-        ". Once the pause ends, any account can release those that are due. After a forgery,"
-            + " cancel the forged ones first: see `mallard release --list` and docs/operate/RECOVERY.md";
+        ". Once the pause ends, any account can release those that are due: see `mallard release --list`";
     try {
       List<Payout> waiting = openChains().open(file).tokenBridge().payoutsOf(Payout.Selection.ALL);
       for (PauseSwitch pauseSwitch : resumed) {

@@ -36,7 +36,7 @@ public final class RecoverCommand extends CommandGroup {
   /** Plans the work of a subcommand for one stream. */
   @FunctionalInterface
   private interface StreamPlanner {
-    Plan plan(EvmDeployment source, EvmDeployment destination) throws IOException;
+    Plan plan(Route route, EvmDeployment source, EvmDeployment destination) throws IOException;
   }
 
   @Override
@@ -88,19 +88,24 @@ public final class RecoverCommand extends CommandGroup {
       name = "report",
       description = {
         "Slash the signers of the false certificates that an Inbox accepted.",
-        "Any account on the signers' chain may do this; it earns 5 percent of their bonds."
+        "Any account on the signers' chain may do this; it earns 5 percent of their bonds.",
+        "It first asks a node of that chain for a reorg, which leaves the same evidence."
       },
       mixinStandardHelpOptions = true)
-  int report(@Mixin StreamOptions streams, @Mixin TransactionOptions options) throws IOException {
+  int report(@Mixin StreamOptions streams, @Mixin SlashGuard guard, @Mixin TransactionOptions options) throws IOException {
     AccountKey key = options.open();
     return execute(
         streams,
         options,
         "no signer to slash",
-        (source, destination) -> {
+        (route, source, destination) -> {
           Wallet wallet = source.as(key).chain().wallet();
-          return FalseCertificates.read(Divergence.read(source.chain(), destination.chain()))
+          Plan plan = FalseCertificates.read(Divergence.read(source.chain(), destination.chain()))
               .planReport(wallet);
+          if (!plan.steps().isEmpty()) {
+            guard.check(route, streams.folder());
+          }
+          return plan;
         });
   }
 
@@ -117,7 +122,7 @@ public final class RecoverCommand extends CommandGroup {
         streams,
         options,
         "nothing to unwind",
-        (source, destination) -> {
+        (_, source, destination) -> {
           Wallet wallet = destination.as(key).chain().wallet();
           return Rewind.planCompletion(
               Divergence.read(source.chain(), destination.chain()), wallet);
@@ -134,7 +139,7 @@ public final class RecoverCommand extends CommandGroup {
       EvmDeployment destination = EvmDeployment.in(openChains(), route.destination());
       if (destination.chain().receivesFrom(source.chain())) {
         hasStream = true;
-        Plan plan = planner.plan(source, destination);
+        Plan plan = planner.plan(route, source, destination);
         if (plan.steps().isEmpty()) {
           println(route.name() + ": " + ifEmpty);
         } else {

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.governance;
 
+import java.nio.file.Path;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
@@ -33,7 +34,7 @@ public final class RecoverRunCommand extends BaseCommand {
 
   @Mixin private StreamOptions streams = new StreamOptions();
   @Mixin private EvidenceOptions evidence = new EvidenceOptions();
-  @Mixin private NodeUrlOptions nodeOptions = new NodeUrlOptions();
+  @Mixin private SlashGuard slashGuard = new SlashGuard();
 
   @Option(
       names = "--confirm",
@@ -65,11 +66,12 @@ public final class RecoverRunCommand extends BaseCommand {
     checkOptions();
     List<Route> routes = streams.routes();
     evidence.requireReadable(routes);
-    List<NodeApi> nodes = nodeOptions.nodes(streams.folder());
+    Path folder = streams.folder();
+    List<NodeApi> nodes = slashGuard.nodes().nodes(folder);
     AccountKey key = options.open();
     RecoveryRound.Permissions permissions =
         new RecoveryRound.Permissions(
-            key, nodes, evidence, waits, isGiven("--yes") ? consents : Set.of(Consent.values()));
+            key, nodes, evidence, route -> slashGuard.check(route, folder), waits, isGiven("--yes") ? consents : Set.of(Consent.values()));
     if (waits) {
       return protect(routes, permissions);
     }

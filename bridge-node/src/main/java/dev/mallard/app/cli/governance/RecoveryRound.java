@@ -72,8 +72,15 @@ final class RecoveryRound {
       AccountKey key,
       List<NodeApi> nodes,
       EvidenceOptions evidence,
+      SlashCheck slashCheck,
       boolean isProtectiveOnly,
       Set<Consent> consents) {}
+
+  /** Fails if the signers of a stream's false certificates may be honest. */
+  @FunctionalInterface
+  interface SlashCheck {
+    void check(Route route) throws IOException;
+  }
 
   private record Kind(Action action, RsmId chain) {
     static Kind of(RecoveryStep step) {
@@ -230,9 +237,13 @@ final class RecoveryRound {
           StepPlanner planner =
               planner(
                   step.chain().equals(route.source().id()) ? route.source() : route.destination());
-          return canTake(step, planner)
-              ? planner.plan(step, status.reader(), permissions.nodes())
-              : Optional.empty();
+          if (!canTake(step, planner)) {
+            return Optional.empty();
+          }
+          if (step.action() == Action.SLASH) {
+            permissions.slashCheck().check(route);
+          }
+          return planner.plan(step, status.reader(), permissions.nodes());
         });
   }
 

@@ -4,145 +4,225 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.pause.Part;
-import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.bridge.flow.audit.Containment;
 import dev.mallard.stake.RsmId;
 import dev.mallard.watch.evidence.DataFolder;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Keeps {@code mallard resume} from ending a pause that holds back a forgery. */
-final class ResumeGuard extends CommandSupport {
+/**
+ * Keeps a command from ending a pause that may hold back a forgery. It refuses if it finds a
+ * forgery, and also if it cannot rule one out.
+ */
+public final class ResumeGuard extends CommandSupport {
   private static final String OVERRIDE = "--despite-forgery";
 
   @Option(
       names = OVERRIDE,
       description =
-          "Resume even if a forgery is not contained. The forgers may then take the whole escrow.")
-  private boolean isOverridden;
+          "Resume although a forgery was found, and is not contained. The forgers may then take all tokens.")
+  private boolean acceptsForgery;
+
+  @Option(
+      names = "--accept",
+      paramLabel = "CODE",
+      split = ",",
+      description =
+          "Resume although a forgery cannot be ruled out: `stream-unchecked` if the chains cannot be"
+              + " compared, or `no-evidence` without a watcher's data folder.")
+  private Set<Doubt> accepted = Set.of();
 
   @Mixin private EvidenceOptions evidence = new EvidenceOptions();
 
-  private boolean hasNotedMissingEvidence;
+  /** The ways in which the check can miss a forgery. */
+  enum Doubt {
+    STREAM_UNCHECKED,
+    NO_EVIDENCE;
 
-  /** A reason not to resume, and the chain whose validators it concerns. */
-  private record Problem(RsmId forgers, String text) {
-    static Problem uncontained(RsmId source, RsmId destination, List<String> reasons) {
-      return new Problem(
-          source,
-          ("a forgery from " + chainLabel(source) + " on " + chainLabel(destination))
-              + (" is not contained:\n  " + String.join("\n  ", reasons)));
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
+  /** The contract whose pause would end. */
+  private enum Target {
+    TOKEN_BRIDGE,
+    INBOX,
+    APPLICATION
+  }
+
+  EvidenceOptions evidence() {
+    return evidence;
+  }
+
   /**
-   * Returns why a chain's pauses for one remote chain must not end, or empty if they may.
+   * Fails unless the pauses of a chain's bridge contracts for one remote chain may end.
    *
-   * @param parts the contracts whose pauses would end
+   * @param remote any 64-bit id, because an Outbox can be opened to a chain that cannot exist
    * @param files all known chain files
    */
-  Optional<String> refusal(
-      Deployment chain, RsmId remote, List<Part> parts, List<ChainDescriptor> files) {
-    Optional<ChainDescriptor> file = ChainDescriptor.find(files, remote);
-    Optional<Problem> found;
-    boolean isChecked = true;
-    try {
-      found =
-          freesPayouts(chain, remote, parts) ? find(chain, remote, parts, files) : Optional.empty();
-    } catch (IOException failure) {
-      String check = "the check for a forgery from " + chainLabel(remote) + " on " + chain.label();
-      found = Optional.of(new Problem(remote, check + " failed: " + failure.getMessage()));
-      isChecked = false;
-    }
-    if (found.isEmpty()) {
-      return Optional.empty();
-    }
-    Problem problem = found.get();
-    if (isOverridden) {
-      warn(problem.text());
-      return Optional.empty();
-    }
-    boolean hasRecovery =
-        Stream.concat(Stream.of(chain.file()), file.stream())
-            .allMatch(one -> one.family().equals(ChainDescriptor.DEFAULT_FAMILY));
-    String runbook =
-        hasRecovery
-            ? "`mallard recover status --from " + problem.forgers() + "`"
-            : "\"After a forgery\" in docs/operate/ALGORAND.md";
-    String remedy = isChecked ? "Follow " + runbook : "Fix that error and repeat the command";
-    return Optional.of(
-        ("not resumed, because " + problem.text() + "\n" + remedy)
-            + (". To resume anyway and risk the escrow, add " + OVERRIDE + "."));
-  }
-
-  /** An Inbox's pause holds back payouts only while the TokenBridge has no pause of its own. */
-  private static boolean freesPayouts(Deployment chain, RsmId remote, List<Part> parts)
+  void check(Deployment chain, BigInteger remote, List<Part> parts, List<ChainDescriptor> files)
       throws IOException {
-    return parts.contains(Part.TOKEN_BRIDGE)
-        || (parts.contains(Part.INBOX)
-            && !chain.pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(remote.value())).isActive());
+    if (remote.longValue() <= 0) {
+      return;
+    }
+    RsmId source = new RsmId(remote.longValue());
+    if (parts.contains(Part.TOKEN_BRIDGE)) {
+      new Check(chain, source, Target.TOKEN_BRIDGE, files).run();
+    } else if (parts.contains(Part.INBOX) && !chain.pause(Part.TOKEN_BRIDGE, remote).isActive()) {
+      // An Inbox's pause holds back payouts only while the TokenBridge has no pause of its own.
+      new Check(chain, source, Target.INBOX, files).run();
+    }
   }
 
-  private Optional<Problem> find(
-      Deployment chain, RsmId remote, List<Part> parts, List<ChainDescriptor> files)
-      throws IOException {
-    Optional<ChainDescriptor> file = ChainDescriptor.find(files, remote);
-    if (evidence.folders().isEmpty() && !hasNotedMissingEvidence) {
-      hasNotedMissingEvidence = true;
-      warn(
-          "no watcher's proofs were read, and only those show entries that were delivered before"
-              + " they were sent: give a watcher's data folder with --evidence");
-    }
-    List<Path> evidenceFiles =
-        file.isPresent()
-            ? evidence.standing(file.get(), chain, files).stream().map(StandingProof::file).toList()
-            : evidenceWithoutSource(chain, remote, files);
-    List<String> proofs =
-        evidenceFiles.stream().map(path -> "a watcher's proof stands in " + path).toList();
-    Containment containment = new Containment(chain, remote, open(remote, file), this::warn);
-    List<String> reasons = containment.reasonsToStayPaused(proofs);
-    if (!reasons.isEmpty()) {
-      return Optional.of(Problem.uncontained(remote, chain.id(), reasons));
-    }
-    // The Inbox must resume before these refunds can be delivered and cancelled.
-    Optional<String> refunds =
-        parts.contains(Part.TOKEN_BRIDGE) ? containment.provokedRefunds() : Optional.empty();
-    return refunds.map(reason -> Problem.uncontained(chain.id(), remote, List.of(reason)));
+  /** Fails unless a token route or a gas pool may pay for a remote chain's messages again. */
+  public void checkApplication(
+      Deployment chain, RsmId remote, List<? extends ChainDescriptor> files) throws IOException {
+    new Check(chain, remote, Target.APPLICATION, List.copyOf(files)).run();
   }
 
-  /**
-   * Without the source's chain file, only the destination's Inbox can identify a folder's bridge.
-   */
-  private List<Path> evidenceWithoutSource(
-      Deployment chain, RsmId remote, List<ChainDescriptor> known) throws IOException {
-    List<Path> files = new ArrayList<>();
-    for (DataFolder folder : evidence.covering(chain.file(), chain.file(), known)) {
-      folder.standing(remote, chain).forEach(one -> files.add(folder.path(one.name())));
-    }
-    return files;
-  }
+  /** The check of one stream. */
+  private final class Check {
+    private final Deployment chain;
+    private final RsmId remote;
+    private final Target target;
+    private final List<ChainDescriptor> files;
+    private final Optional<ChainDescriptor> source;
+    private final List<String> unchecked = new ArrayList<>();
 
-  private Optional<Deployment> open(RsmId remote, Optional<ChainDescriptor> file) {
-    String unchecked =
-        "the stream from " + chainLabel(remote) + " could not be checked for a forgery: ";
-    if (file.isEmpty()) {
-      warn(unchecked + "give that chain's file with --chain");
-      return Optional.empty();
+    Check(Deployment chain, RsmId remote, Target target, List<ChainDescriptor> files) {
+      this.chain = chain;
+      this.remote = remote;
+      this.target = target;
+      this.files = files;
+      this.source = ChainDescriptor.find(files, remote);
     }
-    try {
-      return Optional.of(openChains().open(file.get()));
-    } catch (IOException unreachable) {
-      warn(unchecked + unreachable.getMessage());
-      return Optional.empty();
+
+    void run() throws IOException {
+      if (!chain.inbox().stream(remote).isConnected()) {
+        return;
+      }
+      // Without the source's chain file, only the destination's Inbox identifies a folder's bridge.
+      List<DataFolder> folders =
+          evidence.covering(source.orElse(chain.file()), chain.file(), files);
+      Containment containment = new Containment(chain, remote, openSource(), unchecked::add);
+      List<String> signs = signs(containment, proofsIn(folders));
+      List<String> risks = signs.isEmpty() && !folders.isEmpty() ? List.of() : risks(containment);
+      if (!signs.isEmpty() && !risks.isEmpty()) {
+        onForgery(remote, chain.id(), Stream.concat(signs.stream(), risks.stream()).toList());
+        return;
+      }
+      // The Inbox must resume before these refunds can be delivered and cancelled.
+      Optional<String> refunds =
+          target == Target.TOKEN_BRIDGE ? containment.provokedRefunds() : Optional.empty();
+      if (refunds.isPresent()) {
+        onForgery(chain.id(), remote, List.of(refunds.get()));
+        return;
+      }
+      requireAcceptedDoubts(/* lacksEvidence= */ folders.isEmpty() && !risks.isEmpty());
+    }
+
+    private Optional<Deployment> openSource() {
+      try {
+        ChainDescriptor file =
+            source.orElseThrow(() -> new IOException("give that chain's file with --chain"));
+        return Optional.of(openChains().open(file));
+      } catch (IOException unreachable) {
+        onUnreadable(unreachable);
+        return Optional.empty();
+      }
+    }
+
+    private void onUnreadable(IOException cause) {
+      unchecked.add(stream() + " could not be checked for a forgery: " + cause.getMessage());
+    }
+
+    private String stream() {
+      return "the stream from " + chainLabel(remote) + " to " + chain.label();
+    }
+
+    private List<String> proofsIn(List<DataFolder> folders) throws IOException {
+      List<String> proofs = new ArrayList<>();
+      for (DataFolder folder : folders) {
+        folder
+            .standing(remote, chain)
+            .forEach(one -> proofs.add("a watcher's proof stands in " + folder.path(one.name())));
+      }
+      return proofs;
+    }
+
+    private List<String> signs(Containment containment, List<String> proofs) {
+      try {
+        return target == Target.APPLICATION
+                && chain.pin(remote, Snapshot.Scope.STREAMS).trust().isRewinding()
+            ? List.of("the Inbox has not finished its rewind")
+            : containment.signs(proofs);
+      } catch (IOException unreadable) {
+        onUnreadable(unreadable);
+        return proofs;
+      }
+    }
+
+    /** Returns how a forgery, if there is one, could cause a loss after the resumption. */
+    private List<String> risks(Containment containment) {
+      try {
+        return target == Target.APPLICATION
+            ? List.of("the payouts of forged messages stay valid until a rewind has finished")
+            : containment.risks();
+      } catch (IOException unreadable) {
+        return List.of("its payouts could not be checked: " + unreadable.getMessage());
+      }
+    }
+
+    private void onForgery(RsmId forgers, RsmId victim, List<String> reasons) throws Refusal {
+      String problem =
+          ("a forgery from " + chainLabel(forgers) + " on " + chainLabel(victim))
+              + (" is not contained:\n  " + String.join("\n  ", reasons));
+      if (acceptsForgery) {
+        warn(problem);
+        return;
+      }
+      boolean hasRecovery =
+          Stream.concat(Stream.of(chain.file()), source.stream())
+              .allMatch(one -> one.family().equals(ChainDescriptor.DEFAULT_FAMILY));
+      String runbook =
+          hasRecovery
+              ? "`mallard recover status --from " + forgers + "`"
+              : "\"After a forgery\" in docs/operate/ALGORAND.md";
+      throw new Refusal(
+          ("not resumed, because " + problem + "\nFollow " + runbook)
+              + (". To resume anyway and risk all tokens, add " + OVERRIDE + "."));
+    }
+
+    private void requireAcceptedDoubts(boolean lacksEvidence) throws Refusal {
+      List<String> lines = new ArrayList<>();
+      if (!unchecked.isEmpty() && !accepted.contains(Doubt.STREAM_UNCHECKED)) {
+        lines.addAll(unchecked);
+        lines.add("Fix that, or add --accept " + Doubt.STREAM_UNCHECKED + " to resume without that check.");
+      }
+      if (lacksEvidence && !accepted.contains(Doubt.NO_EVIDENCE)) {
+        lines.add(
+            "Only a watcher sees entries that were delivered before they were sent. Give the data"
+                + (" folder of a watcher of " + stream() + " with --evidence, or add --accept ")
+                + (Doubt.NO_EVIDENCE + " to resume without it."));
+      }
+      if (!lines.isEmpty()) {
+        throw new Refusal(
+            "not resumed, because a forgery cannot be ruled out:\n  " + String.join("\n  ", lines));
+      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.route;
 
+import dev.mallard.app.cli.governance.ResumeGuard;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.ChainName;
@@ -235,9 +236,10 @@ public final class GasPoolCommand extends CommandGroup {
               converter = ChainName.class,
               description = PoolPauseCommand.AT_HELP)
           @Nullable Long at,
+      @Mixin ResumeGuard guard,
       @Mixin PoolOptions pools)
       throws IOException {
-    return pools.setPaused(at, false);
+    return pools.resume(at, guard);
   }
 
   @Command(

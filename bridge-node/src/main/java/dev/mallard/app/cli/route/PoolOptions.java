@@ -1,5 +1,8 @@
 package dev.mallard.app.cli.route;
 
+import dev.mallard.bridge.evm.issuer.KnownChains;
+import dev.mallard.bridge.family.model.IoFunction;
+import dev.mallard.app.cli.governance.ResumeGuard;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.CommandSupport;
@@ -135,15 +138,34 @@ final class PoolOptions extends CommandSupport {
     return ChainPlans.execute(options, List.of(wallet(pool.id()).plan(List.of(step))));
   }
 
-  /** Pauses or resumes each chain separately, so that the change takes effect wherever it can. */
-  int setPaused(@Nullable Long at, boolean isPaused) throws IOException {
+  int pause(@Nullable Long at) throws IOException {
+    return change(at, pool -> pool.setPaused(wallet(pool.id()), true));
+  }
+
+  int resume(@Nullable Long at, ResumeGuard guard) throws IOException {
+    KnownChains chains = files.chains();
+    return change(
+        at,
+        pool -> {
+          Step step = pool.setPaused(wallet(pool.id()), false);
+          if (!step.isDone().holds()) {
+            for (RsmId remote : pool.peers().keySet()) {
+              guard.checkApplication(chains.deployment(pool.id()), remote, chains.files());
+            }
+          }
+          return step;
+        });
+  }
+
+  /** Changes each chain separately, so that the change takes effect wherever it can. */
+  private int change(@Nullable Long at, IoFunction<PoolEnd, Step> step) throws IOException {
     List<RsmId> chains = at != null ? List.of(files.known(at)) : chainsWithPools();
     List<BridgeAddress> account = List.of(key().evmAddress());
     List<Integer> codes = new ArrayList<>();
     for (RsmId chain : chains) {
       try {
         for (PoolEnd pool : find(chain, account)) {
-          codes.add(apply(requireSponsor(pool), pool.setPaused(wallet(chain), isPaused)));
+          codes.add(apply(requireSponsor(pool), step.apply(pool)));
         }
       } catch (IOException failure) {
         err().println("mallard: " + chainLabel(chain) + ": " + failure.getMessage());

@@ -23,6 +23,6 @@ final class PoolPauseCommand extends BaseCommand implements TransactionOptions.U
 
   @Override
   public Integer call() throws IOException {
-    return pools.setPaused(at, true);
+    return pools.pause(at);
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.route;
 
+import dev.mallard.app.cli.governance.ResumeGuard;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.ChainName;
@@ -160,7 +161,7 @@ public final class RouteCommand extends CommandGroup {
 
   @Command(
       name = "resume",
-      description = {"End a route's pause, as its issuer.", "Cancel any forged payouts first."},
+      description = {"End a route's pause, as its issuer.", "It refuses unless it can rule out a forgery that no rewind has undone."},
       mixinStandardHelpOptions = true)
   int resume(
       @Option(
@@ -169,11 +170,7 @@ public final class RouteCommand extends CommandGroup {
               converter = ChainName.class,
               description = "Only the transfers to and from this chain, by name or ID.")
           @Nullable Long with,
-      @Option(
-              names = "--despite-forgery",
-              description =
-                  "Resume even if an Inbox has accepted entries that their source never sent.")
-          boolean acceptsForgery,
+      @Mixin ResumeGuard guard,
       @Mixin RouteOptions route)
       throws IOException {
     route.requireLink("--with", with);
@@ -183,7 +180,8 @@ public final class RouteCommand extends CommandGroup {
       for (RsmId remote : RouteOptions.remotes(end, with)) {
         Step step = end.setPaused(wallet, remote, false);
         if (!step.isDone().holds()) {
-          checkResumption(chains, end, remote, acceptsForgery);
+          guard.checkApplication(chains.deployment(end.id()), remote, chains.files());
+          warnOfPayouts(end, remote);
           steps.add(step);
         }
       }
@@ -191,20 +189,7 @@ public final class RouteCommand extends CommandGroup {
     });
   }
 
-  private void checkResumption(
-      KnownChains chains, RouteEnd end, RsmId remote, boolean acceptsForgery) throws IOException {
-    if (!chains.has(remote)) {
-      warn(
-          "the messages from chain "
-              + remote
-              + " were not checked for a forgery: give that chain's file");
-    } else if (!acceptsForgery) {
-      Optional<String> sign = chains.forgerySign(end.id(), remote, this::warn);
-      if (sign.isPresent()) {
-        throw new Refusal(
-            "nothing was resumed, because " + sign.get() + ", or add --despite-forgery");
-      }
-    }
+  private void warnOfPayouts(RouteEnd end, RsmId remote) throws IOException {
     int waiting = end.contract().payoutsOf(Payout.Selection.from(remote)).size();
     if (waiting > 0) {
       warn(

@@ -502,9 +502,16 @@ public final class CouncilClient {
   /** Returns a proposal's call, if it is a known one and has been executed. */
   public Optional<CouncilCall.Invocation> executedCall(long id) throws IOException {
     Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-    return stored.isMade
-        ? CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
-        : Optional.empty();
+    return callOf(stored).filter(_ -> stored.isMade);
+  }
+
+  /** Returns a proposal's call, unless this release does not know it. */
+  public Optional<CouncilCall.Invocation> call(long id) throws IOException {
+    return callOf(callView(council.proposal(BigInteger.valueOf(id))));
+  }
+
+  private Optional<CouncilCall.Invocation> callOf(Council.Proposal stored) {
+    return CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data);
   }
 
   /** Returns whether the wallet has the bridge key of a current validator. */

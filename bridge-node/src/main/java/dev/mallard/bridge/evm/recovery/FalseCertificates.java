@@ -247,7 +247,7 @@ public final class FalseCertificates {
             () -> slashable(forgery).stream().noneMatch(keys::contains),
             reporter.transaction(
                 registry, registry.report(forgery.attestation(), signatures.toArray())))
-        .permanent("the signers are slashed. " + StreamFault.REORG_CHECK);
+        .permanent("the signers are slashed");
   }
 
   /**

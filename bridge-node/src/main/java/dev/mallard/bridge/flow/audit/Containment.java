@@ -1,5 +1,6 @@
 package dev.mallard.bridge.flow.audit;
 
+import java.util.stream.Stream;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.Deployment;
@@ -42,9 +43,13 @@ public record Containment(
    * @throws IOException if the destination cannot be read
    */
   public List<String> reasonsToStayPaused(List<String> proofs) throws IOException {
-    if (!destination.inbox().stream(remote).isConnected()) {
-      return List.of();
-    }
+    List<String> signs = destination.inbox().stream(remote).isConnected() ? signs(proofs) : List.of();
+    List<String> risks = signs.isEmpty() ? List.of() : risks();
+    return risks.isEmpty() ? List.of() : Stream.concat(signs.stream(), risks.stream()).toList();
+  }
+
+  /** Returns the signs of a forgery of a connected stream, whether or not it is contained. */
+  public List<String> signs(List<String> proofs) throws IOException {
     // The Inbox is read first, so the source has already sent all of its genuine entries.
     Snapshot inbox = destination.pin(remote, Snapshot.Scope.STREAMS);
     List<String> reasons = new ArrayList<>();
@@ -59,9 +64,7 @@ public record Containment(
       }
     }
     source.flatMap(this::falseSet).ifPresent(reasons::add);
-    List<String> risks = reasons.isEmpty() ? List.of() : risks();
-    reasons.addAll(risks);
-    return risks.isEmpty() ? List.of() : reasons;
+    return reasons;
   }
 
   /**
@@ -107,8 +110,11 @@ public record Containment(
     return Optional.empty();
   }
 
-  /** Reads the expiry first, because the list of payouts is complete only after it. */
-  private List<String> risks() throws IOException {
+  /**
+   * Returns the ways in which a forgery could still cause a loss. It reads the expiry first,
+   * because the list of payouts is complete only after it.
+   */
+  public List<String> risks() throws IOException {
     if (destination.inbox().needsPermanentPause(remote)) {
       return List.of(
           "no rewind can void the forgeries that these contracts have stored, so payouts must stay"

@@ -152,9 +152,6 @@ public final class RecoveryText {
   }
 
   private void addWarnings() {
-    if (!facts.validators().slashable().isEmpty()) {
-      add(StreamFault.REORG_CHECK);
-    }
     if (facts.validators().isEvidenceUnusable()) {
       add("no signer can be slashed: the source's Outbox does not know this Inbox");
     }

@@ -81,7 +81,7 @@ public record StepText(String text, List<String> commands) {
               + (isOnSource
                   ? "while the forgers have refunds, or can cause some"
                   : holdReason(facts));
-      case SLASH -> "slash the signers, unless their chain has lost finalized blocks";
+      case SLASH -> "slash the signers, if a node of their chain rules out a reorg";
       case CANCEL -> isOnSource ? "cancel the refunds" : "cancel the forged payouts";
       case DELIVER -> deliveryTask(step, facts);
       case DELAY_REFUNDS ->

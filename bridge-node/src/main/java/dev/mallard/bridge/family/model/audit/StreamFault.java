@@ -10,15 +10,9 @@ import dev.mallard.stake.StreamId;
  *     if the cause is not known
  */
 public record StreamFault(StreamId stream, String text, boolean isReorg) {
-  private static final String REORG_RUNBOOK =
+  /** Names the page about a reorg of finalized blocks. */
+  public static final String REORG_RUNBOOK =
       "\"Recover from a reorg of finalized blocks\" in docs/operate/TROUBLESHOOTING.md";
-
-  /** How to find out, before a slashing, whether a reorg explains the evidence. */
-  public static final String REORG_CHECK =
-      "A reorg of finalized blocks leaves the same evidence against honest signers. Before you"
-          + " slash, run `mallard audit --node URL` with a bridge node of their chain that you"
-          + " trust: it shows whether that node has halted for a reorg. If so, see "
-          + REORG_RUNBOOK;
 
   /**
    * Returns the fault for an Inbox that has executed entries which the source's Outbox does not
