@@ -237,7 +237,7 @@ paths:
     get:
       operationId: quote
       tags: [bridge]
-      summary: The current cost of a transfer or a message, with warnings about expected problems.
+      summary: The current cost of a transfer or a message, and the check that must pass before it is sent.
       description: |
         For a transfer of a native token, an ERC-20 token or an asset, pass `token` and `amount`. Add `account` and `recipient` if
         they are known, and `callGas` with `data` or `dataBytes` if the recipient is to be called. For a message from your own
@@ -245,6 +245,9 @@ paths:
 
         On Algorand, `token` may be an asset's decimal id, or 0 for ALGO. A transfer's accounts there must be given as Algorand
         addresses, and it cannot call its recipient. Send the response's `amount`, which may be rounded down.
+
+        Send nothing while a warning has `isFatal`, unless it also has `isAcceptable` and your user has accepted its `code`. If the
+        destination cannot be read, a transfer's quote has the warning `destination-unchecked`, and only what the source shows.
       parameters:
         - { name: from, in: query, required: true, description: The id of the source chain., schema: { type: integer, minimum: 1 } }
         - { name: to, in: query, required: true, description: The id of the destination chain., schema: { type: integer, minimum: 1 } }
@@ -902,9 +905,16 @@ components:
             - arrival-gas
             - call-gas
             - call-fails
+            - recipient-only-on-source
+            - stream-diverged
+            - stream-unchecked
+            - escrow-unchecked
+            - destination-unchecked
+            - destination-stalled
         text: { type: string, description: A human-readable sentence. }
         remedy: { type: string, description: How to fix the problem. }
-        isFatal: { type: boolean, description: "Whether the transaction must not be sent: it would fail or, with `stream-halted`, may never arrive." }
+        isFatal: { type: boolean, description: "Whether the check refuses the transaction: it would fail, could lose the tokens, or is a deposit that cannot be verified." }
+        isAcceptable: { type: boolean, description: "Whether a client may send despite `isFatal`, once its user has accepted this `code`. Absent before 0.6.0, which means false." }
     StreamId:
       type: string
       pattern: "^[1-9][0-9]{0,18}-[1-9][0-9]{0,18}$"

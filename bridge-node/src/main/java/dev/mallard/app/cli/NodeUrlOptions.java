@@ -38,7 +38,7 @@ public final class NodeUrlOptions extends CommandSupport {
   record Node(NodeApi api, Optional<NodeConfig.Chain> chain) {}
 
   /** Returns whether the command line selects nodes explicitly. */
-  boolean isChosen() {
+  public boolean isChosen() {
     return NAMES.stream().anyMatch(this::isGiven);
   }
 

@@ -15,6 +15,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +83,14 @@ public interface Deployment extends AutoCloseable {
 
   /** Returns the timestamp of the newest block. */
   Instant time() throws IOException;
+
+  /** Returns how long the chain has been without a new block; zero if it may just be idle. */
+  Duration stalledFor() throws IOException;
+
+  /** Returns whether an address is a contract. It is false on a chain that does not show that. */
+  default boolean isContract(BridgeAddress address) throws IOException {
+    return false;
+  }
 
   /**
    * Fails if opening found that the RPC serves another chain than the file names. Sends no request.

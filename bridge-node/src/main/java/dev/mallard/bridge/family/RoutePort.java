@@ -13,6 +13,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,15 @@ public interface RoutePort {
 
   /** Returns the name and symbol that the route's token reports, with the route's decimals. */
   TokenMetadata metadata() throws IOException;
+
+  /** Returns how much of its token the contract holds. */
+  BigInteger balance() throws IOException;
+
+  /**
+   * Returns how much of the token the route has put into circulation on this chain. It is zero for
+   * a token that others can mint too, because only the logs show the route's share.
+   */
+  BigInteger issued() throws IOException;
 
   RouteRoles roles() throws IOException;
 

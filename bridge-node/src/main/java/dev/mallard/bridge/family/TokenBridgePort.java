@@ -72,6 +72,19 @@ public interface TokenBridgePort extends TokenCarrier {
   /** Returns the amount of an original token that is booked as escrow for a remote chain. */
   BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException;
 
+  /**
+   * Returns at least how much of an original token the TokenBridge lacks for its escrows and its
+   * delayed payouts. It reads no logs. It is zero if the contract itself refuses deposits then.
+   */
+  default BigInteger shortfall(BridgeAddress token) throws IOException {
+    return BigInteger.ZERO;
+  }
+
+  /** Returns how much of a wrapped token is at an address for which no one can have a key. */
+  default BigInteger abandoned(BridgeAddress wrapped) throws IOException {
+    return BigInteger.ZERO;
+  }
+
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
 

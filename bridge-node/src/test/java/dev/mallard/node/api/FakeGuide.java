@@ -188,7 +188,7 @@ public final class FakeGuide implements BridgeGuide {
             new Quote.Transfer(
                 BigInteger.TEN,
                 BigInteger.TWO,
-                BigInteger.ONE,
+                Optional.of(BigInteger.ONE),
                 Optional.of("77"),
                 Optional.of(new Quote.Call(CONTRACT, 20_000, "0x01"))))
         : Optional.empty();

@@ -66,7 +66,7 @@ final class TestnetCommand extends DevCommand {
     if (network.state().ledgers().isEmpty()) {
       DappText.lines(network.state()).forEach(out()::println);
       println("");
-      println("Send a transfer:        ./mallard transfer --wait" + folder.flag());
+      println("Send a transfer:        ./mallard transfer --amount 1 --wait" + folder.flag());
     } else if (network.state().ledgers().getFirst().isComet()) {
       NetworkState.Side comet = network.state().ledgers().getFirst();
       String to = "--chain=" + network.state().others(comet).getFirst().chainId();

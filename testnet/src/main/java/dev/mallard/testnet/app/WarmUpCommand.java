@@ -61,7 +61,7 @@ final class WarmUpCommand extends BaseCommand {
       run(nodes, MallardTestnet.class.getName(), "testnet", "up", "--stakes=1,1/1", folder);
       // A local network's nodes have their own main class, so this adds the operators' one.
       run(nodes, JavaCommand.INSTALLED, "run", "--example-config");
-      run(commands, JavaCommand.INSTALLED, "transfer", "--yes", "--wait", folder);
+      run(commands, JavaCommand.INSTALLED, "transfer", "--amount=0.001", "--yes", "--wait", folder);
       run(commands, JavaCommand.INSTALLED, "status", folder);
     } finally {
       // A JVM completes its recording when it exits.

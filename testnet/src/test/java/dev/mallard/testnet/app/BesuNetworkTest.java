@@ -125,8 +125,8 @@ final class BesuNetworkTest {
 
       moveBridgeNodes(network, recorder.url());
       offers.clear();
-      run("transfer", "--from=31338", "--wait", dir());
-      run("transfer", "--from=" + CHAIN, "--wait", dir());
+      run("transfer", "--amount=0.001", "--from=31338", "--wait", dir());
+      run("transfer", "--amount=0.001", "--from=" + CHAIN, "--wait", dir());
       assertAllPayTheMinimum(offers);
       assertTrue(chain.receipt(cheap).isEmpty(), "the validators ignore a cheaper transaction");
     }

@@ -112,7 +112,7 @@ final class BridgePayoutQuoteTest {
   void addedGasDoesNotHideThatTheRecipientExistsOnlyOnTheSource() throws IOException {
     BridgeAddress safe = BridgeAddress.fromHex("0x" + "5a".repeat(20));
     network.rpc(B).order("anvil_setCode", safe.toHex(), "0x00");
-    assertEquals(List.of("recipient-is-a-contract"), codes(withGas(back(1, safe))));
+    assertEquals(List.of("recipient-only-on-source!"), codes(withGas(back(1, safe))));
   }
 
   private static TransferRequest withGas(TransferRequest request) {

@@ -188,9 +188,9 @@ final class DeliverCommandTest extends HolderTestBase {
 
   @Test
   void aTransferWarnsOnceOfVersion1() {
-    String old = v1.run("transfer --dry-run").expect(0).text();
+    String old = v1.run("transfer --amount 1 --dry-run").expect(0).text();
     assertEquals(1, old.lines().filter(line -> line.contains("version 1 contracts")).count(), old);
-    assertFalse(v2.run("transfer --dry-run").expect(0).text().contains("version 1"));
+    assertFalse(v2.run("transfer --amount 1 --dry-run").expect(0).text().contains("version 1"));
   }
 
   @ParameterizedTest
@@ -200,7 +200,7 @@ final class DeliverCommandTest extends HolderTestBase {
     HolderBridge bridge = version(major);
     chains.a.advanceTime(Duration.ofDays(31));
     String refusal = "The validator set of chain 72 expired on chain 71";
-    bridge.run("transfer").expect(1, refusal, "Deposit nothing");
+    bridge.run("transfer --amount 1").expect(1, refusal, "Deposit nothing");
 
     String offline =
         Files.readString(bridge.b.file())
@@ -209,7 +209,9 @@ final class DeliverCommandTest extends HolderTestBase {
                 "http://127.0.0.1:" + FreePorts.pick(1).getFirst());
     Path file = Files.writeString(chains.folder.resolve("offline.toml"), offline);
     chains
-        .run("transfer", List.of("--chain", bridge.a.file().toString(), "--chain", file.toString()))
+        .run(
+            "transfer --amount 1",
+            List.of("--chain", bridge.a.file().toString(), "--chain", file.toString()))
         .expect(1, refusal);
     assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
   }
@@ -228,13 +230,14 @@ final class DeliverCommandTest extends HolderTestBase {
     String setOfB = v2.b.lastMessageId(v2.a);
     v2.deliver(setOfA).expect(0);
     v2.deliver(setOfB).expect(0);
-    v2.run("transfer --dry-run").expect(0);
+    v2.run("transfer --amount 1 --dry-run").expect(0);
     for (HolderBridge.Side side : sides) {
       side.chain().advanceTime(Duration.ofDays(11));
     }
 
     BigInteger nonce = chains.a.nonce(HOLDER);
-    v2.run("transfer").expect(1, "set of chain 71 that chain 72 has confirmed expired at ");
+    v2.run("transfer --amount 1")
+        .expect(1, "set of chain 71 that chain 72 has confirmed expired at ");
     assertEquals(nonce, chains.a.nonce(HOLDER));
     BigInteger zero = BigInteger.ZERO;
     String holder = HolderChains.address(HOLDER);
@@ -257,10 +260,12 @@ final class DeliverCommandTest extends HolderTestBase {
   void announcedReplacementStopsDepositsButNotReturns() throws Exception {
     v2.deliver(v2.transfer("--amount 1")).expect(0);
     chains.b.asAdmin(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
-    v2.run("transfer").expect(1, "administrator of chain 72 has announced", "accepts no deposits");
+    v2.run("transfer --amount 1")
+        .expect(1, "administrator of chain 72 has announced", "accepts no deposits");
 
     chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
-    v2.run("transfer").expect(1, "administrator of chain 71 has announced", "accepts no deposits");
+    v2.run("transfer --amount 1")
+        .expect(1, "administrator of chain 71 has announced", "accepts no deposits");
     v2.run("transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE))
         .expect(0, "administrator of chain 71 has announced", "sent 72-71-");
     assertEquals(BigInteger.ZERO, wrappedBalance(v2));

@@ -148,7 +148,7 @@ final class DemoTest {
     }
     for (String dir : dirs) {
       assertTrue(run(0, "status", "--dir", dir).contains("ready"));
-      String sent = run(0, "transfer", "--amount", "7", "--wait", "--dir", dir);
+      String sent = run(0, "transfer", "--amount=0.001", "--amount", "7", "--wait", "--dir", dir);
       Matcher id = Pattern.compile("sent (31337-31338-1)\\R").matcher(sent);
       assertTrue(id.find(), sent);
       String messageStatus = run(0, "message", id.group(1), "--dir", dir);
@@ -180,6 +180,7 @@ final class DemoTest {
         run(
             0,
             "transfer",
+            "--amount=0.001",
             "--from",
             "31338",
             "--deadline",
@@ -194,7 +195,8 @@ final class DemoTest {
         Duration.ofMinutes(1),
         () -> Instant.now().isAfter(passed));
     run(0, "testnet", "restart", "node-31337-0", "--dir", dir);
-    String late = run(1, "transfer", "--follow", hash.group(1), "--wait", "--dir", dir);
+    String late =
+        run(1, "transfer", "--amount=0.001", "--follow", hash.group(1), "--wait", "--dir", dir);
     assertTrue(late.contains("expired"), late);
   }
 
@@ -241,7 +243,7 @@ final class DemoTest {
         Duration.ofMinutes(1),
         EXPENSIVE_POLL_INTERVAL,
         () -> execute(new StringWriter(), "testnet", "status", "--dir", dir) == 0);
-    run(0, "transfer", "--wait", "--dir", dir);
+    run(0, "transfer", "--amount=0.001", "--wait", "--dir", dir);
     run(0, "testnet", "halt", "31338", "--dir", dir);
   }
 }

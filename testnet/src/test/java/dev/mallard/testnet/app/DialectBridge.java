@@ -183,7 +183,13 @@ final class DialectBridge implements AutoCloseable {
 
   String[] transfer(int from, boolean isAwaited) {
     return withAdminKey(
-        "transfer", "--chain", file(from), "--chain", file(1 - from), "--wait=" + isAwaited);
+        "transfer",
+        "--amount=0.001",
+        "--chain",
+        file(from),
+        "--chain",
+        file(1 - from),
+        "--wait=" + isAwaited);
   }
 
   /** Returns the number of the administrator's transactions that chain B has mined. */

@@ -47,7 +47,7 @@ final class EtcdTestnetTest {
             "testnet churn",
             "testnet attack",
             "testnet stake node-1-0 2",
-            "transfer")) {
+            "transfer --amount 1")) {
       String refusal = onNetwork(1, command);
       assertTrue(refusal.contains("this command needs contracts"), refusal);
       assertEquals(1, refusal.lines().count(), refusal);

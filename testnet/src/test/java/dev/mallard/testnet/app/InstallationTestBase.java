@@ -138,6 +138,7 @@ abstract class InstallationTestBase {
         mallard(
             from.home(),
             "transfer",
+            "--amount=0.001",
             "--chain=local.toml",
             "--chain=remote.toml",
             "--key=owner.json",

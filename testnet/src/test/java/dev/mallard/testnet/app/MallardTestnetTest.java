@@ -219,7 +219,7 @@ final class MallardTestnetTest {
             List.of("testnet", "churn"),
             List.of("validator", "status"),
             List.of("message", "1-2-3"),
-            List.of("transfer"))) {
+            List.of("transfer", "--amount", "1"))) {
       List<String> args = new ArrayList<>(command);
       args.addAll(List.of("--dir", dir));
       assertEquals(1, run(args.toArray(String[]::new)), command::toString);

@@ -210,7 +210,8 @@ final class OutgrownGasTest {
         List.of("call-fails"),
         fatal(call.withRecipient(AccountAddress.of(refuser)).withCall(300_000, Bytes.of(1))));
     // The default gas of a call follows the arrival gas.
-    TestCli.run(command("--dry-run", "--data", "0x01", "--recipient", receiver.toHex()));
+    TestCli.run(
+        command("--amount=0.001", "--dry-run", "--data", "0x01", "--recipient", receiver.toHex()));
   }
 
   /** It needs the first mint, which is expensive enough to exceed the least arrival gas. */

@@ -9,11 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.flow.audit.StreamCheck;
+import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -134,6 +139,17 @@ final class ReplacedBlocksTest {
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
     assertContains(TestCli.runFailing(back), OTHER_BLOCK, "The tokens may never arrive");
     assertEquals(block, b.rpc.blockNumber(), "no transaction was sent");
+
+    // A node's RPCs are not the holder's choice, so its quote only shows the finding.
+    try (ChainGuide guide = ChainGuide.open(List.of(a.file(), b.file()))) {
+      TransferRequest exit =
+          TransferRequest.of(
+              b.file().id(), a.file().id(), BridgeAddress.fromHex(bridge.token(b)), BigInteger.ONE);
+      assertFalse(guide.quote(exit).warnings().stream().anyMatch(Quote.Warning::isFatal));
+    }
+    TestCli.run(
+        transfer(
+            b, "--key", b.key, "--yes", "--token", bridge.token(b), "--accept=stream-diverged"));
   }
 
   @Test
@@ -162,7 +178,8 @@ final class ReplacedBlocksTest {
     TestCli.run(deposit("--node", nodeUrl()));
 
     status = "<html>";
-    assertContains(TestCli.run(deposit("--node", nodeUrl())), "returned no status");
+    assertDepositIsRefused("returned no status", "--node", nodeUrl());
+    TestCli.run(deposit("--node", nodeUrl(), "--accept", "stream-unchecked"));
     assertContains(TestCli.run(bridge.auditCommand("--node", nodeUrl())), "Warning: the node at");
   }
 
@@ -201,7 +218,14 @@ final class ReplacedBlocksTest {
       assertContains(
           TestCli.run("audit", a.path.toString(), file.toString()), "not checked for a reorg");
       assertContains(
-          TestCli.run("transfer", "--chain=" + a.path, "--chain=" + file, "--key", a.key, "--yes"),
+          TestCli.run(
+              "transfer",
+              "--amount=0.001",
+              "--chain=" + a.path,
+              "--chain=" + file,
+              "--key",
+              a.key,
+              "--yes"),
           "not checked for a reorg");
     }
   }

@@ -145,7 +145,7 @@ final class RouteQuoteTest {
     assertFalse(
         quote.warnings().getFirst().remedy().contains("RT"), "the dust stays on the source");
     assertEquals(
-        new Quote.Transfer(ETHER, TEN, DOLLAR, Optional.empty(), Optional.empty()),
+        new Quote.Transfer(ETHER, TEN, Optional.of(DOLLAR), Optional.empty(), Optional.empty()),
         quote.transfer().orElseThrow());
     BigInteger fee = callView(lock.wrapper().quote(mint.chain().number()));
     assertEquals(new Quote.Price(fee, ETHER.add(fee.shiftLeft(1))), quote.price().orElseThrow());
@@ -400,6 +400,7 @@ final class RouteQuoteTest {
     return TestCli.output(
         ChainNetwork.words(
             "transfer",
+            "--amount=0.001",
             "--token",
             token,
             "--from",

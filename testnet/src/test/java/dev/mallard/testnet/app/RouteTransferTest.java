@@ -7,12 +7,12 @@ import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.flow.guide.ChainGuide;
@@ -172,23 +172,23 @@ final class RouteTransferTest {
     TestRoute lock = listed.route(A, RouteMode.LOCK, NATIVE, 0);
     link(lock, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
     String option = "--route " + lock.contract().address().toHex();
-    String bridged = transfer("--dry-run");
+    String bridged = transfer("--amount 0.001 --dry-run");
     assertContains(bridged, "uses the TokenBridge", option);
     assertFalse(bridged.contains("over the route"), bridged);
-    assertContains(transfer("--dry-run " + option), "over the route");
-    assertContains(transfer("--dry-run --token RT"), "over the route");
+    assertContains(transfer("--amount 0.001 --dry-run " + option), "over the route");
+    assertContains(transfer("--amount 0.001 --dry-run --token RT"), "over the route");
     assertContains(
         TestCli.output(
             words(
-                "--sender "
+                "--amount 1 --sender "
                     + BOB.toHex()
                     + " --recipient "
                     + BOB.toHex()
                     + " --token DAI "
                     + option)),
         "is not the route's token");
-    assertContains(output("--route " + BOB.toHex()), "is not a listed token route");
-    assertContains(fail(option + " --data 0x01"), "cannot call its recipient");
+    assertContains(output("--amount 1 --route " + BOB.toHex()), "is not a listed token route");
+    assertContains(fail(option + " --amount 1 --data 0x01"), "cannot call its recipient");
 
     // Two tokens share a symbol. Routes carry one, and the TokenBridge later registers the other.
     IssuerTokens.Token registered = IssuerTokens.erc7802(network.file(A), 18);
@@ -197,11 +197,14 @@ final class RouteTransferTest {
     routed.mint(account(0), ETHER);
     TestRoute first = listed.route(A, RouteMode.LOCK, routed.address(), 0);
     link(first, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
-    assertContains(transfer("--dry-run --token BRG"), routed.address().toHex(), "over the route");
+    assertContains(
+        transfer("--amount 0.001 --dry-run --token BRG"),
+        routed.address().toHex(),
+        "over the route");
     TestRoute second = listed.route(A, RouteMode.LOCK, routed.address(), 0);
     link(second, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
     assertContains(
-        output("--token BRG"),
+        output("--amount 1 --token BRG"),
         "has 2 token routes",
         "--route " + second.contract().address().toHex());
     network.asAdmin(
@@ -216,7 +219,7 @@ final class RouteTransferTest {
         "--from",
         A);
     assertContains(
-        transfer("--dry-run --token BRG"),
+        transfer("--amount 0.001 --dry-run --token BRG"),
         "uses token " + registered.address().toHex(),
         "uses the TokenBridge");
   }
@@ -252,7 +255,7 @@ final class RouteTransferTest {
     payer.send(payer.wrapper().setCaps(payer.remote(), ETHER.shiftRight(1), ETHER.shiftRight(1)));
     assertContains(fail(buy), "may pay only 0.1 native tokens more today");
     assertContains(output("--only-gas 0"), "--only-gas 0 must be greater than 0");
-    assertContains(output("--buy-gas much"), "--buy-gas 'much'");
+    assertContains(output("--amount 1 --buy-gas much"), "--buy-gas 'much'");
     assertContains(output("--only-gas 1 --amount 1"), "--amount has no meaning");
   }
 
@@ -279,7 +282,7 @@ final class RouteTransferTest {
 
       Interrupter.Result result = cli.run(line + " --buy-gas").expect(1);
 
-      assertContains(result.err(), cli.url(cli.chains().getFirst()).getAuthority());
+      assertContains(result.out(), cli.url(cli.chains().getFirst()).getAuthority());
       // A route's transfer needs all other checks of the destination.
       cli.run(line).expect(0);
 
@@ -290,7 +293,12 @@ final class RouteTransferTest {
               .withRecipient(AccountAddress.of(unfunded));
       ChainFile failing = listed.file(B).withRpc(cli.url(cli.chains().getFirst()));
       try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), failing))) {
-        assertThrows(IOException.class, () -> guide.quote(request));
+        assertEquals(
+            List.of("destination-unchecked"),
+            guide.quote(request).warnings().stream()
+                .filter(Quote.Warning::isFatal)
+                .map(Quote.Warning::code)
+                .toList());
         cli.respondWith(null);
         assertTrue(guide.quote(request).gas().isPresent());
       }

@@ -241,7 +241,8 @@ final class SetupCommandsTest {
         () -> "the node to report the signer outage\n" + node.notReadyReason(),
         TIMEOUT,
         () -> node.notReadyReason().contains("signer: "));
-    List<String> transfer = new ArrayList<>(List.of("transfer", "--key", key, "--yes"));
+    List<String> transfer =
+        new ArrayList<>(List.of("transfer", "--amount=0.001", "--key", key, "--yes"));
     files.forEach(file -> transfer.addAll(List.of("--chain", file)));
     TestCli.run(transfer.toArray(String[]::new));
     signers.add(signer.restart());

@@ -436,6 +436,6 @@ final class TokenCommandTest {
     run("token add --limit 1000 " + twin, a.key);
 
     assertRefused(2, "token limit USDT --none", b.key, " or token " + twin);
-    assertRefused(2, "transfer --token USDT", a.key, " or token " + twin);
+    assertRefused(2, "transfer --amount 1 --token USDT", a.key, " or token " + twin);
   }
 }

@@ -202,10 +202,11 @@ final class TransferCommandTest extends HolderTestBase {
     // This code accepts every call, by returning the call's selector.
     chains.b.rpc.order("anvil_setCode", delegate, "0x6004600060003760206000f3");
     chains.b.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + delegate.substring(2));
-    String plain = v2.run("transfer --dry-run --recipient " + DELEGATED).expect(0).text();
+    String plain =
+        v2.run("transfer --amount 1 --dry-run --recipient " + DELEGATED).expect(0).text();
     assertFalse(plain.contains("is a contract"), plain);
-    v2.run("transfer --dry-run --data 0x01 --recipient " + DELEGATED).expect(0);
-    v2.run("transfer --dry-run --data 0x01").expect(1, "There is no contract at");
+    v2.run("transfer --amount 1 --dry-run --data 0x01 --recipient " + DELEGATED).expect(0);
+    v2.run("transfer --amount 1 --dry-run --data 0x01").expect(1, "There is no contract at");
   }
 
   @Test

@@ -100,18 +100,22 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
 
     refused(IN + "--amount 1" + toNew, "recipient-not-opted-in");
     refused(IN + "--token ALGO --amount 0.099999" + toNew, "recipient-below-minimum");
-    refused(IN + "--recipient " + tokens.reader.client().address(), "recipient-not-allowed");
+    refused(
+        IN + "--amount 0.001 --recipient " + tokens.reader.client().address(),
+        "recipient-not-allowed");
     refused(IN + "--amount 0.000000009", "amount-too-small");
     refused(IN + "--amount 184467440738", "amount-too-large");
     refused(IN + "--token ALGO --amount 1.1", "amount-too-large");
     refused(OUT + "--amount 49", "balance");
     refused(OUT + "--amount 99999999999999999", "amount-too-large");
-    refused(OUT + "--token " + tokens.wrappedEther, "amount-too-large");
-    refused(OUT + "--recipient " + tokens.wrappedAlgo, "recipient-not-allowed");
-    refused(OUT + "--recipient " + bridge.evm.chain().file().bridge(), "recipient-not-allowed");
-    asUser(1, OUT + "--token 999999", "is not a token of this bridge");
-    asUser(1, OUT + "--deadline 999999999999", "the deadline is out of range");
-    asUser(2, OUT + "--deadline " + Long.MAX_VALUE, "is too far in the future");
+    refused(OUT + "--amount 0.001 --token " + tokens.wrappedEther, "amount-too-large");
+    refused(OUT + "--amount 0.001 --recipient " + tokens.wrappedAlgo, "recipient-not-allowed");
+    refused(
+        OUT + "--amount 0.001 --recipient " + bridge.evm.chain().file().bridge(),
+        "recipient-not-allowed");
+    asUser(1, OUT + "--amount 0.001 --token 999999", "is not a token of this bridge");
+    asUser(1, OUT + "--amount 0.001 --deadline 999999999999", "the deadline is out of range");
+    asUser(2, OUT + "--amount 0.001 --deadline " + Long.MAX_VALUE, "is too far in the future");
     new EvmNode(bridge.evm.chain().file().rpc())
         .order("anvil_setBalance", FolderCli.key(2).address().toHex(), "0xffffffffffffffff");
     cli.expect(1, IN + "--amount 1" + cli.keyOptions(2), "needs about 0.20");
@@ -125,8 +129,11 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   void anIssuersActionsAreFoundBeforeSending() throws IOException {
     TestAsset asset = TestAsset.create(algod.client(), algod.newAccount(10_000_000), "USD");
     asUser(2, "token opt-in " + asset.id(), "is not a token of this bridge");
-    refused(OUT + "--token " + asset.id(), "unknown-token");
-    asUser(1, OUT + "--token " + asset.id(), "Token " + asset.id() + " cannot be bridged");
+    refused(OUT + "--amount 0.001 --token " + asset.id(), "unknown-token");
+    asUser(
+        1,
+        OUT + "--amount 0.001 --token " + asset.id(),
+        "Token " + asset.id() + " cannot be bridged");
     tokens.register(asset.id(), "USD");
     asUser(0, "token opt-in USD", "done: opt in");
     assertFalse(
@@ -230,7 +237,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     cli.expect(0, "token opt-in " + tokens.wrappedEther + " --yes --key ./ed.json" + rekeyed);
     cli.expect(
         0,
-        IN + "--sender " + EVM_USER + " --recipient " + user.address(),
+        IN + "--amount 0.001 --sender " + EVM_USER + " --recipient " + user.address(),
         user.address().bytes().toUnprefixedHexString());
   }
 
@@ -238,9 +245,14 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   void aTransferWhoseResponseIsLostIsSentOnceAndFoundByItsTicket() throws IOException {
     String lost;
     try (var _ = startProxy()) {
-      lost = asUser(1, OUT + VIA_PROXY, "is unconfirmed", "Send it again only if");
+      lost =
+          asUser(1, OUT + "--amount 0.001 " + VIA_PROXY, "is unconfirmed", "Send it again only if");
     }
-    asUser(1, IN + VIA_PROXY + " --recipient " + user.address(), "so nothing was sent");
+    asUser(
+        1,
+        IN + "--amount 1 " + VIA_PROXY + " --recipient " + user.address(),
+        "could not be checked",
+        "Nothing was sent");
 
     assertEquals(
         List.of(BridgeAddress.fromHex(find(TICKET, lost))), tokens.reader.tickets(Bytes.EMPTY));

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which commands and options accept an Algorand chain. No chain is reachable. */
@@ -113,33 +112,24 @@ final class EvmOnlyCommandsTest {
   void transferRefusesTheOptionsThatOnlyEvmChainsHave() throws IOException {
     FolderCli cli = new FolderCli(temp);
 
-    cli.expect(2, "transfer --to 9 --data 0x01", "cannot call its recipient");
-    cli.expect(2, "transfer --from 9 --gas 50000", "cannot call its recipient");
-    cli.expect(2, "transfer --from 9 --sender " + TOKEN + " --recipient " + TOKEN, "use --key");
+    cli.expect(2, "transfer --amount 1 --to 9 --data 0x01", "cannot call its recipient");
+    cli.expect(2, "transfer --amount 1 --from 9 --gas 50000", "cannot call its recipient");
+    cli.expect(
+        2, "transfer --amount 1 --from 9 --sender " + TOKEN + " --recipient " + TOKEN, "use --key");
     cli.expect(
         2,
-        "transfer --to 9 --recipient " + TOKEN + cli.keyOptions(0),
+        "transfer --amount 1 --to 9 --recipient " + TOKEN + cli.keyOptions(0),
         "not a valid address on chain 9");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "'', ''",
-    "--from 92, ''",
-    "--to 91, ''",
-    "--from 9, ' on chain 91'",
-    "--to 9, ' on chain 9'"
-  })
-  void transferStaysWithinAFamilyByDefault(String options, String place) throws IOException {
+  @ValueSource(strings = {"", " --from 92", " --to 91"})
+  void transferGuessesNoChainAmongThree(String options) throws IOException {
     Files.delete(temp.resolve("1.toml"));
     writeEvmChain(91);
     writeEvmChain(92);
     FolderCli cli = new FolderCli(temp);
-    // The error names the destination only if the families differ.
-    cli.expect(
-        2,
-        ("transfer --recipient x " + options).strip() + cli.keyOptions(0),
-        "not a valid address" + place + ":");
+    cli.expect(2, "transfer --amount 1" + options + cli.keyOptions(0), "give --from and --to");
   }
 
   private void writeEvmChain(long id) throws IOException {

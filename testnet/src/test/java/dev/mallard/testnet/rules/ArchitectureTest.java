@@ -470,7 +470,7 @@ final class ArchitectureTest {
         .or()
         .haveNameMatching(".*[.](PauseOptions|PauseCommand|ResumeCommand)([$].*)?")
         .or()
-        .haveNameMatching(".*[.]cli[.].*[.](Transfer|TokenOptIn|Followed|Arrival|StreamWarnings).*")
+        .haveNameMatching(".*[.]cli[.].*[.](Transfer|TokenOptIn|Followed|Arrival).*")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(EVM)

@@ -6,7 +6,6 @@ import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
-import dev.mallard.app.cli.HaltReports;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
@@ -14,7 +13,6 @@ import dev.mallard.bridge.evm.port.EvmDeployment;
 import dev.mallard.bridge.evm.transfer.BridgeSuccession;
 import dev.mallard.bridge.evm.transfer.Migration;
 import dev.mallard.bridge.evm.transfer.MigratorContract;
-import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.chain.MessageId;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
@@ -104,6 +102,7 @@ public final class MigrateCommand extends BaseCommand {
       description = "How long --wait waits (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 3_600;
 
+  @Mixin private AcceptOption accepted = new AcceptOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
   @Mixin final TransactionOptions.Payment payment = new TransactionOptions.Payment();
@@ -227,9 +226,7 @@ public final class MigrateCommand extends BaseCommand {
             + " for "
             + to.toHex()
             + ".");
-    List<Quote.Warning> warnings = new ArrayList<>(migration.warnings(openChains()));
-    warnings.addAll(streamWarnings(bridges));
-    if (!TransferReport.printWarnings(warnings, out())) {
+    if (!accepted.review(migration.warnings(openChains()), out())) {
       return ExitCode.FAILED;
     }
     println(
@@ -260,29 +257,6 @@ public final class MigrateCommand extends BaseCommand {
               + contract.address().toHex());
     }
     return !wait || hasArrived(firstLeg, bridges) ? ExitCode.OK : ExitCode.FAILED;
-  }
-
-  /**
-   * Returns the stream warnings for both legs of a migration: the tokens return through the old
-   * bridge, and are then deposited into its successor.
-   */
-  private List<Quote.Warning> streamWarnings(BridgeSuccession bridges) throws IOException {
-    List<Quote.Warning> warnings = new ArrayList<>();
-    warnings.addAll(
-        StreamWarnings.read(
-            openChains(),
-            bridges.holder().file(),
-            bridges.origin().file(),
-            /* isDeposit= */ false,
-            HaltReports.NONE));
-    warnings.addAll(
-        StreamWarnings.read(
-            openChains(),
-            bridges.newOrigin(),
-            bridges.newHolder(),
-            /* isDeposit= */ true,
-            HaltReports.NONE));
-    return warnings;
   }
 
   private boolean hasArrived(MessageId firstLeg, BridgeSuccession bridges) throws IOException {

@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +51,8 @@ import picocli.CommandLine.Option;
     description = {
       "Send native tokens, ERC-20 tokens or assets to another chain. With --wait, exit with 0 only if the"
           + " recipient has them.",
-      "Refuses if the chains show a reorg or a forgery, or a node (--node, --config) reports a halt"
-          + " for a reorg.",
+      "Refuses a transfer that could lose the tokens, and a deposit that cannot be checked. --node or"
+          + " --config also asks bridge nodes whether they have halted.",
       "A Safe can use --export. For any smart account, --sender prints the calls, and --follow finds the"
           + " transfer."
     })
@@ -66,7 +67,8 @@ public final class TransferCommand extends BaseCommand {
   private static final List<String> TOKEN_OPTIONS =
       List.of("--amount", "--token", "--route", "--deadline", "--data", "--gas", BUY_GAS);
   private static final List<String> NEW_TRANSFER_OPTIONS =
-      Stream.concat(TOKEN_OPTIONS.stream(), Stream.of("--recipient", "--to", ONLY_GAS)).toList();
+      Stream.concat(TOKEN_OPTIONS.stream(), Stream.of("--recipient", "--to", "--accept", ONLY_GAS))
+          .toList();
 
   private static final long MILLIS_PER_SECOND = 1000;
 
@@ -75,8 +77,8 @@ public final class TransferCommand extends BaseCommand {
   @Option(
       names = "--amount",
       paramLabel = "N",
-      description = "In whole tokens, as in 1.5 (default: ${DEFAULT-VALUE}).")
-  private String amount = "0.001";
+      description = "In whole tokens, as in 1.5. Required, except with --only-gas or --follow.")
+  private String amount = "";
 
   @Option(
       names = "--token",
@@ -155,7 +157,7 @@ public final class TransferCommand extends BaseCommand {
       paramLabel = "CHAIN",
       converter = ChainName.class,
       description =
-          "The name or ID of the chain to send from (default: the first chain; a pair of one family is preferred).")
+          "The name or ID of the chain to send from (default, with only two chain files: the first).")
   private @Nullable Long from;
 
   @Option(
@@ -163,7 +165,7 @@ public final class TransferCommand extends BaseCommand {
       paramLabel = "CHAIN",
       converter = ChainName.class,
       description =
-          "The name or ID of the chain to send to (default: the first other chain, of the same family if there is one).")
+          "The name or ID of the chain to send to (default, with only two chain files: the other).")
   private @Nullable Long to;
 
   @Option(
@@ -182,6 +184,7 @@ public final class TransferCommand extends BaseCommand {
           "Send nothing, and find the transfers in a mined transaction, or the one with this Algorand ticket.")
   private @Nullable String followed;
 
+  @Mixin private AcceptOption accepted = new AcceptOption();
   @Mixin private JsonOption output = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
@@ -191,7 +194,9 @@ public final class TransferCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     require(timeoutSeconds > 0, "--timeout " + timeoutSeconds + " must be greater than 0");
-
+    require(
+        isGiven("--amount") || onlyGas != null || followed != null,
+        "give --amount: how many tokens to send, as in --amount 1.5");
     for (String name : onlyGas == null ? List.<String>of() : TOKEN_OPTIONS) {
       require(
           !isGiven(name), name + " has no meaning with " + ONLY_GAS + ", which sends no tokens");
@@ -248,7 +253,7 @@ public final class TransferCommand extends BaseCommand {
       order = Optional.empty();
     }
     TransferRequest request = request(chains, account, receiver);
-    Optional<TransferCheck.Passed> passed =
+    Optional<TransferPreparation.Passed> passed =
         check(source, chains.getLast(), report).run(request, Optional.of(key), order);
     if (passed.isEmpty()) {
       return false;
@@ -295,7 +300,7 @@ public final class TransferCommand extends BaseCommand {
     AccountAddress receiver = parseRecipient(Objects.requireNonNull(recipient), chains);
     Deployment opened = openChains().open(source);
     TransferRequest request = request(chains, address, receiver);
-    Optional<TransferCheck.Passed> passed =
+    Optional<TransferPreparation.Passed> passed =
         check(opened, chains.getLast(), report)
             .run(request, Optional.empty(), gasOrder(chains.getLast()));
     passed.ifPresent(checked ->
@@ -342,7 +347,7 @@ public final class TransferCommand extends BaseCommand {
 
   private AccountAddress ownAccount(ChainDescriptor destination, AccountKey key)
       throws IOException {
-    return TransferCheck.controlledAccount(openChains(), destination, key)
+    return TransferPreparation.controlledAccount(openChains(), destination, key)
         .orElseThrow(() ->
             usageError(
                 (options.isExporting()
@@ -414,15 +419,17 @@ public final class TransferCommand extends BaseCommand {
     return waiting.await(List.of(source, destination), sent.id(), sent.isRouted());
   }
 
-  private TransferCheck check(Deployment source, ChainDescriptor destination, TransferReport report)
-      throws IOException {
-    return new TransferCheck(
+  private TransferPreparation check(
+      Deployment source, ChainDescriptor destination, TransferReport report) throws IOException {
+    return new TransferPreparation(
         openChains(),
         bridge.descriptors(),
         source,
         destination,
         report,
-        HaltReports.read(nodes, bridge.folder(), source.file(), destination));
+        accepted,
+        HaltReports.read(nodes, bridge.folder(), source.file(), destination),
+        nodes.isChosen());
   }
 
   /**
@@ -430,10 +437,16 @@ public final class TransferCommand extends BaseCommand {
    * {@code --to}.
    */
   private List<ChainDescriptor> sourceAndDestination(List<ChainDescriptor> chains) {
+    require(
+        chains.size() <= 2 || (from != null && to != null),
+        "give --from and --to, because there are more than two chains: "
+            + chains.stream().map(ChainDescriptor::label).collect(Collectors.joining(", ")));
     ChainDescriptor source =
-        from != null ? choice.chain("--from", from, chains) : defaultSource(chains);
+        from != null
+            ? choice.chain("--from", from, chains)
+            : to != null ? other(choice.chain("--to", to, chains), chains) : chains.getFirst();
     ChainDescriptor destination =
-        to != null ? choice.chain("--to", to, chains) : defaultPeer(source, chains);
+        to != null ? choice.chain("--to", to, chains) : other(source, chains);
     require(!source.equals(destination), "--from and --to name the same chain: name two");
     for (ChainDescriptor chain : List.of(source, destination)) {
       require(
@@ -446,26 +459,8 @@ public final class TransferCommand extends BaseCommand {
     return List.of(source, destination);
   }
 
-  private ChainDescriptor defaultSource(List<ChainDescriptor> chains) {
-    if (to != null) {
-      return defaultPeer(choice.chain("--to", to, chains), chains);
-    }
-    return chains.stream()
-        .filter(chain -> defaultPeer(chain, chains).family().equals(chain.family()))
-        .findFirst()
-        .orElse(chains.getFirst());
-  }
-
-  /**
-   * Prefers the chain's own family, so that adding another family's chain file redirects no
-   * transfer.
-   */
-  private static ChainDescriptor defaultPeer(ChainDescriptor chain, List<ChainDescriptor> chains) {
-    List<ChainDescriptor> others = chains.stream().filter(other -> !other.equals(chain)).toList();
-    return others.stream()
-        .filter(other -> other.family().equals(chain.family()))
-        .findFirst()
-        .orElse(others.getFirst());
+  private static ChainDescriptor other(ChainDescriptor chain, List<ChainDescriptor> pair) {
+    return chain.equals(pair.getFirst()) ? pair.getLast() : pair.getFirst();
   }
 
   private TransferToken.Choice token(Deployment source, ChainDescriptor destination)
@@ -479,9 +474,7 @@ public final class TransferCommand extends BaseCommand {
             source,
             destination,
             options.progressWriter());
-    return route == null
-        ? tokens.resolve(token)
-        : tokens.onRoute(route, Optional.of(token).filter(_ -> isGiven("--token")));
+    return tokens.choose(token, isGiven("--token"), Optional.ofNullable(route));
   }
 
   private Optional<GasOrder> gasOrder(ChainDescriptor destination) {
@@ -522,7 +515,7 @@ public final class TransferCommand extends BaseCommand {
     Deployment source = openChains().open(chains.getFirst());
     TransferToken.Choice chosen = token(source, chains.getLast());
     BridgeAddress sent = chosen.token();
-    Optional<RoutePair.End> start = chosen.route().map(RoutePair::source);
+    Optional<RoutePair.End> start = chosen.route();
     BigInteger units =
         units(
             amount,

@@ -88,7 +88,8 @@ final class TransferReport {
 
   /** Records the amounts for the JSON report. A warning tells of any dust. */
   void amounts(Quote.Transfer quoted) {
-    amounts = Optional.of(new Units(quoted.amount(), quoted.dust(), quoted.received()));
+    amounts =
+        quoted.received().map(received -> new Units(quoted.amount(), quoted.dust(), received));
   }
 
   /** Records and prints whom a route's holders trust, and how it refunds. */
@@ -103,16 +104,10 @@ final class TransferReport {
     gas = Optional.of(offer);
   }
 
-  /** Records and prints the warnings, and returns true if none of them is fatal. */
-  boolean warnings(List<Quote.Warning> found) {
-    warnings.addAll(found);
-    return printWarnings(found, out);
-  }
-
-  /** Prints the warnings, and returns true if none of them is fatal. */
-  static boolean printWarnings(List<Quote.Warning> warnings, PrintWriter out) {
-    warnings.forEach(warning -> out.println("  " + warning.text() + " " + warning.remedy()));
-    return warnings.stream().noneMatch(Quote.Warning::isFatal);
+  /** Records and prints the findings, and returns true if none of them refuses. */
+  boolean review(List<Quote.Warning> findings, AcceptOption accepted) {
+    warnings.addAll(findings);
+    return accepted.review(findings, out);
   }
 
   /** Records the planned calls for the JSON report, without printing them. */

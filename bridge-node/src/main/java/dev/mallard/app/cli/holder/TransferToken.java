@@ -3,6 +3,7 @@ package dev.mallard.app.cli.holder;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.MismatchException;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.IoFunction;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Resolves {@code --token} and {@code --route}. The TokenBridge carries any token that it can, so
@@ -39,14 +41,87 @@ record TransferToken(
   private static final String OPTION = "--token";
 
   /** A token's address on the source, and the route that carries it unless the TokenBridge does. */
-  record Choice(BridgeAddress token, Optional<RoutePair> route) {
+  record Choice(BridgeAddress token, Optional<RoutePair.End> route) {
     static Choice of(RoutePair route) {
-      return new Choice(tokenOf(route), Optional.of(route));
+      return of(route.source());
+    }
+
+    static Choice of(RoutePair.End route) {
+      return new Choice(route.custody().token(), Optional.of(route));
     }
   }
 
+  /**
+   * Returns what the options name. An unreachable destination must not prevent a return, so the
+   * source is then asked alone.
+   *
+   * @param isGiven false if {@code text} is only the default of {@code --token}
+   */
+  Choice choose(String text, boolean isGiven, Optional<BridgeAddress> route) throws IOException {
+    Optional<BridgeAddress> address = choice.address(OPTION, text, source);
+    if (route.isPresent() || address.isEmpty() || hasRoutes()) {
+      try {
+        var _ = chains.open(destination);
+      } catch (MismatchException unusable) {
+        throw unusable;
+      } catch (IOException unreachable) {
+        List<Choice> found = onSource(text, address, isGiven || route.isEmpty(), route);
+        if (found.size() != 1) {
+          throw new IOException(
+              unreachable.getMessage()
+                  + ": to return tokens without that chain, give their address with --token, and"
+                  + " their route, if any, with --route",
+              unreachable);
+        }
+        return found.getFirst();
+      }
+    }
+    return route.isEmpty()
+        ? resolve(text)
+        : onRoute(route.get(), Optional.of(text).filter(_ -> isGiven));
+  }
+
+  /** Returns all that the options may mean, as far as the source and the chain files show. */
+  private List<Choice> onSource(
+      String text, Optional<BridgeAddress> address, boolean isNamed, Optional<BridgeAddress> route)
+      throws IOException {
+    List<Choice> routed = new ArrayList<>();
+    for (RoutePair.End end : RoutePair.towards(source, destination)) {
+      boolean isToken =
+          address.isPresent()
+              ? address.get().equals(end.custody().token())
+              : hasSymbol(end.route().metadata(), text);
+      if ((isToken || !isNamed) && route.map(end.route().address()::equals).orElse(true)) {
+        routed.add(Choice.of(end));
+      }
+    }
+    if (route.isPresent()) {
+      return routed;
+    }
+    if (address.isPresent()) {
+      TokenId origin = source.tokenBridge().originOf(address.get());
+      return routed.isEmpty() || origin.chain().equals(destination.id())
+          ? List.of(new Choice(address.get(), Optional.empty()))
+          : routed;
+    }
+    List<Choice> found = new ArrayList<>(routed);
+    for (BridgeAddress original :
+        Stream.concat(Stream.of(BridgeAddress.ZERO), destination.tokens().stream()).toList()) {
+      source
+          .tokenBridge()
+          .find(new TokenId(destination.id(), original))
+          .filter(wrapped -> hasSymbol(wrapped.metadata(), text))
+          .ifPresent(wrapped -> found.add(new Choice(wrapped.address(), Optional.empty())));
+    }
+    return found;
+  }
+
+  private boolean hasRoutes() {
+    return !source.routes().isEmpty() && !destination.applications().routes().isEmpty();
+  }
+
   /** Returns the token of a named route, which {@code text} must name if it is given. */
-  Choice onRoute(BridgeAddress address, Optional<String> text) throws IOException {
+  private Choice onRoute(BridgeAddress address, Optional<String> text) throws IOException {
     RoutePair route =
         RoutePair.at(address, source, chains.open(destination))
             .orElseThrow(() ->
@@ -73,7 +148,7 @@ record TransferToken(
     return Choice.of(route);
   }
 
-  Choice resolve(String text) throws IOException {
+  private Choice resolve(String text) throws IOException {
     Optional<BridgeAddress> address = choice.address(OPTION, text, source);
     if (address.isPresent()) {
       List<RoutePair> routes = readOrSkip(route -> tokenOf(route).equals(address.get()));
@@ -188,9 +263,7 @@ record TransferToken(
   }
 
   private List<RoutePair> pairs() throws IOException {
-    return source.routes().isEmpty() || destination.applications().routes().isEmpty()
-        ? List.of()
-        : RoutePair.between(source, chains.open(destination));
+    return hasRoutes() ? RoutePair.between(source, chains.open(destination)) : List.of();
   }
 
   private static List<RoutePair> filter(

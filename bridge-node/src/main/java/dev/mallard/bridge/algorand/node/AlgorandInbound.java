@@ -36,7 +36,7 @@ public record AlgorandInbound(AssetRoute route) {
   /** Returns the destination's part of a quote. */
   public Inbound quote(TransferRequest transfer, Outbound sent, SetTrust trust) throws IOException {
     BigInteger amount = sent.originUnits().divide(route.token().scale());
-    Payment recipient = checkRecipient(transfer, amount);
+    Payment recipient = checkRecipient(transfer, sent, amount);
     List<Warning> warnings = new ArrayList<>();
     checkHold(transfer, amount).ifPresent(warnings::add);
     checkFunds(transfer, amount).ifPresent(warnings::add);
@@ -132,7 +132,8 @@ public record AlgorandInbound(AssetRoute route) {
         true);
   }
 
-  private Payment checkRecipient(TransferRequest transfer, BigInteger amount) throws IOException {
+  private Payment checkRecipient(TransferRequest transfer, Outbound sent, BigInteger amount)
+      throws IOException {
     if (transfer.recipient().isEmpty()) {
       return new Payment(Optional.empty(), List.of());
     }
@@ -146,9 +147,14 @@ public record AlgorandInbound(AssetRoute route) {
     if (recipient.get().equals(Address.ZERO)
         || Assets.isBridgeAccount(route.reader(), recipient.get())) {
       return refused(
-          "recipient-not-allowed",
+          Warning.NOT_ALLOWED,
           recipient.get() + " is the zero address or an account of the bridge.",
           "Choose another recipient.");
+    }
+    if (sent.isRecipientContract().get()) {
+      return new Payment(
+          Optional.empty(),
+          List.of(new StreamWarning(transfer.stream()).onlyOnSource(recipient.get().toString())));
     }
     return route.isAlgo()
         ? checkMinimum(recipient.get(), amount)

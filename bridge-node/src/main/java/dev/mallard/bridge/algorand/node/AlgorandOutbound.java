@@ -2,6 +2,7 @@ package dev.mallard.bridge.algorand.node;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.algorand.token.Assets;
 import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
@@ -42,7 +43,10 @@ public record AlgorandOutbound(AssetRoute route) {
         ShortAddresses.ofApplication(route.reader().client().id()),
         BigInteger.valueOf(route.peer().arrivalGas()),
         isPaused(),
-        /* isRecipientContract= */ IoFuture.start(() -> false),
+        /* isRecipientContract= */ IoFuture.start(() ->
+            AssetRoute.addressOf(transfer.recipient())
+                .filter(account -> Assets.isBridgeAccount(route.reader(), account))
+                .isPresent()),
         trust,
         IoFuture.start(() -> cost(transfer, accountBytes)));
   }
@@ -84,7 +88,7 @@ public record AlgorandOutbound(AssetRoute route) {
     } else if (transfer.sender().isPresent()) {
       warnings.add(
           new Warning(
-              "sender-incomplete",
+              Warning.SENDER_INCOMPLETE,
               "The sender is no account on " + chainLabel(transfer.from()) + ".",
               "Name it by its Algorand address of 58 characters.",
               true));
@@ -133,7 +137,7 @@ public record AlgorandOutbound(AssetRoute route) {
         && route.reader().token(route.origin()).filter(isShort).isPresent()) {
       warnings.add(
           new Warning(
-              "escrow-short",
+              Warning.ESCROW_SHORT,
               ("The escrow of asset " + route.token().asset())
                   + " has a shortfall, so the bridge accepts no deposits of it.",
               "Ask the asset's issuer; `mallard audit` shows the shortfall.",

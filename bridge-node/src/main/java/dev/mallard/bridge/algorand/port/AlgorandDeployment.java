@@ -166,6 +166,11 @@ public final class AlgorandDeployment implements Deployment {
   }
 
   @Override
+  public Duration stalledFor() throws IOException {
+    return chain().algod().status().sinceLastRound();
+  }
+
+  @Override
   public void requireChain() {
     // No read succeeds on another network: see chain().
   }

@@ -50,6 +50,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +60,9 @@ import java.util.function.Consumer;
 
 /** The bridge's contracts on an opened EVM chain. */
 public final class EvmDeployment implements OpenedChain {
+  /** A younger block is no reason to probe whether the chain produces empty blocks. */
+  private static final Duration BLOCK_AGE_USUAL = Duration.ofHours(2);
+
   private final DeployedChain chain;
   private final EvmTransferTerms terms;
   private final TokenList tokens;
@@ -222,6 +226,25 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public Instant time() throws IOException {
     return ChainTime.instant(ChainTime.newest(chain.chain()));
+  }
+
+  @Override
+  public Duration stalledFor() throws IOException {
+    Duration age = Duration.between(time(), Instant.now());
+    if (age.compareTo(BLOCK_AGE_USUAL) < 0) {
+      return Duration.ZERO;
+    }
+    Optional<Boolean> declared = file().profile().hasEmptyBlocks();
+    boolean hasEmptyBlocks =
+        declared.isPresent()
+            ? declared.get()
+            : chain.chain().profile().hasEmptyBlocks().orElse(true);
+    return hasEmptyBlocks ? age : Duration.ZERO;
+  }
+
+  @Override
+  public boolean isContract(BridgeAddress address) throws IOException {
+    return chain.chain().isContract(address.toHex());
   }
 
   @Override

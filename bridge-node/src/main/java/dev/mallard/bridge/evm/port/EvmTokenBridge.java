@@ -5,6 +5,7 @@ import static dev.mallard.bridge.evm.port.EvmDeployment.number;
 
 import dev.mallard.bridge.evm.admin.EvmFirstLimit;
 import dev.mallard.bridge.evm.client.ContractState;
+import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
@@ -47,6 +48,9 @@ import org.web3j.protocol.core.methods.response.Log;
 /** Reads the TokenBridge of an EVM chain. */
 record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tokens)
     implements TokenBridgePort {
+  /** The customary address without a key, for which a donor deposits to cover a shortfall. */
+  private static final BridgeAddress DEAD =
+      BridgeAddress.fromHex("0x000000000000000000000000000000000000dead");
 
   @Override
   public BridgeAddress address() {
@@ -149,6 +153,32 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   @Override
   public BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException {
     return callView(chain.bridge().escrowed(token.toHex(), number(remote)));
+  }
+
+  /**
+   * A payout between the first two reads would look like a shortfall, so the debt is read again.
+   */
+  @Override
+  public BigInteger shortfall(BridgeAddress token) throws IOException {
+    BigInteger owed = owed(token);
+    BigInteger held = chain.balance(token, address());
+    return owed.compareTo(held) <= 0
+        ? BigInteger.ZERO
+        : owed(token).subtract(held).max(BigInteger.ZERO);
+  }
+
+  @Override
+  public BigInteger abandoned(BridgeAddress wrapped) throws IOException {
+    return chain.balance(wrapped, DEAD);
+  }
+
+  private BigInteger owed(BridgeAddress token) throws IOException {
+    // These come first, so that a payout which is delayed meanwhile is not counted twice.
+    BigInteger owed = new DelayedPayouts(chain).recentAmount(token);
+    for (BigInteger remote : ContractViews.destinations(chain.outbox())) {
+      owed = owed.add(callView(chain.bridge().escrowed(token.toHex(), remote)));
+    }
+    return owed;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.route;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.code.ContractBuild;
@@ -131,6 +132,22 @@ public final class RouteContract implements RoutePort {
     TokenMetadata reported = names.get("token", () -> Erc20Metadata.read(chain, custody.token()));
     return new TokenMetadata(
         reported.name(), reported.symbol(), OptionalInt.of(custody.decimals()));
+  }
+
+  @Override
+  public BigInteger balance() throws IOException {
+    return chain.balance(custody().orElseThrow().token(), address);
+  }
+
+  @Override
+  public BigInteger issued() throws IOException {
+    RouteCustody custody = custody().orElseThrow();
+    if (custody.mode() == RouteMode.RESERVE) {
+      return ContractViews.callView(contract.circulating());
+    }
+    return custody.token().equals(createdToken(address))
+        ? ContractViews.callView(chain.token(custody.token()).totalSupply())
+        : BigInteger.ZERO;
   }
 
   @Override

@@ -80,7 +80,7 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     return Optional.of(
         custody.isNative()
             ? new Warning(
-                "recipient-not-allowed",
+                Warning.NOT_ALLOWED,
                 to.toHex() + " refuses the native token on " + label() + ".",
                 "Choose another recipient.",
                 true)
@@ -147,7 +147,7 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
             ? Optional.empty()
             : Optional.of(
                 new Warning(
-                    "escrow-short",
+                    Warning.ESCROW_SHORT,
                     holds + " only " + format(held) + " on " + label() + ".",
                     "Send less, or ask the token's issuer.",
                     true));

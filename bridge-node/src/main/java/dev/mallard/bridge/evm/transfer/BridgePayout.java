@@ -95,7 +95,7 @@ record BridgePayout(
     }
     Warning unlessRestored =
         new Warning(
-            "escrow-short",
+            Warning.ESCROW_SHORT,
             stream().aboveEscrow().text(),
             "Unless a recovery restores the escrow first, the transfer is refunded without its"
                 + " fee; `mallard audit` shows the escrow.",

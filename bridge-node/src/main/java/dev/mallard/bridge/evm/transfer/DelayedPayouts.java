@@ -5,12 +5,14 @@ import static dev.mallard.bridge.evm.client.ContractViews.isSame;
 
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.ContractState;
+import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.EventQuery;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.client.Wallet.GasBound;
 import dev.mallard.bridge.family.model.IoFunction;
+import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
@@ -30,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.RemoteFunctionCall;
@@ -52,6 +55,9 @@ public final class DelayedPayouts {
    * bounded. The figure is for Prague's costs.
    */
   private static final long UNSELECTED_GAS_MAX = 1_000_000;
+
+  /** How many payouts are read without logs. Each takes a request, and any sender can add one. */
+  private static final int RECENT_MAX = 32;
 
   private static final String REFUND_DELAYED = EventEncoder.encode(TokenRoute.REFUNDDELAYED_EVENT);
 
@@ -91,6 +97,24 @@ public final class DelayedPayouts {
         deployment.file().deploymentBlock(),
         event ->
             selection.transfer().stream().allMatch(id -> id.index() == event.index.longValue()));
+  }
+
+  /** Returns how much of a token waits in the newest {@link #RECENT_MAX} delayed payouts. */
+  public BigInteger recentAmount(BridgeAddress token) throws IOException {
+    long newest = ContractViews.callView(bridge.delayedCount()).longValueExact();
+    var payouts =
+        LongStream.rangeClosed(Math.max(1, newest - RECENT_MAX + 1), newest)
+            .mapToObj(id ->
+                IoFuture.start(() -> ContractState.delayedPayout(bridge, BigInteger.valueOf(id))))
+            .toList();
+    payouts.forEach(IoFuture::awaitEnd);
+    BigInteger sum = BigInteger.ZERO;
+    for (var payout : payouts) {
+      if (BridgeAddress.fromHex(payout.get().token()).equals(token)) {
+        sum = sum.add(payout.get().amount());
+      }
+    }
+    return sum;
   }
 
   /** Only a route has an event of its own for a delayed refund. */

@@ -1,23 +1,20 @@
 package dev.mallard.bridge.evm.transfer;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
-
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.RefusedException;
 import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.transfer.Inbound.Payment;
 import dev.mallard.bridge.family.model.transfer.Outbound;
 import dev.mallard.chain.evm.StateGas;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -34,12 +31,10 @@ public record EvmRecipient(
   /** The new storage slots of a transfer: its record, the escrow's account, and a token balance. */
   private static final int SEND_SLOTS = 3;
 
-  private static final String NOT_ALLOWED = "recipient-not-allowed";
-
   /** Returns the warning of a recipient that cannot be paid, for a reason in a clause. */
   public static Warning notAllowed(String reason) {
     return new Warning(
-        NOT_ALLOWED, QuoteWarnings.sentence(reason), "Choose another recipient.", true);
+        Warning.NOT_ALLOWED, StreamWarning.sentence(reason), "Choose another recipient.", true);
   }
 
   /**
@@ -61,8 +56,10 @@ public record EvmRecipient(
     Optional<IOException> gasFailure = Optional.empty();
     // A recipient that gets the native token has gas.
     if (recipient.isPresent()
-        && warnings.found().stream().noneMatch(warning -> warning.code().equals(NOT_ALLOWED))
-        && isUsableEoa(recipient.get(), request.from(), sent, isContract.get(), warnings)
+        && warnings.found().stream()
+            .noneMatch(warning -> warning.code().equals(Warning.NOT_ALLOWED))
+        && isUsableEoa(
+            recipient.get(), new StreamWarning(request.stream()), sent, isContract.get(), warnings)
         && !token.equals(BridgeAddress.ZERO)) {
       try {
         gasNeeded = gasNeeded(recipient.get());
@@ -76,28 +73,17 @@ public record EvmRecipient(
   /** Returns true if the recipient is an EOA on both chains, and otherwise adds a warning. */
   private boolean isUsableEoa(
       BridgeAddress recipient,
-      RsmId source,
+      StreamWarning stream,
       Outbound sent,
       boolean isContract,
       QuoteWarnings warnings)
       throws IOException {
-    if (isContract) {
-      warnings.add(
-          "recipient-is-a-contract",
-          recipient.toHex() + " is a contract, and is not notified when tokens arrive.",
-          "Make sure that it can transfer them.",
-          false);
+    if (destination.file().hasContract(recipient) || recipient.equals(token)) {
+      warnings.found().add(stream.bridgeContract(recipient.toHex()));
+    } else if (isContract) {
+      warnings.found().add(stream.contract(recipient.toHex()));
     } else if (sent.isRecipientContract().get()) {
-      warnings.add(
-          "recipient-is-a-contract",
-          String.format(
-              Locale.ROOT,
-              "%s is a contract on %s, but not on %s: tokens sent to it there may be lost.",
-              recipient.toHex(),
-              chainLabel(source),
-              chainLabel(destination.id())),
-          "Choose an account that you control on " + chainLabel(destination.id()) + ".",
-          false);
+      warnings.found().add(stream.onlyOnSource(recipient.toHex()));
     } else {
       return true;
     }

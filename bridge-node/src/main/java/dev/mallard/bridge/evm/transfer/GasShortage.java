@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.transfer;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import java.io.IOException;
 import java.util.Locale;
@@ -22,8 +23,8 @@ public record GasShortage(DeployedChain destination, Carrier carrier, long gas, 
   public Warning warning(boolean isRecipientNamed) throws IOException {
     return new Warning(
         "arrival-gas",
-        QuoteWarnings.sentence(cause(isRecipientNamed)),
-        QuoteWarnings.sentence(remedy()),
+        StreamWarning.sentence(cause(isRecipientNamed)),
+        StreamWarning.sentence(remedy()),
         isRecipientNamed);
   }
 

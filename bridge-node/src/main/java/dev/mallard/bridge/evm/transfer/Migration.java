@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.account.AccountAddress;
@@ -14,7 +15,7 @@ import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.family.model.transfer.TransferPlan;
-import dev.mallard.bridge.flow.guide.TransferQuote;
+import dev.mallard.bridge.flow.guide.SendCheck;
 import dev.mallard.bridge.flow.guide.TrustWarnings;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.chain.MessageId;
@@ -134,15 +135,21 @@ public final class Migration {
 
   private static List<Quote.Warning> quote(
       Chains chains, ChainFile from, ChainFile to, TransferRequest leg) throws IOException {
-    // The holder pays for the migration on the chain where its tokens arrive.
-    return TransferQuote.read(leg, chains.open(from), chains.open(to)).warnings().stream()
-        .filter(warning -> !warning.code().equals(Quote.Warning.WITHOUT_GAS))
-        .toList();
+    try (SendCheck check = new SendCheck(List.of(from, to), chains::open, Access.COMMAND)) {
+      // The holder pays for the migration on the chain where its tokens arrive.
+      return check.transfer(leg, /* mayBuyGas= */ false).warnings().stream()
+          .filter(warning -> !warning.code().equals(Quote.Warning.WITHOUT_GAS))
+          .toList();
+    }
   }
 
   private static Quote.Warning withPrefix(String prefix, Quote.Warning warning) {
     return new Quote.Warning(
-        warning.code(), prefix + warning.text(), warning.remedy(), warning.isFatal());
+        warning.code(),
+        prefix + warning.text(),
+        warning.remedy(),
+        warning.isFatal(),
+        warning.isAcceptable());
   }
 
   /**

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Collects the warnings of one quote between two chains. An instance is used once. */
@@ -96,12 +95,12 @@ final class QuoteWarnings {
     try {
       return Optional.of(quotedFee.get());
     } catch (RefusedException refused) {
-      add("backlog", sentence(String.valueOf(refused.getMessage())), "Try again later.", true);
+      add(
+          "backlog",
+          StreamWarning.sentence(String.valueOf(refused.getMessage())),
+          "Try again later.",
+          true);
       return Optional.empty();
     }
-  }
-
-  static String sentence(String text) {
-    return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) + ".";
   }
 }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The content of a chain file of any family: where the bridge's contracts are on one chain.
@@ -63,6 +64,18 @@ public interface ChainDescriptor {
   /** Returns the token routes and gas pools that the file lists. */
   default ListedApplications applications() {
     return ListedApplications.NONE;
+  }
+
+  /** Returns whether the file names an address as a contract of the bridge, or as a token. */
+  default boolean hasContract(BridgeAddress address) {
+    return Stream.of(
+            List.of(outbox(), inbox(), registry()),
+            tokenBridge().stream().toList(),
+            gateway().stream().toList(),
+            tokens(),
+            applications().routes(),
+            applications().gasPools())
+        .anyMatch(contracts -> contracts.contains(address));
   }
 
   /** Returns a copy with other lists, if the family has token routes and gas pools. */

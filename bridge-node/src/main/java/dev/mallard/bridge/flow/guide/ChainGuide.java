@@ -48,10 +48,16 @@ public final class ChainGuide implements BridgeGuide {
 
   private final List<Deployment> chains;
   private final Map<Family, ReadLimit> transactionReads = new ConcurrentHashMap<>();
-  private final Map<StreamId, OverdueSearch> searches = new ConcurrentHashMap<>();
+  private final SendCheck check;
+  private volatile Optional<BridgeDirectory> lastDirectory = Optional.empty();
 
   private ChainGuide(List<Deployment> chains) {
     this.chains = List.copyOf(chains);
+    this.check =
+        new SendCheck(
+            chains.stream().map(Deployment::file).toList(),
+            file -> chain(file.id()),
+            Access.THIRD_PARTIES);
   }
 
   /** Creates the guide without sending a request. The caller must close it. */
@@ -82,7 +88,10 @@ public final class ChainGuide implements BridgeGuide {
 
   @Override
   public BridgeDirectory deployment() {
-    return TokenDirectory.readWithRoutes(chains);
+    BridgeDirectory read = TokenDirectory.readWithRoutes(chains);
+    BridgeDirectory directory = lastDirectory.map(read::completedBy).orElse(read);
+    lastDirectory = Optional.of(directory);
+    return directory;
   }
 
   @Override
@@ -92,31 +101,16 @@ public final class ChainGuide implements BridgeGuide {
 
   @Override
   public Quote quote(QuoteRequest request) throws IOException {
-    Deployment source = chain(request.from());
-    Deployment destination = chain(request.to());
-    OverdueSearch overdue =
-        searches.computeIfAbsent(
-            request.stream(), _ -> new OverdueSearch(source, destination, System::nanoTime));
-    OverdueSearch.Run search = overdue.start();
-    Quote quote =
-        switch (request) {
-          case QuoteRequest.OfMessage message ->
-              source
-                  .outbox()
-                  .quote(message, destination.file())
-                  .withWarnings(destination.inbox().checkDelivery(message, source.file()));
-          case QuoteRequest.OfPurchase purchase ->
-              GasQuote.read(source, destination, purchase.amount(), purchase.recipient()).toQuote();
-          case TransferRequest transfer ->
-              TransferQuote.read(transfer, source, destination, this::find, /* mayBuyGas= */ true);
-        };
-    return overdue.await(search).map(quote::plus).orElse(quote);
+    return switch (request) {
+      case QuoteRequest.OfMessage message -> check.message(message);
+      case QuoteRequest.OfPurchase purchase -> check.purchase(purchase);
+      case TransferRequest transfer -> check.transfer(transfer, /* mayBuyGas= */ true);
+    };
   }
 
   @Override
   public long overdueSeconds(StreamId stream) {
-    OverdueSearch search = searches.get(stream);
-    return search == null ? 0 : search.ageSeconds();
+    return check.overdueSeconds(stream);
   }
 
   @Override
@@ -177,17 +171,13 @@ public final class ChainGuide implements BridgeGuide {
         : explain(data);
   }
 
-  private Optional<Deployment> find(RsmId id) {
-    return chains.stream().filter(chain -> chain.id().equals(id)).findFirst();
-  }
-
   private Deployment chain(RsmId id) {
     return chains.get(chains().indexOf(id));
   }
 
   @Override
   public void close() {
-    searches.values().forEach(OverdueSearch::cancel);
+    check.close();
     chains.forEach(Deployment::close);
   }
 }

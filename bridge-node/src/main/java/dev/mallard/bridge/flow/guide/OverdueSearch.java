@@ -11,11 +11,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,10 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds an overdue message from a stream's two chains alone. It therefore also finds one that the
  * source's nodes cannot read, and of which the destination's nodes know nothing. Thread-safe.
- *
- * <p>In a node, only a quote starts a search. Commands start one for their warnings about a stream.
  */
-public final class OverdueSearch {
+final class OverdueSearch {
   private static final Logger LOG = LoggerFactory.getLogger(OverdueSearch.class);
 
   /** How long a search's result, or its failure, serves further quotes. */
@@ -44,9 +37,7 @@ public final class OverdueSearch {
   private final LongSupplier nanoClock;
   private volatile @Nullable Sighting last;
   private volatile @Nullable Pending pending;
-  private volatile Result completed = new Result(Optional.empty(), 0);
-  private volatile long endedNanos;
-  private @Nullable Run newest;
+  private final SharedRead<Optional<Quote.Warning>> searches;
 
   /** An overdue message, and its age when it was found. */
   private record Sighting(long index, Duration age, long atNanos) {
@@ -58,23 +49,15 @@ public final class OverdueSearch {
   /** The undelivered entries at one search, and the first of them that may not wait. */
   private record Pending(long next, long last, long urgent) {}
 
-  private record Result(Optional<Quote.Warning> warning, long atNanos) {}
-
-  /** One search in the background. */
-  record Run(FutureTask<Optional<Quote.Warning>> task, long deadlineNanos) {}
-
   OverdueSearch(Deployment source, Deployment destination, LongSupplier nanoClock) {
     this.source = source;
     this.destination = destination;
     this.nanoClock = nanoClock;
+    this.searches = new SharedRead<>(this::search, TTL, FALLBACK_TTL, nanoClock);
   }
 
-  /**
-   * Warns if the oldest message that the destination has not accepted is overdue. It may be slow.
-   */
-  public static Optional<Quote.Warning> read(Deployment source, Deployment destination)
-      throws IOException {
-    return new OverdueSearch(source, destination, System::nanoTime).search();
+  SharedRead<Optional<Quote.Warning>> searches() {
+    return searches;
   }
 
   private Optional<Quote.Warning> search() throws IOException {
@@ -134,61 +117,25 @@ public final class OverdueSearch {
     return age;
   }
 
-  /** Starts a search, unless one is running or has just ended ([G-4]). */
-  synchronized Run start() {
-    long now = nanoClock.getAsLong();
-    if (newest == null || (newest.task().isDone() && now - endedNanos >= TTL.toNanos())) {
-      FutureTask<Optional<Quote.Warning>> task =
-          new FutureTask<>(() -> {
-            try {
-              Optional<Quote.Warning> warning = search();
-              completed = new Result(warning, nanoClock.getAsLong());
-              return warning;
-            } finally {
-              endedNanos = nanoClock.getAsLong();
-            }
-          });
-      newest = new Run(task, now + WAIT.toNanos());
-      Thread.startVirtualThread(task);
-    }
-    return newest;
-  }
-
-  /**
-   * Returns a search's warning, or a recent one if it has failed or is slow. A slow search goes on.
-   */
-  Optional<Quote.Warning> await(Run run) {
+  /** Returns a search's warning, or a recent one if it has failed or is slow. */
+  Optional<Quote.Warning> await(SharedRead.Run<Optional<Quote.Warning>> run, Duration wait) {
     try {
-      return run.task().get(run.deadlineNanos() - nanoClock.getAsLong(), TimeUnit.NANOSECONDS);
-    } catch (ExecutionException | TimeoutException | CancellationException unknown) {
+      return searches.await(run, wait);
+    } catch (IOException unknown) {
       LOG.debug(
           "stream {}-{} was not checked for overdue messages: {}",
           source.id(),
           destination.id(),
           unknown.toString());
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+      return Optional.empty();
     }
-    Result earlier = completed;
-    return earlier
-        .warning()
-        .filter(_ -> nanoClock.getAsLong() - earlier.atNanos() < FALLBACK_TTL.toNanos());
   }
 
   /** Returns the present age of the message that a recent search has found, or 0. */
   long ageSeconds() {
     Sighting known = last;
-    long now = nanoClock.getAsLong();
-    boolean isRecent = now - completed.atNanos() < FALLBACK_TTL.toNanos();
-    return known != null && isRecent && completed.warning().isPresent()
-        ? known.ageAt(now).toSeconds()
+    return known != null && searches.recent().filter(Optional::isPresent).isPresent()
+        ? known.ageAt(nanoClock.getAsLong()).toSeconds()
         : 0;
-  }
-
-  /** Interrupts a running search. */
-  synchronized void cancel() {
-    if (newest != null) {
-      newest.task().cancel(true);
-    }
   }
 }

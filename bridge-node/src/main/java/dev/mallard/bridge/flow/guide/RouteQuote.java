@@ -81,11 +81,22 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
               false));
     }
     String trust = RouteTrust.describe(List.of(from.route(), to.route()), chains);
-    String refund =
-        ("A transfer that fails is refunded only after a transaction on " + to.chain().label())
-            + ", which costs gas and a message fee there.";
     return new RouteQuote(
-        new Quote.Route(from.route().address(), awaitsVerifier, trust, refund), delay, warnings);
+        new Quote.Route(from.route().address(), awaitsVerifier, trust, refund(to.chain().label())),
+        delay,
+        warnings);
+  }
+
+  /** Returns the terms that a route's contract on the source shows alone. */
+  static Quote.Route readSource(RoutePair.End from, String destination) throws IOException {
+    String trust = RouteTrust.describe(List.of(from.route()), _ -> Optional.empty());
+    return new Quote.Route(
+        from.route().address(), /* awaitsVerifier= */ false, trust, refund(destination));
+  }
+
+  private static String refund(String destination) {
+    return ("A transfer that fails is refunded only after a transaction on " + destination)
+        + ", which costs gas and a message fee there.";
   }
 
   private static Warning awaitsVerifier(RoutePair.End to, BigInteger room) throws IOException {
@@ -120,11 +131,11 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
   /**
    * Refuses a request that names no route between its chains, or another token than the route's.
    */
-  static Warning unknown(TransferRequest request, Optional<RoutePair> pair) {
+  static Warning unknown(TransferRequest request, boolean isListed) {
     String route = request.route().orElseThrow().toHex();
     return new Warning(
         "unknown-token",
-        pair.isPresent()
+        isListed
             ? "The route " + route + " carries another token than " + request.token().toHex() + "."
             : route
                 + " is not a listed token route from "

@@ -4,6 +4,7 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import static dev.mallard.bridge.family.chain.ChainNames.chainTitle;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.TokenCarrier;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.IoFunction;
@@ -13,7 +14,6 @@ import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
-import dev.mallard.bridge.family.model.traits.Capabilities;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.bridge.family.model.transfer.Inbound;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
@@ -30,7 +30,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** Joins the terms of two chains of any families into the quote of one transfer. */
+/**
+ * Joins the terms of two chains of any families into the quote of one transfer. It is the part of
+ * the {@link SendCheck} that depends on the transfer's accounts and amount.
+ */
 public final class TransferQuote {
   private final TransferRequest request;
   private final Deployment source;
@@ -47,17 +50,20 @@ public final class TransferQuote {
       Optional<RoutePair> route,
       IoFunction<RsmId, Optional<Deployment>> chains,
       boolean mayBuyGas) {
-    // The sender's address means nothing on a chain of another family.
-    boolean isToSender =
-        request.recipient().isEmpty()
-            && source.family().traits().name().equals(destination.family().traits().name());
-    this.request =
-        request.sender().filter(_ -> isToSender).map(request::withRecipient).orElse(request);
+    this.request = withDefaultRecipient(request, source, destination.family().traits());
     this.source = source;
     this.destination = destination;
     this.route = route;
     this.chains = chains;
     this.mayBuyGas = mayBuyGas;
+  }
+
+  /** The sender's address means nothing on a chain of another family. */
+  private static TransferRequest withDefaultRecipient(
+      TransferRequest request, Deployment source, FamilyTraits destination) {
+    boolean isToSender =
+        request.recipient().isEmpty() && source.family().traits().name().equals(destination.name());
+    return request.sender().filter(_ -> isToSender).map(request::withRecipient).orElse(request);
   }
 
   /** Reads both chains, and returns the quote. */
@@ -78,7 +84,7 @@ public final class TransferQuote {
    * @param mayBuyGas whether to fail, instead of omitting a warning, if the recipient's need for
    *     gas is unknown
    */
-  public static Quote read(
+  static Quote read(
       TransferRequest request,
       Deployment source,
       Deployment destination,
@@ -89,54 +95,140 @@ public final class TransferQuote {
     if (request.route().isPresent()) {
       route = RoutePair.at(request.route().get(), source, destination);
       if (route.filter(pair -> pair.source().custody().token().equals(request.token())).isEmpty()) {
-        return Quote.refused(RouteQuote.unknown(request, route));
+        return Quote.refused(RouteQuote.unknown(request, route.isPresent()));
       }
     }
     return new TransferQuote(request, source, destination, route, chains, mayBuyGas).quote();
   }
 
   /**
-   * Returns the price and the trust warnings that the source alone gives, for a destination that
-   * cannot be read. Returns empty if the transfer must not be sent without the destination's terms:
-   * between families they change what is sent, and only they show whether a recipient has opted in,
-   * or a route is linked correctly.
+   * Returns what the source and the destination's file show, for a destination that cannot be read.
+   * That is enough to send a return: an original token has all decimals of its wrapped token, a
+   * route's link names the destination's, and a transfer that cannot be paid is refunded.
    */
-  public static Optional<Quote> readSource(
-      TransferRequest request, Deployment source, ChainDescriptor destination) throws IOException {
-    Capabilities both = source.family().traits().capabilities();
-    if (!source.family().traits().name().equals(destination.family())
-        || both.needsOptIn()
-        || request.route().isPresent()) {
+  static Quote readSource(TransferRequest asked, Deployment source, ChainDescriptor destination)
+      throws IOException {
+    FamilyTraits there = Families.of(destination).traits();
+    Optional<RoutePair.End> route =
+        asked.route().isEmpty()
+            ? Optional.empty()
+            : RoutePair.towards(source, destination).stream()
+                .filter(end -> end.route().address().equals(asked.route().get()))
+                .findFirst();
+    if (asked.route().isPresent()
+        && route.filter(end -> end.custody().token().equals(asked.token())).isEmpty()) {
+      return Quote.refused(RouteQuote.unknown(asked, route.isPresent()));
+    }
+    Optional<Warning> noCall = checkCall(asked, source, destination.label(), there);
+    if (noCall.isPresent()) {
+      return Quote.refused(noCall.get());
+    }
+    int dropped = route.map(end -> end.custody().decimals() - end.link().decimals()).orElse(0);
+    BigInteger dust = asked.amount().mod(BigInteger.TEN.pow(Math.max(0, dropped)));
+    TransferRequest request =
+        withDefaultRecipient(asked, source, there).withAmount(asked.amount().subtract(dust));
+    Outbound outbound =
+        carrier(source, route)
+            .quoteSending(request, there.capabilities().accountBytes())
+            .orElse(null);
+    if (outbound == null) {
+      return Quote.refused(unknownToken(request, source, destination.label()));
+    }
+    outbound.awaitReads();
+    boolean isDeposit =
+        route.map(end -> !end.link().isLocking()).orElse(isDeposit(request, outbound));
+    Outbound.Cost cost = outbound.cost().get();
+    StreamWarning stream = new StreamWarning(request.stream());
+    List<Warning> warnings =
+        new ArrayList<>(TrustWarnings.of(outbound.trust().get(), Optional.empty(), isDeposit));
+    if (dust.signum() > 0) {
+      RoutePair.End end = route.orElseThrow();
+      var precision =
+          new Inbound.Precision(end.link().decimals(), dropped, end.route().metadata().symbol());
+      warnings.add(dustWarning(destination.label(), precision, request.amount(), dust));
+    }
+    if (outbound.isPaused()) {
+      warnings.add(stream.sourcePaused());
+    }
+    route
+        .filter(end -> end.link().isPaused())
+        .ifPresent(_ -> warnings.add(stream.routePaused(/* isOnSource= */ true)));
+    warnings.addAll(cost.warnings());
+    checkUnreadRecipient(request, outbound, destination).ifPresent(warnings::add);
+    return new Quote(
+        cost.price(),
+        Optional.empty(),
+        cost.balance(),
+        cost.allowance(),
+        Optional.empty(),
+        0,
+        warnings,
+        Optional.of(
+            new Quote.Transfer(
+                request.amount(), dust, Optional.empty(), Optional.empty(), cost.call())),
+        route.isEmpty()
+            ? Optional.empty()
+            : Optional.of(RouteQuote.readSource(route.get(), destination.label())),
+        Optional.empty(),
+        isDeposit);
+  }
+
+  private static Optional<Warning> checkUnreadRecipient(
+      TransferRequest request, Outbound outbound, ChainDescriptor destination) throws IOException {
+    AccountAddress recipient = request.recipient().orElse(null);
+    if (recipient == null) {
+      return request.sender().map(_ -> noRecipient(destination.label()));
+    }
+    if (recipient.bytes().size()
+        != Families.of(destination).traits().capabilities().accountBytes()) {
+      return Optional.of(noRecipient(destination.label()));
+    }
+    if (!request.data().isEmpty()) {
+      return Optional.empty(); // Unless the recipient takes the call, the transfer is refunded.
+    }
+    StreamWarning stream = new StreamWarning(request.stream());
+    if (destination.hasContract(recipient.address())
+        || recipient.address().equals(outbound.origin().address())) {
+      return Optional.of(stream.bridgeContract(recipient.plain()));
+    }
+    return outbound.isRecipientContract().get()
+        ? Optional.of(stream.contract(recipient.plain()))
+        : Optional.empty();
+  }
+
+  private static Warning noRecipient(String destination) {
+    return new Warning(
+        Warning.RECIPIENT_INCOMPLETE,
+        "The request names no account on " + destination + ".",
+        "Name the recipient.",
+        true);
+  }
+
+  private static Optional<Warning> checkCall(
+      TransferRequest request, Deployment source, String destination, FamilyTraits there) {
+    boolean isRouted = request.route().isPresent();
+    if ((!request.isCall() && request.data().isEmpty())
+        || (!isRouted
+            && source.family().traits().capabilities().supportsCalls()
+            && there.capabilities().supportsCalls())) {
       return Optional.empty();
     }
-    Optional<Outbound> outbound = source.tokenBridge().quoteSending(request, both.accountBytes());
-    if (outbound.isEmpty()) {
-      return Optional.of(Quote.refused(unknownToken(request, source, destination.label())));
-    }
-    outbound.get().awaitReads();
-    Outbound.Cost cost = outbound.get().cost().get();
-    List<Warning> trust =
-        TrustWarnings.of(
-            outbound.get().trust().get(), Optional.empty(), isDeposit(request, outbound.get()));
     return Optional.of(
-        Quote.ofMessage(cost.price(), Optional.empty(), trust)
-            .withWarnings(cost.price().isEmpty() ? cost.warnings() : List.of()));
+        new Warning(
+            "call-unsupported",
+            (isRouted
+                    ? "A transfer over a token route"
+                    : "A transfer from " + source.label() + " to " + destination)
+                + " cannot call its recipient.",
+            "Send it without a call.",
+            true));
   }
 
   private Quote quote() throws IOException {
-    if ((request.isCall() || !request.data().isEmpty())
-        && !(route.isEmpty()
-            && source.family().traits().capabilities().supportsCalls()
-            && destination.family().traits().capabilities().supportsCalls())) {
-      return Quote.refused(
-          new Warning(
-              "call-unsupported",
-              (route.isPresent()
-                      ? "A transfer over a token route"
-                      : "A transfer from " + source.label() + " to " + destination.label())
-                  + " cannot call its recipient.",
-              "Send it without a call.",
-              true));
+    Optional<Warning> noCall =
+        checkCall(request, source, destination.label(), destination.family().traits());
+    if (noCall.isPresent()) {
+      return Quote.refused(noCall.get());
     }
     Optional<Outbound> outbound = sending(request.amount());
     Optional<Inbound> inbound = outbound.isEmpty() ? Optional.empty() : arrival(outbound.get());
@@ -236,12 +328,7 @@ public final class TransferQuote {
       warnOfDust(inbound.precision().orElseThrow(), sent, dust);
     }
     if (request.recipient().isEmpty() && request.sender().isPresent()) {
-      warnings.add(
-          new Warning(
-              Warning.RECIPIENT_INCOMPLETE,
-              "The sender's address is no account on " + destination.label() + ".",
-              "Name the recipient.",
-              true));
+      warnings.add(noRecipient(destination.label()));
     }
     Outbound.Cost cost = outbound.cost().get();
     Inbound.Payment payment = inbound.payment();
@@ -280,9 +367,11 @@ public final class TransferQuote {
         delay,
         warnings,
         Optional.of(
-            new Quote.Transfer(sent, dust, inbound.received(), inbound.tokenText(), cost.call())),
+            new Quote.Transfer(
+                sent, dust, Optional.of(inbound.received()), inbound.tokenText(), cost.call())),
         terms,
-        gas);
+        gas,
+        route.map(RoutePair::isDeposit).orElse(isDeposit(request, outbound)));
   }
 
   /**
@@ -313,25 +402,29 @@ public final class TransferQuote {
     // A route's token can have another symbol on each chain.
     String symbol =
         route.isPresent() ? route.get().source().route().metadata().symbol() : precision.symbol();
+    var named = new Inbound.Precision(precision.decimals(), precision.dropped(), symbol);
+    warnings.add(dustWarning(destination.label(), named, sent, dust));
+  }
+
+  private static Warning dustWarning(
+      String destination, Inbound.Precision precision, BigInteger sent, BigInteger dust) {
     TokenMetadata unit =
-        new TokenMetadata("", symbol, OptionalInt.of(precision.decimals() + precision.dropped()));
+        new TokenMetadata(
+            "", precision.symbol(), OptionalInt.of(precision.decimals() + precision.dropped()));
     String text =
-        ("On " + destination.label() + " the token has " + precision.decimals() + " decimals")
+        ("On " + destination + " the token has " + precision.decimals() + " decimals")
             + (", so the amount is rounded down to " + unit.format(sent) + ".");
-    warnings.add(
-        sent.signum() == 0
-            ? new Warning(
-                "amount-too-small",
-                text,
-                "Send at least "
-                    + unit.dropDecimals(precision.dropped()).format(BigInteger.ONE)
-                    + ".",
-                true)
-            : new Warning(
-                "amount-rounded",
-                text,
-                "Your account keeps the remaining " + unit.format(dust) + ".",
-                false));
+    return sent.signum() == 0
+        ? new Warning(
+            Warning.AMOUNT_TOO_SMALL,
+            text,
+            "Send at least " + unit.dropDecimals(precision.dropped()).format(BigInteger.ONE) + ".",
+            true)
+        : new Warning(
+            "amount-rounded",
+            text,
+            "Your account keeps the remaining " + unit.format(dust) + ".",
+            false);
   }
 
   /** Warns of an amount above the rate limit. The bridge delays a payout, but refunds a call. */

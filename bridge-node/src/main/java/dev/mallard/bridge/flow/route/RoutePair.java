@@ -2,11 +2,13 @@ package dev.mallard.bridge.flow.route;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -21,13 +23,15 @@ public record RoutePair(End source, End destination) {
   /** One of the two contracts, with its link to the other. */
   public record End(Deployment chain, RoutePort route, RouteCustody custody, RouteLink link) {
     private static List<End> all(Deployment chain, Deployment other) throws IOException {
+      return other.routes().isEmpty() ? List.of() : all(chain, other.id());
+    }
+
+    private static List<End> all(Deployment chain, RsmId other) throws IOException {
       List<End> ends = new ArrayList<>();
-      for (RoutePort route : other.routes().isEmpty() ? List.<RoutePort>of() : chain.routes()) {
+      for (RoutePort route : chain.routes()) {
         Optional<RouteCustody> custody = route.custody();
         if (custody.isPresent()) {
-          route
-              .link(other.id())
-              .ifPresent(link -> ends.add(new End(chain, route, custody.get(), link)));
+          route.link(other).ifPresent(link -> ends.add(new End(chain, route, custody.get(), link)));
         }
       }
       return ends;
@@ -49,6 +53,20 @@ public record RoutePair(End source, End destination) {
           .forEach(to -> pairs.add(new RoutePair(from, to)));
     }
     return pairs;
+  }
+
+  /**
+   * Returns the source's contracts of the routes to a chain that cannot be read. Its file must list
+   * their peers.
+   */
+  public static List<End> towards(Deployment source, ChainDescriptor destination)
+      throws IOException {
+    List<BridgeAddress> listed = destination.applications().routes();
+    return listed.isEmpty()
+        ? List.of()
+        : End.all(source, destination.id()).stream()
+            .filter(end -> listed.contains(end.link.peer()))
+            .toList();
   }
 
   /** Returns the pair whose contract on the source has the given address. */

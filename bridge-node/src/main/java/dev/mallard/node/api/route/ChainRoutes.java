@@ -1,11 +1,13 @@
 package dev.mallard.node.api.route;
 
+import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.guide.BridgeDirectory;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.family.model.guide.EscrowCover;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.family.model.route.RouteHold;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.chain.EntryFact;
@@ -47,13 +49,6 @@ public final class ChainRoutes {
           "This node is currently unhealthy, and its data may be out of date.",
           "Retry later, or query another node; sent messages are not lost.",
           false);
-
-  private static final Quote.Warning HALTED =
-      new Quote.Warning(
-          Quote.Warning.STREAM_HALTED,
-          "This direction is halted, because the source chain has replaced finalized blocks.",
-          "Do not send: it may never arrive. Ask the bridge's operators.",
-          true);
 
   private final NodeView view;
   private final MessageReader reader;
@@ -199,18 +194,26 @@ public final class ChainRoutes {
     warnings.removeIf(isOverdue);
     overdue.ifPresent(warnings::add);
     NodeStatus status = view.status();
-    boolean isHalted =
+    // A halt of the reverse stream matters only to a deposit, whose tokens could not come back.
+    List<StreamFault> halts =
         status.sources().stream()
-            .anyMatch(source -> source.stream().equals(stream) && source.isReorg());
+            .filter(source -> source.isReorg())
+            .map(source -> source.stream())
+            .filter(
+                own -> own.equals(stream) || (quote.isDeposit() && own.equals(stream.reverse())))
+            .map(ChainRoutes::reorg)
+            .toList();
+    boolean isHalted = !halts.isEmpty();
     Optional<Quote.Warning> noQuorum = noQuorum(stream, status.identity());
     noQuorum.ifPresent(warnings::add);
     if (isHalted) {
-      warnings.add(HALTED);
+      halts.forEach(
+          halt -> warnings.add(new StreamWarning(stream).halted(halt, quote.isDeposit())));
     } else if (!view.unhealthy().isEmpty()) {
       warnings.add(NODE_UNHEALTHY);
     }
     if (!view.serves(stream)) {
-      warnings.add(Quote.Warning.untracked(stream));
+      warnings.add(Quote.Warning.untracked(stream, quote.isDeposit()));
     }
     boolean isHeldUp = isHalted || overdue.isPresent() || noQuorum.isPresent();
     Optional<Quote.Transfer> transfer = quote.transfer();
@@ -230,13 +233,20 @@ public final class ChainRoutes {
                     stream.destination(),
                     token,
                     transfer.flatMap(Quote.Transfer::tokenText),
-                    transfer.map(Quote.Transfer::received))),
+                    transfer.flatMap(Quote.Transfer::received))),
         quote.balance(),
         quote.allowance(),
         quote.balanceThere(),
         quote.route(),
         quote.gas(),
         warnings);
+  }
+
+  private static StreamFault reorg(StreamId halted) {
+    return new StreamFault(
+        halted,
+        "stream " + halted + " is halted, because its source has replaced finalized blocks",
+        /* isReorg= */ true);
   }
 
   /**

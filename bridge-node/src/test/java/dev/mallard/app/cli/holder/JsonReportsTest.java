@@ -126,7 +126,7 @@ final class JsonReportsTest {
     assertJson(
         """
         {'chain': 1, 'fee': '10',
-         'warnings': [{'code': 'c', 'text': 't', 'remedy': 'r', 'isFatal': true}],
+         'warnings': [{'code': 'c', 'text': 't', 'remedy': 'r', 'isFatal': true, 'isAcceptable': false}],
          'calls': [], 'transfers': []}
         """,
         new TransferReport.Report(

@@ -381,7 +381,7 @@ final class TransferRulesTest {
     return new Quote.Transfer(
         BigInteger.valueOf(sent),
         BigInteger.valueOf(dust),
-        BigInteger.valueOf(received),
+        Optional.of(BigInteger.valueOf(received)),
         Optional.of("77"),
         Optional.empty());
   }

@@ -2,7 +2,6 @@ package dev.mallard.bridge.evm.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -148,7 +147,8 @@ final class BusyNodeTest {
   void aBusyRpcIsNotTreatedAsARefusedPayout() throws IOException {
     assertFalse(isRefused(quote()));
     failing = "\"from\":\"" + INBOX.toHex();
-    assertThrows(IOException.class, this::quote);
+    assertFalse(isRefused(quote()));
+    assertTrue(quote().has(Quote.Warning.DESTINATION_UNCHECKED));
     failure = error(3, "execution reverted");
     assertTrue(isRefused(quote()));
   }

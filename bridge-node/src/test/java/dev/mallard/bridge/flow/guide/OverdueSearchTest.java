@@ -56,10 +56,10 @@ final class OverdueSearchTest {
 
   @Test
   void aSlowSearchIsNeitherAwaitedNorRepeated() throws Exception {
-    OverdueSearch.Run first = search.start();
+    var first = search.searches().start();
     nanos.addAndGet(OverdueSearch.WAIT.plus(OverdueSearch.TTL).toNanos());
-    assertEquals(Optional.empty(), search.await(first));
-    assertSame(first, search.start());
+    assertEquals(Optional.empty(), search.await(first, OverdueSearch.WAIT));
+    assertSame(first, search.searches().start());
 
     age.complete(Duration.ofMinutes(47));
     assertTrue(result().isPresent());
@@ -68,10 +68,10 @@ final class OverdueSearchTest {
   @Test
   void aFailureGivesNoWarningAndIsCachedToo() {
     age.completeExceptionally(new IOException("unreachable"));
-    OverdueSearch.Run first = search.start();
+    var first = search.searches().start();
 
-    assertEquals(Optional.empty(), search.await(first));
-    assertSame(first, search.start());
+    assertEquals(Optional.empty(), search.await(first, OverdueSearch.WAIT));
+    assertSame(first, search.searches().start());
   }
 
   @Test
@@ -81,9 +81,9 @@ final class OverdueSearchTest {
 
     isDown = true;
     nanos.addAndGet(Duration.ofMinutes(9).toNanos());
-    assertEquals(Optional.of(found), search.await(search.start()));
+    assertEquals(Optional.of(found), search.await(search.searches().start(), OverdueSearch.WAIT));
     nanos.addAndGet(Duration.ofMinutes(1).toNanos());
-    assertEquals(Optional.empty(), search.await(search.start()));
+    assertEquals(Optional.empty(), search.await(search.searches().start(), OverdueSearch.WAIT));
   }
 
   @Test
@@ -97,9 +97,9 @@ final class OverdueSearchTest {
   }
 
   private Optional<Quote.Warning> result() throws Exception {
-    OverdueSearch.Run run = search.start();
+    var run = search.searches().start();
     run.task().get();
-    return search.await(run);
+    return search.await(run, OverdueSearch.WAIT);
   }
 
   /** A chain that has sent one message. */

@@ -146,7 +146,7 @@ public final class ChainsRound {
     String key = "--key=" + network.folder().userKey();
     time(launcher.command("status", folder, node), Figure.STATUS_CPU, Figure.STATUS_ELAPSED);
     time(
-        launcher.command("transfer", "--dry-run", folder, node, key),
+        launcher.command("transfer", "--amount=0.001", "--dry-run", folder, node, key),
         Figure.TRANSFER_CPU,
         Figure.TRANSFER_ELAPSED);
   }

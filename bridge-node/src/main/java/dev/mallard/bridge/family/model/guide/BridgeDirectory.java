@@ -3,9 +3,11 @@ package dev.mallard.bridge.family.model.guide;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The contracts and tokens of a bridge. The components of the nested records are JSON fields of
@@ -29,6 +31,34 @@ public record BridgeDirectory(
     abis = Map.copyOf(abis);
     routes = List.copyOf(routes);
     gasPools = List.copyOf(gasPools);
+  }
+
+  /**
+   * Returns a copy that keeps what an earlier directory listed, if this one is incomplete. Clients
+   * can return only a listed token, and must be able to while its origin chain is unreachable.
+   */
+  public BridgeDirectory completedBy(BridgeDirectory earlier) {
+    if (isComplete) {
+      return this;
+    }
+    Map<ChainAddress, Token> known = new LinkedHashMap<>();
+    for (Token token : Stream.concat(earlier.tokens.stream(), tokens.stream()).toList()) {
+      known.merge(token.home(), token, (old, now) -> now.at().size() > old.at().size() ? now : old);
+    }
+    return new BridgeDirectory(
+        chains,
+        List.copyOf(known.values()),
+        /* isComplete= */ false,
+        abis,
+        links(routes) < links(earlier.routes) ? earlier.routes : routes,
+        gasPools);
+  }
+
+  private static int links(List<Route> routes) {
+    return routes.stream()
+        .flatMap(route -> route.at().stream())
+        .mapToInt(end -> end.destinations().size())
+        .sum();
   }
 
   /** Creates a directory without routes or gas pools. */

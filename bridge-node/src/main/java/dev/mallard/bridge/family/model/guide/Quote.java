@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
  * @param transfer what to send; empty for a message, and for a token that cannot cross
  * @param route present for a transfer over a token route
  * @param gas present if the recipient lacks gas, and a listed gas pool can sell it
+ * @param isDeposit whether the tokens leave their origin chain, or for a route, go to another chain
+ *     than the one that locks them
  */
 public record Quote(
     Optional<Price> price,
@@ -42,7 +45,12 @@ public record Quote(
     List<Warning> warnings,
     Optional<Transfer> transfer,
     Optional<Route> route,
-    Optional<GasOffer> gas) {
+    Optional<GasOffer> gas,
+    boolean isDeposit) {
+  /** The refusals of a request from which no transaction can be built. */
+  private static final Set<String> INCOMPLETE =
+      Set.of(Warning.RECIPIENT_INCOMPLETE, Warning.SENDER_INCOMPLETE, Warning.AMOUNT_TOO_SMALL);
+
   public Quote {
     warnings = List.copyOf(warnings);
   }
@@ -67,7 +75,8 @@ public record Quote(
         warnings,
         transfer,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        /* isDeposit= */ false);
   }
 
   /** Returns the quote of a message, which moves no token. */
@@ -96,7 +105,8 @@ public record Quote(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        Optional.of(offer));
+        Optional.of(offer),
+        /* isDeposit= */ false);
   }
 
   /** Returns a quote without a price. */
@@ -111,7 +121,36 @@ public record Quote(
 
   private Quote with(List<Warning> all) {
     return new Quote(
-        price, arrives, balance, allowance, balanceThere, limitSeconds, all, transfer, route, gas);
+        price,
+        arrives,
+        balance,
+        allowance,
+        balanceThere,
+        limitSeconds,
+        all,
+        transfer,
+        route,
+        gas,
+        isDeposit);
+  }
+
+  /** Returns whether a warning has the code. */
+  public boolean has(String code) {
+    return warnings.stream().anyMatch(warning -> warning.code().equals(code));
+  }
+
+  /** Returns a copy whose refusals a holder can accept, if there is a transaction to send. */
+  public Quote withOverrides() {
+    if (price.isEmpty() && gas.isEmpty()) {
+      return this;
+    }
+    return with(
+        warnings.stream()
+            .map(one ->
+                one.isFatal() && !INCOMPLETE.contains(one.code())
+                    ? Warning.risk(one.code(), one.text(), one.remedy())
+                    : one)
+            .toList());
   }
 
   /** Returns a copy with further warnings. A pause comes first, and only once. */
@@ -143,13 +182,13 @@ public record Quote(
    *
    * @param amount the requested amount without the dust, in the source's unit
    * @param dust the remainder that the destination cannot represent, which must not be sent
-   * @param received the amount in the destination's unit
+   * @param received the amount in the destination's unit; empty if that chain cannot be read
    * @param tokenText the arriving token in its chain's notation, if that is not hex
    */
   public record Transfer(
       BigInteger amount,
       BigInteger dust,
-      BigInteger received,
+      Optional<BigInteger> received,
       Optional<String> tokenText,
       Optional<Call> call) {}
 
@@ -189,9 +228,29 @@ public record Quote(
    * A problem that the sender should know about before sending.
    *
    * @param code a machine-readable identifier of the problem
-   * @param isFatal whether the message or transfer would fail
+   * @param isFatal whether it refuses the message or transfer
+   * @param isAcceptable whether the sender can override that refusal by naming its code
    */
-  public record Warning(String code, String text, String remedy, boolean isFatal) {
+  public record Warning(
+      String code, String text, String remedy, boolean isFatal, boolean isAcceptable) {
+    /** The warning code for an escrow that has less than it owes, or than a transfer needs. */
+    public static final String ESCROW_SHORT = "escrow-short";
+
+    /** The warning code for a destination that could not be read. */
+    public static final String DESTINATION_UNCHECKED = "destination-unchecked";
+
+    /** The warning code for a stream whose two ends could not be compared. */
+    public static final String STREAM_UNCHECKED = "stream-unchecked";
+
+    /** The warning code for a recipient that cannot be paid, or could never move the tokens. */
+    public static final String NOT_ALLOWED = "recipient-not-allowed";
+
+    /** The warning code for a sender whose full address is missing. */
+    public static final String SENDER_INCOMPLETE = "sender-incomplete";
+
+    /** The warning code for an amount that is rounded down to nothing. */
+    public static final String AMOUNT_TOO_SMALL = "amount-too-small";
+
     /** The warning code for a stream with an overdue message. */
     public static final String OVERDUE = "overdue";
 
@@ -225,11 +284,21 @@ public record Quote(
     /** The warning code for a recipient whose full address is missing. */
     public static final String RECIPIENT_INCOMPLETE = "recipient-incomplete";
 
+    /** Creates a warning that is only shown, or a refusal that cannot be overridden. */
+    public Warning(String code, String text, String remedy, boolean isFatal) {
+      this(code, text, remedy, isFatal, /* isAcceptable= */ false);
+    }
+
+    /** Returns a refusal that the sender can accept. */
+    public static Warning risk(String code, String text, String remedy) {
+      return new Warning(code, text, remedy, /* isFatal= */ true, /* isAcceptable= */ true);
+    }
+
     /**
      * Returns a warning that this node will not see the message, because it does not serve the
-     * stream.
+     * stream. It refuses a deposit, because the node would not know of a halt.
      */
-    public static Warning untracked(StreamId stream) {
+    public static Warning untracked(StreamId stream, boolean isDeposit) {
       String source = chainLabel(stream.source());
       String destination = chainLabel(stream.destination());
       return new Warning(
@@ -240,7 +309,8 @@ public record Quote(
               + destination
               + ", or tell whether that route is halted.",
           "Use a node of " + source + " or " + destination + ".",
-          false);
+          /* isFatal= */ isDeposit,
+          /* isAcceptable= */ isDeposit);
     }
 
     /** Returns a warning that this node reaches too few validators of a chain. */

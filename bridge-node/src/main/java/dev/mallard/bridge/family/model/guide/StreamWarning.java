@@ -2,9 +2,11 @@ package dev.mallard.bridge.family.model.guide;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
 import java.time.Instant;
+import java.util.Locale;
 
 /** Words the warnings about a stream that the quotes of all families share. */
 public record StreamWarning(StreamId stream) {
@@ -72,12 +74,70 @@ public record StreamWarning(StreamId stream) {
   /** Warns that the destination's TokenBridge no longer has the tokens that it owes. */
   public Warning escrowCannotPay() {
     return new Warning(
-        "escrow-short",
+        Warning.ESCROW_SHORT,
         "The escrow on "
             + chainLabel(stream.destination())
             + " has a shortfall, and cannot pay this.",
         "Send less, or ask the token's issuer; `mallard audit` shows the shortfall.",
         true);
+  }
+
+  /** Refuses to pay one of the bridge's own contracts on the destination. */
+  public Warning bridgeContract(String recipient) {
+    return new Warning(
+        Warning.NOT_ALLOWED,
+        (recipient + " is a contract of the bridge on " + chainLabel(stream.destination()))
+            + ", where tokens would be lost.",
+        "Choose another recipient.",
+        true);
+  }
+
+  /** Refuses to pay a contract without calling it. */
+  public Warning contract(String recipient) {
+    return Warning.risk(
+        "recipient-is-a-contract",
+        recipient + " is a contract, and is not notified when tokens arrive.",
+        "Unless it can transfer them on " + chainLabel(stream.destination()) + ", they are lost.");
+  }
+
+  /** Refuses to pay an address that may have no owner on the destination. */
+  public Warning onlyOnSource(String recipient) {
+    return Warning.risk(
+        "recipient-only-on-source",
+        (recipient + " is a contract on " + chainLabel(stream.source()))
+            + (", but not on " + chainLabel(stream.destination()))
+            + ": tokens sent to it there may be lost.",
+        "Choose an account that you control on " + chainLabel(stream.destination()) + ".");
+  }
+
+  /** Reports that the two ends of this stream, or of its reverse, disagree. */
+  public Warning diverged(StreamFault fault, boolean refuses) {
+    String remedy = effect(fault) + "`mallard audit` shows the details.";
+    return new Warning("stream-diverged", sentence(fault.text()), remedy, refuses, refuses);
+  }
+
+  /**
+   * Reports that a node has halted this stream, or its reverse. A halt for another cause than a
+   * reorg may be that node's alone, and at most delays a transfer.
+   */
+  public Warning halted(StreamFault halt, boolean isDeposit) {
+    boolean refuses = halt.isReorg() && (isDeposit || halt.stream().equals(stream));
+    String remedy =
+        halt.isReorg()
+            ? effect(halt) + "Ask the bridge's operators, or other nodes."
+            : "The stream waits only if other nodes have halted it too.";
+    return new Warning(Warning.STREAM_HALTED, sentence(halt.text()), remedy, refuses, refuses);
+  }
+
+  private String effect(StreamFault fault) {
+    return fault.stream().equals(stream)
+        ? "The tokens may never arrive. "
+        : "Tokens and refunds may never come back. ";
+  }
+
+  /** Turns a clause into a sentence. */
+  public static String sentence(String clause) {
+    return clause.substring(0, 1).toUpperCase(Locale.ROOT) + clause.substring(1) + ".";
   }
 
   private static Warning expired(StreamId stopped, Instant end, String consequence) {

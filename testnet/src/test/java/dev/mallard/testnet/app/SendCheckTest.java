@@ -1,0 +1,297 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.guide.Quote;
+import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.flow.guide.ChainGuide;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.localnet.process.FreePorts;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests that {@code mallard transfer} and a node's quote refuse the same transfers. */
+@Tag("system")
+final class SendCheckTest extends HolderTestBase {
+  private static final RsmId A = new RsmId(71);
+  private static final RsmId B = new RsmId(72);
+  private static final String SAFE = "0x" + "5a".repeat(20);
+  private static final String DEAD = "0x000000000000000000000000000000000000dead";
+
+  @Test
+  void aRecipientThatCouldNotMoveTheTokensIsRefused() throws Exception {
+    chains.a.rpc.order("anvil_setCode", SAFE, "0x00");
+    assertRefused(deposit(SAFE), "recipient-only-on-source");
+    v2.run("transfer --amount 1 --gas 50000 --recipient " + SAFE).expect(1);
+    v2.run("transfer --amount 1 --accept recipient-is-a-contract --recipient " + SAFE).expect(1);
+
+    ChainFile there = ChainFile.read(v2.b.file());
+    for (BridgeAddress own :
+        List.of(there.registry(), there.inbox(), there.outbox(), there.bridge(), wrapped())) {
+      assertRefused(deposit(own.toHex()), "recipient-not-allowed");
+    }
+    v2.run(
+            "transfer --amount 1 --accept recipient-not-allowed --recipient "
+                + there.registry().toHex())
+        .expect(1);
+
+    chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
+    assertRefused(deposit(SAFE), "recipient-is-a-contract");
+    assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
+    v2.transfer("--amount 1 --accept recipient-is-a-contract --recipient " + SAFE);
+  }
+
+  @Test
+  void anEscrowThatLacksTokensTakesNoDepositButPaysReturns() throws Exception {
+    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    leaveInBridge(tokens(9));
+
+    assertRefused(deposit(address(HOLDER)), "escrow-short");
+    assertEquals(List.of(), refusals(exit(1), files()));
+    v2.transfer("--from 72 --amount 1 --token " + wrapped().toHex());
+    v2.transfer("--amount 1 --accept escrow-short");
+  }
+
+  @Test
+  void aDelayedPayoutCountsAsOwed() throws Exception {
+    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    chains.a.asAdmin(
+        v2.a.bridge(), v2.a.bridge().setLimit(NATIVE, chains.b.id, tokens(1), BigInteger.ONE));
+    v2.deliver(v2.transfer("--from 72 --amount 10 --token " + wrapped().toHex()));
+    assertEquals(BigInteger.ZERO, v2.a.bridge().escrowed(NATIVE, chains.b.id).send());
+    assertEquals(List.of(), refusals(deposit(address(HOLDER)), files()));
+
+    leaveInBridge(tokens(9));
+    assertRefused(deposit(address(HOLDER)), "escrow-short");
+  }
+
+  @Test
+  void unbackedWrappedTokensCloseDepositsUntilADonorCoversThem() throws Exception {
+    mintUnbacked(tokens(3));
+    assertRefused(deposit(address(HOLDER)), "escrow-short");
+
+    v2.deliver(v2.transfer("--amount 3 --accept escrow-short --recipient " + DEAD)).expect(0);
+    assertEquals(List.of(), refusals(deposit(address(HOLDER)), files()));
+  }
+
+  @Test
+  void aStreamWhoseEndsDifferRefusesOnlyDeposits() throws Exception {
+    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    String fork = chains.a.rpc.ask("evm_snapshot");
+    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    chains.a.rpc.order("evm_revert", fork);
+    chains.a.rpc.order("anvil_setNonce", address(HOLDER), "0x10");
+    v2.transfer("--amount 2 --accept stream-diverged --accept escrow-short");
+
+    assertRefused(deposit(address(HOLDER)), "stream-diverged");
+    assertEquals(List.of(), refusals(exit(1), files()));
+    v2.transfer("--from 72 --amount 1 --token " + wrapped().toHex());
+  }
+
+  @Test
+  void anUnreachableDestinationRefusesOnlyDeposits() throws Exception {
+    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    List<Path> withoutB = List.of(v2.a.file(), offline(v2.b));
+    assertRefused(deposit(address(HOLDER)), withoutB, "destination-unchecked");
+    chains.run("transfer --amount 1 --accept destination-unchecked", options(withoutB)).expect(1);
+
+    List<Path> withoutA = List.of(offline(v2.a), v2.b.file());
+    assertEquals(List.of(), refusals(exit(1), withoutA));
+    chains.run("transfer --from 72 --amount 1 --token W", options(withoutA)).expect(0);
+    assertEquals(tokens(9), wrappedBalance(v2));
+
+    String registry = ChainFile.read(v2.a.file()).registry().toHex();
+    assertRefused(exit(1).withRecipient(account(registry)), withoutA, "recipient-not-allowed");
+    chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
+    assertRefused(exit(1).withRecipient(account(SAFE)), withoutA, "recipient-is-a-contract");
+  }
+
+  @Test
+  void aStreamThatCannotBeComparedRefusesOnlyDeposits() throws Exception {
+    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.transfer("--amount 1");
+    try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
+      proxy.setRules(List.of(DialectRules.lacks("eth_getLogs")));
+      List<Path> files = List.of(withRpc(v2.a, proxy.url()), v2.b.file());
+
+      assertRefused(deposit(address(HOLDER)), files, "stream-unchecked");
+      assertEquals(List.of(), refusals(exit(1), files));
+    }
+  }
+
+  @Test
+  void aDestinationWithoutNewBlocksRefusesADepositUnlessItMayIdle() throws Exception {
+    try (DialectProxy proxy = new DialectProxy(chains.b.anvil.rpcUrl())) {
+      String old =
+          "0x" + Long.toHexString(Instant.now().minus(Duration.ofDays(1)).getEpochSecond());
+      proxy.setRules(
+          List.of(call -> {
+            var response = call.forward();
+            if (call.is("eth_getBlockByNumber") && response.getJsonObject("result") != null) {
+              response.getJsonObject("result").put("timestamp", old);
+            }
+            return response;
+          }));
+      Path stalled = withRpc(v2.b, proxy.url());
+      assertRefused(deposit(address(HOLDER)), List.of(v2.a.file(), stalled), "destination-stalled");
+
+      Files.writeString(stalled, "empty-blocks = false\n" + Files.readString(stalled));
+      assertEquals(List.of(), refusals(deposit(address(HOLDER)), List.of(v2.a.file(), stalled)));
+    }
+  }
+
+  @Test
+  void everyRefusalOfAReturnCanBeAccepted() throws Exception {
+    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    leaveInBridge(BigInteger.ZERO);
+
+    assertRefused(exit(1), "escrow-short");
+    v2.transfer("--from 72 --amount 1 --accept escrow-short --token " + wrapped().toHex());
+    assertEquals(tokens(9), wrappedBalance(v2));
+  }
+
+  @Test
+  void aNodeKeepsListingATokenWhoseOriginIsUnreachable() throws Exception {
+    ChainFile origin = ChainFile.read(v2.a.file());
+    try (DialectProxy proxy = new DialectProxy(origin.rpc());
+        ChainGuide guide =
+            ChainGuide.open(
+                List.of(origin.withRpc(URI.create(proxy.url())), ChainFile.read(v2.b.file())))) {
+      var listed = guide.deployment().tokens();
+      assertTrue(listed.stream().anyMatch(token -> token.at().size() == 2));
+      proxy.setRules(List.of(DialectRules.lacks("eth_call")));
+      assertEquals(listed, guide.deployment().tokens());
+    }
+  }
+
+  @Test
+  void theAmountHasNoDefault() {
+    v2.run("transfer").expect(2, "--amount");
+  }
+
+  private void assertRefused(TransferRequest request, String code) throws IOException {
+    assertRefused(request, files(), code);
+  }
+
+  /** Asserts that the quote and the command refuse for this one reason. */
+  private void assertRefused(TransferRequest request, List<Path> files, String code)
+      throws IOException {
+    assertEquals(List.of(code), refusals(request, files));
+    HolderChains.Chain source = request.from().equals(A) ? chains.a : chains.b;
+    BigInteger nonce = source.nonce(HOLDER);
+    String line =
+        ("transfer --json --amount 1 --from "
+                + request.from()
+                + " --token "
+                + (request.isNativeToken() ? "native" : request.token().toHex()))
+            + (" --recipient " + request.recipient().orElseThrow().plain());
+    String text = chains.run(line, options(files)).expect(1).text();
+    JsonNode report = JsonMapper.shared().readTree(text.substring(text.indexOf("{\n")));
+    assertEquals(
+        List.of(code),
+        report
+            .path("warnings")
+            .valueStream()
+            .filter(warning -> warning.path("isFatal").asBoolean())
+            .map(warning -> warning.path("code").asString())
+            .toList());
+    assertEquals(nonce, source.nonce(HOLDER));
+  }
+
+  private static List<String> refusals(TransferRequest request, List<Path> files)
+      throws IOException {
+    try (ChainGuide guide =
+        ChainGuide.open(
+            List.of(ChainFile.read(files.getFirst()), ChainFile.read(files.getLast())))) {
+      Quote quote = guide.quote(request);
+      assertTrue(quote.price().isPresent());
+      return quote.warnings().stream()
+          .filter(Quote.Warning::isFatal)
+          .map(Quote.Warning::code)
+          .toList();
+    }
+  }
+
+  private static TransferRequest deposit(String recipient) {
+    return TransferRequest.of(A, B, BridgeAddress.ZERO, tokens(1))
+        .withSender(account(address(HOLDER)))
+        .withRecipient(account(recipient));
+  }
+
+  private TransferRequest exit(long amount) throws Exception {
+    AccountAddress holder = account(address(HOLDER));
+    return TransferRequest.of(B, A, wrapped(), tokens(amount))
+        .withSender(holder)
+        .withRecipient(holder);
+  }
+
+  private static AccountAddress account(String address) {
+    return AccountAddress.of(BridgeAddress.fromHex(address));
+  }
+
+  private BridgeAddress wrapped() throws Exception {
+    return BridgeAddress.fromHex(v2.b.wrapped(v2.a, NATIVE));
+  }
+
+  private void leaveInBridge(BigInteger wei) throws IOException {
+    chains.a.rpc.order(
+        "anvil_setBalance", v2.a.bridge().getContractAddress(), "0x" + wei.toString(16));
+  }
+
+  /** Leaves the state of a forged deposit whose stream has been repaired. */
+  private void mintUnbacked(BigInteger amount) throws Exception {
+    String bridge = v2.b.bridge().getContractAddress();
+    chains.b.rpc.order("anvil_impersonateAccount", bridge);
+    chains.b.rpc.order("anvil_setBalance", bridge, "0x" + tokens(1).toString(16));
+    String mint =
+        chains
+            .b
+            .client
+            .load(BridgedToken::load, wrapped().toHex())
+            .mint(address(HOLDER), amount)
+            .encodeFunctionCall();
+    chains.b.client.awaitReceipt(
+        chains.b.rpc.ask(
+            "eth_sendTransaction",
+            JsonObject.of("from", bridge, "to", wrapped().toHex(), "data", mint)));
+    assertEquals(amount, wrappedBalance(v2));
+  }
+
+  private List<Path> files() {
+    return List.of(v2.a.file(), v2.b.file());
+  }
+
+  private static List<String> options(List<Path> files) {
+    return files.stream().map(file -> "--chain=" + file).toList();
+  }
+
+  private Path offline(HolderBridge.Side side) throws IOException {
+    return withRpc(side, "http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+  }
+
+  private Path withRpc(HolderBridge.Side side, String url) throws IOException {
+    return Files.writeString(
+        chains.folder.resolve("other-rpc-" + side.chain().id + ".toml"),
+        ChainFile.read(side.file()).withRpc(URI.create(url)).toToml());
+  }
+}
