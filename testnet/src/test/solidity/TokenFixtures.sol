@@ -83,3 +83,25 @@ contract SmartAccount {
         }
     }
 }
+
+/// @notice Like stETH: a balance is a share of a total, which changes without any transfer.
+contract Staked {
+    string public name = "Staked Ether";
+    string public symbol = "stETH";
+    uint8 public decimals = 18;
+    uint256 public totalSupply;
+    uint256 private totalShares = 1;
+    mapping(address holder => uint256) public sharesOf;
+
+    constructor() {
+        sharesOf[msg.sender] = 1;
+    }
+
+    function rebase(uint256 total) external {
+        totalSupply = total;
+    }
+
+    function balanceOf(address holder) external view returns (uint256) {
+        return sharesOf[holder] * totalSupply / totalShares;
+    }
+}

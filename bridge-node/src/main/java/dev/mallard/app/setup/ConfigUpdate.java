@@ -45,7 +45,7 @@ public final class ConfigUpdate {
   private final List<String> changes = new ArrayList<>();
   private String text;
 
-  /** Reads the file, and fails unless it names all deployments that the generated text names. */
+  /** Reads the file, and fails unless its own chain is that of the generated text. */
   public ConfigUpdate(Path file, String generated) throws IOException {
     this.file = file;
     this.original = TextFile.read(file);
@@ -53,6 +53,11 @@ public final class ConfigUpdate {
     this.wanted = parse(generated);
     TomlTable present = parse(text);
     requireSameDeployment("chain", table(present, "chain"), table(wanted, "chain"));
+  }
+
+  /** Fails unless the file names all remote deployments that the generated text names. */
+  public void requireRemotes() throws IOException {
+    TomlTable present = parse(text);
     for (TomlTable remote : remotes(wanted)) {
       requireSameDeployment("remote", remote(present, remote.getLong("id", () -> 0)), remote);
     }

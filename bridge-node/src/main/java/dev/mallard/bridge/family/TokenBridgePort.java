@@ -47,6 +47,11 @@ public interface TokenBridgePort extends TokenCarrier {
   /** Examines an address, whether or not it is registered. The native token needs no request. */
   TokenInspection inspect(BridgeAddress token) throws IOException;
 
+  /** Returns why an escrow cannot hold a token that {@link #inspect} accepts. */
+  default Optional<String> escrowObjection(BridgeAddress token) throws IOException {
+    return Optional.empty();
+  }
+
   /** Returns the issuer's powers over a token's escrow, as far as the chain shows them. */
   default List<String> issuerWarnings(BridgeAddress token) throws IOException {
     return List.of();

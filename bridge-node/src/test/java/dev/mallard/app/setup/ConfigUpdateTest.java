@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,20 @@ final class ConfigUpdateTest {
     ConfigUpdate update = update("[chain]\nid = 1\n");
     update.adopt("--rpc", "chain", "rpc-urls");
     assertEquals("[chain]\nrpc-urls = [\"http://secret\"]\nid = 1\n", update.text());
+  }
+
+  @Test
+  void severalUrlsReplaceOneAndOnlyRaiseTheQuorum() throws IOException {
+    String generated = "[chain]\nrpc-urls = [\"a\", \"b\", \"c\"]\nrpc-quorum = 2\n";
+    for (int before : List.of(1, 3)) {
+      Path file =
+          Files.writeString(
+              folder.resolve("node.toml"), "[chain]\nrpc-urls = [\"a\"]\nrpc-quorum = " + before);
+      ConfigUpdate update = new ConfigUpdate(file, generated);
+      update.adopt("--rpc", "chain", "rpc-urls");
+      update.raise("--rpc", "chain", "rpc-quorum");
+      assertEquals(generated.replace("2", String.valueOf(Math.max(2, before))), update.text());
+    }
   }
 
   @Test

@@ -167,6 +167,20 @@ final class AlgorandSetupCommandsTest {
   }
 
   @Test
+  void initRefusesOtherRpcsThanThoseOfAnExistingFile() throws IOException {
+    String chains = "--chain=@evm --remote=@a";
+    String rpcs = " --rpc=http://127.0.0.1:2 --rpc=http://127.0.0.1:3 --rpc=http://127.0.0.1:4";
+    TestCli.run(init(chains + rpcs + " --rpc-quorum=1"));
+    String written = Files.readString(folder.resolve("node.toml"));
+
+    TestCli.run(init(chains));
+    TestCli.run(init(chains + rpcs + " --rpc-quorum=1"));
+    TestCli.runFailing(init(chains + rpcs));
+    TestCli.runFailing(init(chains + " --rpc=http://127.0.0.1:5"));
+    assertEquals(written, Files.readString(folder.resolve("node.toml")));
+  }
+
+  @Test
   void onlyTheFirstRpcGetsTheToken() throws IOException {
     TestCli.run(
         init(

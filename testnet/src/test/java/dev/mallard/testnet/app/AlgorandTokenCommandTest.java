@@ -206,7 +206,9 @@ final class AlgorandTokenCommandTest {
   @Test
   @Order(Order.DEFAULT + 1)
   void aCouncilVerifiesAndWrapsAnAsset() throws Exception {
-    TestCli.run(bridge.connect("--hand-over"));
+    TestCli.run(
+        ("connect " + bridge.evm.path + " " + bridge.algorand.path + " --hand-over" + admin)
+            .split(" ", -1));
     long asset = newAsset("TIN");
     String validator = " --yes --key " + bridge.folder.resolve("evm/bridge-key.json");
     String propose =

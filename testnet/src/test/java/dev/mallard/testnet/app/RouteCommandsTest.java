@@ -143,7 +143,8 @@ final class RouteCommandsTest {
   }
 
   @Test
-  void refusesARouteThatCouldNotWork() throws Exception {
+  void refusesARouteThatCouldNotWork(@TempDir Path folder) throws Exception {
+    String rebasing = TokenFixtures.deploy(folder, chains.a.client, "Staked");
     List<BigInteger> nonces = nonces();
     asIssuer("route deploy --new 71 --new 72 --name N --symbol N --limit 1")
         .expect(1, "only new tokens");
@@ -167,6 +168,8 @@ final class RouteCommandsTest {
     asIssuer("route deploy --lock native --new 72 --limit 1").expect(2, "CHAIN=TOKEN");
     asIssuer("route deploy --lock 71=" + address(OTHER) + " --new 72 --limit 1")
         .expect(1, "not a contract");
+    asIssuer("route deploy --new 72 --limit 1 --lock 71=" + rebasing)
+        .expect(1, "sharesOf(address)");
     assertEquals(nonces, nonces());
     assertEquals(original, files());
   }
@@ -309,7 +312,8 @@ final class RouteCommandsTest {
   @Test
   void aGuardianPausesAndCancelsAndOnlyTheIssuerResumes() throws Exception {
     asIssuer(NATIVE_ROUTE + " --limit 0 --verifier " + address(OTHER))
-        .expect(0, "Every chain of the route has a verifier", "release-budget", "mallard watch --rpc");
+        .expect(
+            0, "Every chain of the route has a verifier", "release-budget", "mallard watch --rpc");
     String first = bridge.sendByRoute(tokens(1));
     bridge.sendByRoute(tokens(2));
     bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);

@@ -243,6 +243,20 @@ final class TokenCommandTest {
   }
 
   @Test
+  void aRebasingTokenIsRefused() throws Exception {
+    String staked = TokenFixtures.deploy(folder, a.client, "Staked");
+    for (SetupChain turn : List.of(a, b)) {
+      assertRefused(1, "token add --limit 1 " + staked, turn.key, "sharesOf(address)");
+    }
+    String onB = TokenFixtures.deploy(folder, b.client, "Staked");
+    String file = Files.readString(b.path);
+    Files.writeString(b.path, file.replace("tokens = []", "tokens = [\"" + onB + "\"]"));
+    String output = TestCli.output(connectCommand(b));
+    Files.writeString(b.path, file);
+    assertFalse(b.bridge().isHome(onB).send(), output);
+  }
+
+  @Test
   void aWrappedTokenWithWrongDecimalsIsReportedAndGetsNoDeposits() throws Exception {
     b.send(
         b.bridge(),

@@ -111,7 +111,7 @@ final class MultisignatureTest extends OneChain {
             + " --from 71 --limit 100 --dry-run"
             + FILES
             + ExportLoop.options(safe.address),
-        "allows deposits before chain 4160 has set its rate limit");
+        "permanently allow deposits");
     for (String line :
         List.of("token add " + token + " --from 71 --limit 100", "pause", "resume --accept no-evidence")) {
 

@@ -8,7 +8,6 @@ import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.flow.connect.Comparison;
 import dev.mallard.bridge.flow.register.BridgedAsset;
@@ -133,7 +132,13 @@ final class TokenAddCommand extends BaseCommand {
       Comparison.requireNoError(
           Comparison.compareBindings(origin.deployment(), destination.deployment()));
     }
-    return register(TokenSetup.planAddition(origin, address, destinations, given), destinations);
+    TokenSetup.Addition addition = TokenSetup.planAddition(origin, address, destinations, given);
+    for (ChainDescriptor file : files) {
+      if (!named.isEmpty() && !named.contains(file) && addition.opensDepositsTo(file.id())) {
+        addition.requireSameDecimals(openChains().open(file));
+      }
+    }
+    return register(addition, destinations);
   }
 
   private int register(TokenSetup.Addition addition, List<Planner> destinations)
@@ -148,19 +153,9 @@ final class TokenAddCommand extends BaseCommand {
         throw usageError(String.valueOf(unchosen.getMessage()));
       }
     }
-    List<String> warnings = new ArrayList<>(asset.token().warnings());
-    for (Planner destination : destinations) {
-      Change deposits = asset.allowDeposits(destination.id());
-      for (Change arrivals : limits.changesOn(destination.id())) {
-        if (!arrivals.hasRole() && deposits.hasRole() && !deposits.call().isDone()) {
-          warnings.add(
-              "this allows deposits before "
-                  + destination.deployment().label()
-                  + " has set its rate limit: prefer that its administrator finishes this command first");
-        }
-      }
-    }
-    return changes.execute(addition.changes(), limits, warnings, "The token is registered.");
+
+    return changes.execute(
+        addition.changes(), limits, asset.token().warnings(), "The token is registered.");
   }
 
   private Planner origin(List<Planner> candidates, BridgeAddress address) throws IOException {

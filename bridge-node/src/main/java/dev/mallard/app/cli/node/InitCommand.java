@@ -34,6 +34,9 @@ public final class InitCommand extends BaseCommand {
     Family family = Families.of(files.local());
     FamilyTexts texts = family.traits().texts();
     NodeFolder node = files.folder();
+    if (Files.exists(node.config())) {
+      options.requireSameConnection(files);
+    }
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
     List<String> conflicts = files.conflicts();
     (conflicts.isEmpty() ? files.keptListings() : conflicts).forEach(this::warn);
@@ -54,13 +57,7 @@ public final class InitCommand extends BaseCommand {
             ? node.config() + " is written."
             : node.config() + " already exists and was not changed.");
     if (!isNew) {
-      warnOfUnused("on an existing node.toml: set chain.rpc-ca-file there", "--rpc-ca-file");
-      warnOfUnused("on an existing node.toml: set http.proxy there", "--proxy");
-      warnOfUnused("on an existing node.toml: set http.headers-file there", "--headers-file");
-      warnOfUnused(
-          "on an existing node.toml: set chain." + texts.urlsKey() + " there",
-          List.of("--rpc", "--rpc-token-file"));
-      warnOfUnused("on an existing node.toml: set chain.rpc-quorum there", "--rpc-quorum");
+
       warnOfUnused("on an existing node.toml: set remote.rpc-urls there", "--remote-rpc");
       printMissingRemotes(node, files.remotes());
     }

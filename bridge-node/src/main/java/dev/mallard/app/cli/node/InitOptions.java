@@ -238,10 +238,33 @@ public final class InitOptions extends CommandSupport {
    */
   public ConfigUpdate update(NodeFiles files) throws IOException {
     ConfigUpdate update = new ConfigUpdate(files.folder().config(), files.config());
+    update.requireRemotes();
     update.adoptEndpoint();
     if (data != null) {
       update.adoptDataFolder();
     }
+    adoptConnection(update, files);
+    adopt(update, "--listen-host", "net", "listen-host");
+    adopt(update, "--api-port", "api", "port");
+    for (RsmId remote : remoteUrls(files.remotes()).keySet()) {
+      update.adoptRemoteRpc(remote);
+    }
+    return update;
+  }
+
+  /** Fails if an existing {@code node.toml} reaches its chain otherwise than the options ask. */
+  void requireSameConnection(NodeFiles files) throws IOException {
+    ConfigUpdate update = new ConfigUpdate(files.folder().config(), files.config());
+    adoptConnection(update, files);
+    if (!update.changes().isEmpty()) {
+      throw new IOException(
+          (files.folder().config() + " exists, and init does not change it, so it lacks ")
+              + String.join(", ", update.changes())
+              + ": edit the file, or give these options to `mallard validator setup`");
+    }
+  }
+
+  private void adoptConnection(ConfigUpdate update, NodeFiles files) throws IOException {
     adopt(update, "--rpc", "chain", Families.of(files.local()).traits().texts().urlsKey());
     if (quorum == null && rpcs.size() > 1) {
       update.raise("--rpc", "chain", "rpc-quorum");
@@ -253,12 +276,6 @@ public final class InitOptions extends CommandSupport {
         update.adoptOptional("--" + key, "http", key);
       }
     }
-    adopt(update, "--listen-host", "net", "listen-host");
-    adopt(update, "--api-port", "api", "port");
-    for (RsmId remote : remoteUrls(files.remotes()).keySet()) {
-      update.adoptRemoteRpc(remote);
-    }
-    return update;
   }
 
   private void adopt(ConfigUpdate update, String option, String section, String key)

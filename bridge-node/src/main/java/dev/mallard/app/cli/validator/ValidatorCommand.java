@@ -133,7 +133,7 @@ public final class ValidatorCommand extends CommandGroup {
       footer = {
         "",
         "First create the new node, on another port or on another machine:",
-        "  mallard init --dir new --chain ... --remote ... --endpoint ...",
+        "  mallard init --dir new --chain ... --remote ... --endpoint ... --rpc ...",
         "  mallard validator rotate-key --new-key new/bridge-key.json --fund 1 --key ...",
         "The old key validates until the epoch ends, and can get the bond slashed",
         "until its unbonding period ends; this command and status show the date."

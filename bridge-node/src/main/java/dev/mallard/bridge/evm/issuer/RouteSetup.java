@@ -347,6 +347,7 @@ public final class RouteSetup {
     DeployedChain chain = chains.open(end.chain());
     TokenProbe probe = new TokenProbe(chain, end.custody().token());
     if (end.custody().mode() == RouteMode.LOCK) {
+      probe.requireLockable();
       if (isLive) {
         warnings.accept(
             "the lock on "

@@ -2,6 +2,7 @@ package dev.mallard.bridge.evm.issuer;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.evm.admin.RebasingTokens;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.RefusedException;
@@ -55,6 +56,17 @@ public record TokenProbe(DeployedChain chain, BridgeAddress token) {
       throw new Refusal(label() + " has more than " + DECIMALS_MAX + " decimals");
     }
     return metadata;
+  }
+
+  /** Refuses a token whose balance in a lock would change by itself. */
+  void requireLockable() throws IOException {
+    if (token.equals(BridgeAddress.ZERO)) {
+      return;
+    }
+    Optional<String> objection = RebasingTokens.objection(chain.chain(), token);
+    if (objection.isPresent()) {
+      throw new Refusal(label() + " " + objection.get());
+    }
   }
 
   /**

@@ -4,6 +4,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.evm.port.EvmDeployment.number;
 
 import dev.mallard.bridge.evm.admin.EvmFirstLimit;
+import dev.mallard.bridge.evm.admin.RebasingTokens;
 import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.DeployedChain;
@@ -102,6 +103,11 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
             ? Optional.empty()
             : Optional.of("is not an ERC-20 token: it does not implement balanceOf");
     return new TokenInspection(Optional.of(supply), defect);
+  }
+
+  @Override
+  public Optional<String> escrowObjection(BridgeAddress token) throws IOException {
+    return RebasingTokens.objection(chain.chain(), token);
   }
 
   private Optional<BigInteger> word(BridgeAddress token, RemoteFunctionCall<?> view)

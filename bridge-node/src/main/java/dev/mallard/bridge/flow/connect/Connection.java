@@ -139,8 +139,13 @@ public final class Connection {
 
   private State beginEpochs() throws IOException {
     List<Planner> planners = administered.stream().map(Side::planner).toList();
-    return afterEarlyPlan(
-        FirstEpochs.begin(planners, chains(), terms, dialog, review), Phase.OPEN_EARLY);
+    Result end = FirstEpochs.begin(planners, chains(), terms, dialog, review);
+    if (review.isEmpty()) {
+      for (Side side : administered) {
+        Review.requireExpected(side, terms);
+      }
+    }
+    return afterEarlyPlan(end, Phase.OPEN_EARLY);
   }
 
   /**

@@ -85,6 +85,18 @@ final class Review {
     shown.putAll(read);
   }
 
+  /** Fails if the other chain is about to trust a side's set, which the terms do not allow. */
+  static void requireExpected(Side side, ConnectionTerms terms) throws IOException {
+    BigInteger epoch = side.chain().registry().epoch();
+    if (!terms.admitted().entries().isEmpty()
+        && epoch.signum() > 0
+        && side.remote().inbox().trustedSet(side.id()).isEmpty()) {
+      Optional<Candidates> first = unregisteredFirstSet(side, side.currency());
+      terms.requireExpected(
+          side.chain(), first.isPresent() ? first.get() : setOf(side, epoch, side.currency()));
+    }
+  }
+
   /** Reads both chains' validators again, and fails if they have changed. */
   void verifyBoth(Side first) throws IOException {
     verify(current(first));

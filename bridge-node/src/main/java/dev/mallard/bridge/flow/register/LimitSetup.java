@@ -188,11 +188,7 @@ public final class LimitSetup {
     Optional<RateLimit> limit = direction.limit();
     if (limit.isPresent()) {
       if (!rate.matches(limit)) {
-        notes.add(
-            ("Note: " + direction.enforcer() + " keeps its limit on " + direction.label() + ", ")
-                + TokenSetup.describe(
-                    direction.form().metadata(), limit.get().capacity(), limit.get().perSecond())
-                + "; only `mallard token limit` changes it.");
+        keep(direction, limit.get(), rate, change.hasRole());
       }
     } else if (rate.isNone() && direction.wasLimitSet().orElse(true)) {
       // Without the logs, each repeat would pay to record this choice again.
@@ -200,6 +196,19 @@ public final class LimitSetup {
     } else {
       changes.add(change);
     }
+  }
+
+  /** Notes a limit other than the chosen one, and fails if it protects less and is the user's. */
+  private void keep(Direction direction, RateLimit limit, Rate chosen, boolean hasRole)
+      throws Refusal {
+    String kept =
+        (direction.enforcer() + " keeps its limit on " + direction.label() + ", ")
+            + TokenSetup.describe(direction.form().metadata(), limit.capacity(), limit.perSecond())
+            + "; only `mallard token limit` changes it";
+    if (hasRole && !chosen.isNone() && chosen.capacity().compareTo(limit.capacity()) < 0) {
+      throw new Refusal(kept + ". Run that command, or omit this token's --limit");
+    }
+    notes.add("Note: " + kept + ".");
   }
 
   private static String noLimit(Direction direction) {

@@ -25,7 +25,7 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
   /**
    * Reads a token from its origin chain.
    *
-   * @throws IOException if the address holds no token, or a wrapped token
+   * @throws IOException if the address holds no token, a wrapped token or a rebasing one
    */
   public static OriginToken read(Deployment origin, BridgeAddress address) throws IOException {
     OriginToken token = new OriginToken(origin, address, origin.tokenBridge().metadata(address));
@@ -42,6 +42,9 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
       return;
     }
     Optional<String> defect = chain.tokenBridge().inspect(address).defect();
+    if (defect.isEmpty()) {
+      defect = chain.tokenBridge().escrowObjection(address);
+    }
     if (defect.isPresent()) {
       throw new IOException(label() + " " + defect.get());
     }

@@ -2,6 +2,7 @@ package dev.mallard.bridge.flow.register;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Planner;
+import dev.mallard.bridge.family.TokenBridgePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
@@ -12,6 +13,7 @@ import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.token.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -44,6 +46,20 @@ public final class TokenSetup {
   public record Addition(BridgedAsset asset, List<Change> changes) {
     public Addition {
       changes = List.copyOf(changes);
+    }
+
+    /** Returns whether the origin's registration is still to come, and may reach a chain. */
+    public boolean opensDepositsTo(RsmId chain) throws IOException {
+      TokenBridgePort origin = asset.origin().deployment().tokenBridge();
+      return origin.peer(chain).isPresent() && !origin.acceptsDeposits(asset.address(), chain);
+    }
+
+    /**
+     * Fails if a chain has wrapped the token with other decimals. An EVM chain allows deposits
+     * towards all its peers at once, so this matters also for those that are no destination.
+     */
+    public void requireSameDecimals(Deployment chain) throws IOException {
+      Optional<TokenMetadata> _ = existing(asset.token(), TokenMetadata.UNKNOWN, chain);
     }
   }
 

@@ -221,6 +221,14 @@ final class ConnectionTest {
   }
 
   @Test
+  void anOwnEpochWithAStrangerOpensNoStream() {
+    evm.bonds.put(BridgeAddress.fromHex("0x" + "12".repeat(20)), BigInteger.TEN);
+    evm.beginEpoch();
+    algorand.isAdmin = false;
+    assertRefused(FakeTerms.unreviewed(evm.id().asAddress()), "0x" + "12".repeat(20));
+  }
+
+  @Test
   void chainsWithTheSameCurrencyNeedARateToo() {
     algorand.currency = evm.currency;
     assertRefused(FakeTerms.of(Optional.empty(), Set.of(), false), "give --coin-value");

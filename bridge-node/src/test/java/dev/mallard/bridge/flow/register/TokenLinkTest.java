@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -45,7 +46,8 @@ final class TokenLinkTest {
     assertTrue(plan.contains("arrivals of N1 from chain 1 to 864 N1 at once"), plan);
     assertEquals("", run(capacity("864e18")));
     assertTrue(
-        run(capacity("1e18")).contains("keeps its limit on arrivals of N1 from chain 1, 864 N1"));
+        run(capacity("900e18")).contains("keeps its limit on arrivals of N1 from chain 1, 864 N1"));
+    assertThrows(Refusal.class, () -> run(capacity("1e18")));
   }
 
   @Test
