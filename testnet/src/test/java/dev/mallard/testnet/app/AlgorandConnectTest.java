@@ -241,7 +241,7 @@ final class AlgorandConnectTest {
         2, connect(algorand.path, other.path, other.key, "--hand-over"), "has no council");
 
     assertContains(
-        TestCli.run(connect(algorand.path, other.path, other.key, "--coin-value=1")),
+        TestCli.run(connect(algorand.path, other.path, other.key)),
         CONNECTED,
         "Warning: contracts of chain 4161: an accepted message may fail after only 20 rounds");
     assertComplete(other.view);
@@ -271,12 +271,9 @@ final class AlgorandConnectTest {
         "excluded");
     assertEquals(blocks, blocks());
 
-    Stream<BridgeAddress> expected =
-        Stream.concat(members.stream(), Stream.of(evm.validator.address()));
-    TestCli.run(
-        connect(
-            Stream.concat(Stream.of(RATE), expected.map(AlgorandConnectTest::admit))
-                .toArray(String[]::new)));
+    List<String> options = new ArrayList<>(List.of(RATE, admit(evm.validator.address())));
+    members.forEach(member -> options.add(admit(member)));
+    TestCli.run(connect(options.toArray(String[]::new)));
     assertEquals(
         members,
         Set.copyOf(
@@ -312,7 +309,7 @@ final class AlgorandConnectTest {
   void unsuitableOptionsAreRefused() throws Exception {
     evm.deploy(2);
     algorand.register(2);
-    assertRefused(2, connect(), "give --coin-value N");
+
     assertRefused(1, connect(RATE, "--limit=native:31441=1e-9"), "is below 0.00000001 C31441");
     assertRefused(
         1, connect(RATE, "--limit=ALGO=1e13"), "exceeds the maximum rate limit on chain 4160");
@@ -431,9 +428,7 @@ final class AlgorandConnectTest {
     }
     AlgorandSetupChain fourteenth = new AlgorandSetupChain(algod, folder, 14, 0);
     fourteenth.register(2);
-    assertContains(
-        TestCli.run(connect(algorand.path, fourteenth.path, algorand.key, "--coin-value=1")),
-        CONNECTED);
+    assertContains(TestCli.run(connect(algorand.path, fourteenth.path, algorand.key)), CONNECTED);
     assertRefused(1, connect(RATE), "already connected to 14 chains");
   }
 
@@ -567,21 +562,9 @@ final class AlgorandConnectTest {
   }
 
   private static String[] connect(Path first, Path second, String key, String... options) {
-    List<String> words =
-        new ArrayList<>(
-            List.of(
-                "connect",
-                first.toString(),
-                second.toString(),
-                "--key",
-                key,
-                "--yes",
-                "--limit=1000"));
-    words.addAll(List.of(options));
-    if (words.stream().noneMatch(word -> word.startsWith("--admit"))) {
-      words.addAll(Choices.admitAll(first.toString(), second.toString()));
-    }
-    return words.toArray(String[]::new);
+    Stream<String> command =
+        Stream.of("connect", first.toString(), second.toString(), "--key", key, "--yes");
+    return Choices.complete(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   /** Asserts that a command fails for a reason, and sends nothing to either chain. */

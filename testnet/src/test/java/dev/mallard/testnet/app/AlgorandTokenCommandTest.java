@@ -150,8 +150,8 @@ final class AlgorandTokenCommandTest {
     run("token limit longsymb --none" + admin);
     assertContains(run(add), "as its administrator chose");
     assertEquals(BigInteger.ZERO, capacity(token));
-    run(add + " --limit 5");
-    assertEquals(BigInteger.valueOf(500), capacity(token));
+    run(add + " --limit 1e13");
+    assertEquals(BigInteger.TEN.pow(13 + 2), capacity(token));
     assertFalse(run("token list").contains("has the symbol"));
   }
 

@@ -212,6 +212,24 @@ final class ConnectCommandTest {
   }
 
   @Test
+  void anotherAdministratorsShortNoticeMustBeAcceptedByName() throws Exception {
+    a.deploy(2);
+    b.deploy(2, "--notice-days=0.001");
+    activate(a);
+    activate(b);
+    String line = "connect " + a.path + " " + b.path + " --coin-value 1 --limit 1000 --yes --key ";
+
+    long block = a.client.latestBlock();
+    TestCli.assertContains(
+        TestCli.runFailing((line + a.key).split(" ", -1)), "--accept shortened-delay");
+    assertEquals(block, a.client.latestBlock());
+
+    TestCli.run((line + b.key).split(" ", -1));
+    TestCli.run((line + a.key + " --accept shortened-delay").split(" ", -1));
+    assertTrue(a.client.latestBlock() > block);
+  }
+
+  @Test
   void rejectsADeploymentOtherThanTheOneThatWasOpened() throws Exception {
     a.deploy(2);
     b.deploy(2);

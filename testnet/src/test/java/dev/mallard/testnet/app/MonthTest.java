@@ -46,7 +46,7 @@ final class MonthTest {
   private static final long C = 7_123;
   private static final long GWEI = 1_000_000_000;
 
-  /** An amount of native tokens above the default rate limit. */
+  /** An amount of native tokens above the rate limit. */
   private static final int LARGE = 1_200;
 
   /** The blocks after each move of the clocks, in which the nodes do their routine work. */

@@ -129,7 +129,8 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
 
   @Test
   void bothKindsOfAccountConnectAndSendTokens() throws IOException {
-    String connect = "connect ./evm.toml ./algorand.toml --coin-value 200 --no-limit";
+    String connect =
+        "connect ./evm.toml ./algorand.toml --coin-value 200 --no-limit --accept shortened-delay";
     rekey(bridge.admin, OWN);
     String asRekeyed = AS_OWN + " --account " + bridge.admin.address();
     cli.expect(0, connect + asRekeyed);

@@ -56,15 +56,14 @@ final class InterruptedStepsTest {
   private void deployAnotherPair() throws Exception {
     Path own = Files.createDirectory(folder.resolve("new"));
     SecretFile.write(own.resolve("token"), algod.token());
-    for (String line :
-        List.of(
+    run(
             "deploy --chain-id 7 --out ./new/a.toml --rpc-token-file ./new/token --rpc "
                 + algod.url(),
-            "deploy --out ./new/b.toml --rpc " + anvil.rpcUrl(),
-            Story.setup(own.resolve("a"), 10, "./new/a.toml", "./new/b.toml"),
-            Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml"))) {
-      run(line, Point.NEVER).expect(0);
-    }
+            Point.NEVER)
+        .expect(0);
+    run("deploy --out ./new/b.toml --rpc " + anvil.rpcUrl(), Point.NEVER).expect(0);
+    run(Story.setup(own.resolve("a"), 10, "./new/a.toml", "./new/b.toml"), Point.NEVER).expect(0);
+    run(Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml"), Point.NEVER).expect(0);
   }
 
   @Test

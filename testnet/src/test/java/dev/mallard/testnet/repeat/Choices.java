@@ -17,7 +17,8 @@ public final class Choices {
 
   /**
    * Completes a {@code connect} command with the choices that it lacks: equal native tokens, a
-   * limit of 1,000 tokens, and all keys that have registered so far.
+   * limit of 1,000 tokens, all keys that have registered so far, and the short delays of test
+   * deployments.
    */
   public static String[] complete(String... command) {
     List<String> words = new ArrayList<>(List.of(command));
@@ -30,6 +31,7 @@ public final class Choices {
     if (lacks(words, "--admit.*")) {
       words.addAll(admitAll(command));
     }
+    words.add("--accept=shortened-delay");
     return words.toArray(String[]::new);
   }
 

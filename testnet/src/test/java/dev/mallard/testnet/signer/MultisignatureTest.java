@@ -113,7 +113,10 @@ final class MultisignatureTest extends OneChain {
             + ExportLoop.options(safe.address),
         "permanently allow deposits");
     for (String line :
-        List.of("token add " + token + " --from 71 --limit 100", "pause", "resume --accept no-evidence")) {
+        List.of(
+            "token add " + token + " --from 71 --limit 100",
+            "pause",
+            "resume --accept no-evidence")) {
 
       byMultisig(line + FILES);
       bySafe(safe, line + FILES);

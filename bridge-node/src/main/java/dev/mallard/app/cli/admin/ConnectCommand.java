@@ -128,6 +128,13 @@ public final class ConnectCommand extends BaseCommand {
       description = "How long --wait waits in total, at most a week (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 7_200;
 
+  @Option(
+      names = "--accept",
+      paramLabel = "CODE",
+      split = ",",
+      description = "Go on despite the one risk whose code a refusal has printed.")
+  private List<String> risks = List.of();
+
   @Mixin private LimitOptions limitOptions = new LimitOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
@@ -219,6 +226,7 @@ public final class ConnectCommand extends BaseCommand {
         new AdmittedKeys(admissions.stream().map(text -> admission(text, chains)).toList()),
         options.isDryRun() || !isGiven("--yes"),
         limitOptions,
+        risks::contains,
         isHandOverRequested);
   }
 

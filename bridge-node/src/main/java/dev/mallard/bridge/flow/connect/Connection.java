@@ -99,6 +99,7 @@ public final class Connection {
   Outcome advance() throws IOException {
     List<Finding> findings = prepare();
     TokenLink tokens = prepareTokens();
+    printWarnings(findings);
 
     State state = Phase.DESCRIBE;
     while (!(state instanceof Outcome outcome)) {
@@ -110,8 +111,8 @@ public final class Connection {
             case Phase.AWAIT_EPOCHS -> awaitEpochs();
             case Phase.TAKE_STAGES -> takeStages(tokens);
             case Phase.AWAIT_OTHER_CHAIN -> awaitOtherChain(tokens);
-            case Phase.FINISH -> new Outcome.Ended(finish(tokens));
-            case Stopped(Result result) -> new Outcome.Ended(stop(result, findings));
+            case Phase.FINISH -> new Outcome.Ended(finish(tokens, findings));
+            case Stopped(Result result) -> new Outcome.Ended(stop(result));
             case Outcome _ -> state;
           };
     }
@@ -304,9 +305,8 @@ public final class Connection {
   }
 
   /** Ends a run whose plan was declined or only shown. */
-  private Result stop(Result end, List<Finding> findings) throws IOException {
+  private Result stop(Result end) throws IOException {
     if (end == Result.ONLY_SHOWN) {
-      printWarnings(findings);
       escrowWarnings().values().forEach(dialog::println);
       gateways(first)
           .ifPresent(links ->
@@ -333,6 +333,9 @@ public final class Connection {
     findAdministered();
     Stages.requireConnectable(first.chain(), second.chain());
     checkHandOver();
+    for (Side side : administered) {
+      terms.requireSafeguards(side);
+    }
     pricing.check().ifPresent(dialog::println);
     return findings;
   }
@@ -403,7 +406,7 @@ public final class Connection {
    * councils. The hand-over happens only once this account's chains are fully connected, because
    * the account then loses the right to connect them.
    */
-  private Result finish(TokenLink tokens) throws IOException {
+  private Result finish(TokenLink tokens, List<Finding> shown) throws IOException {
     for (Change limit : tokens.missingLimits()) {
       dialog.println(
           "Still to do on " + limit.call().chain().label() + ": " + limit.call().description());
@@ -420,7 +423,7 @@ public final class Connection {
     boolean isConnectedThere = Stages.isConnected(there, here);
     boolean isDone =
         Stages.isConnected(here, there) && (isConnectedThere || administered.size() == 1);
-    printWarnings(findings);
+    printWarnings(findings.stream().filter(finding -> !shown.contains(finding)).toList());
     if (!isDone && administered.size() == 2) {
       throw new Refusal(
           "the chains are not connected: resolve the warnings above, then repeat this command");

@@ -1,6 +1,7 @@
 package dev.mallard.bridge.flow.connect;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.connect.Candidates;
 import dev.mallard.bridge.flow.register.LimitChoices;
@@ -8,8 +9,10 @@ import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The administrator's choices for a {@link Connection}.
@@ -18,6 +21,7 @@ import java.util.Set;
  * @param weiPerGas the price of gas on the first chain, or empty to use the chains' current costs
  * @param excluded the bridge keys to leave out of a first epoch
  * @param isReviewed whether a person sees the validators before a first epoch begins with them
+ * @param acceptsRisk tells by a finding's code whether the user has accepted it
  */
 public record ConnectionTerms(
     Optional<BigDecimal> coinValue,
@@ -26,6 +30,7 @@ public record ConnectionTerms(
     AdmittedKeys admitted,
     boolean isReviewed,
     LimitChoices limits,
+    Predicate<String> acceptsRisk,
     boolean isHandOverRequested) {
 
   /** Signals, before any transaction, that the terms do not suit this pair of chains. */
@@ -40,6 +45,28 @@ public record ConnectionTerms(
   /** Reads the candidates of a chain, and marks those that these terms exclude. */
   Candidates candidates(Deployment chain) throws IOException {
     return chain.registry().candidates(excluded, admitted.on(chain));
+  }
+
+  /**
+   * Fails if a side is about to bind itself to contracts that lack a safeguard, unless the user has
+   * accepted that. The delays of the account's own chains are its own choice.
+   */
+  void requireSafeguards(Side side) throws IOException {
+    if (side.chain().tokenBridge().peer(side.remote().id()).isPresent()) {
+      return;
+    }
+    for (Side checked : List.of(side, side.opposite())) {
+      for (Finding finding : checked.chain().check()) {
+        boolean isRisk =
+            finding.code() == Finding.Code.DEPLOYMENT_UNFINISHED
+                || (finding.code() == Finding.Code.SHORTENED_DELAY && !checked.planner().isAdmin());
+        if (isRisk && !acceptsRisk.test(finding.code().id())) {
+          throw new Refusal(
+              (finding.title() + ": " + finding.detail() + "; " + finding.remedy())
+                  + (". To connect at your own risk, add --accept " + finding.code().id()));
+        }
+      }
+    }
   }
 
   /** Fails if the set with which a chain's stream begins has a key that these terms exclude. */

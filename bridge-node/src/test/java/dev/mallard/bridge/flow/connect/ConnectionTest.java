@@ -253,6 +253,7 @@ final class ConnectionTest {
         AdmittedKeys.NONE,
         true,
         FakeTerms.LIMITS,
+        _ -> false,
         false);
   }
 

@@ -32,7 +32,7 @@ final class FakeTerms {
   static ConnectionTerms of(
       Optional<BigDecimal> rate, Set<BridgeAddress> excluded, boolean handsOver) {
     return new ConnectionTerms(
-        rate, Optional.empty(), excluded, AdmittedKeys.NONE, true, LIMITS, handsOver);
+        rate, Optional.empty(), excluded, AdmittedKeys.NONE, true, LIMITS, _ -> false, handsOver);
   }
 
   /** Returns the terms of a script. */
@@ -41,6 +41,13 @@ final class FakeTerms {
         new AdmittedKeys(
             Stream.of(admitted).map(key -> new AdmittedKeys.Entry(Optional.empty(), key)).toList());
     return new ConnectionTerms(
-        Optional.of(BigDecimal.TEN), Optional.empty(), Set.of(), keys, false, LIMITS, false);
+        Optional.of(BigDecimal.TEN),
+        Optional.empty(),
+        Set.of(),
+        keys,
+        false,
+        LIMITS,
+        _ -> false,
+        false);
   }
 }
