@@ -111,8 +111,15 @@ final class RouteCommandsTest {
     assertEquals("10000000", minting.at("/links/0/capacity").asString());
 
     List<BigInteger> nonces = nonces();
-    asIssuer(NATIVE_ROUTE + " --limit 99 --verifier " + address(OTHER))
-        .expect(0, "stays 10 CN at once", "the verifier of", "stays as it is");
+    String repeat = NATIVE_ROUTE + " --limit 10";
+    assertAll(
+        () -> asIssuer(repeat).expect(0),
+        () -> asIssuer(NATIVE_ROUTE + " --limit 99").expect(1, "route limit"),
+        () -> asIssuer(repeat + " --limit-refill-hours 48").expect(1, "route limit"),
+        () -> asIssuer(repeat + " --verifier " + VERIFIER).expect(1, "route roles"),
+        () -> asIssuer(repeat + " --guardian " + GUARDIAN).expect(1, "route roles"),
+        () -> asIssuer("route deploy --route CN --limit 99").expect(1, "route limit"),
+        () -> asIssuer("route deploy --route CN --issuer " + GUARDIAN).expect(1));
     asIssuer("route deploy --lock 71=native --reserve 72=1 --limit 1")
         .expect(1, "cannot be replaced");
     assertEquals(nonces, nonces());
@@ -150,7 +157,8 @@ final class RouteCommandsTest {
         .expect(1, "only new tokens");
     asIssuer("route deploy --reserve 71=1 --new 72 --name N --symbol N --limit 1")
         .expect(1, "only new tokens");
-    asIssuer(NATIVE_ROUTE).expect(2, "--limit");
+    asIssuer(NATIVE_ROUTE).expect(1, "--limit");
+    asIssuer("route limit").expect(2, "--limit");
     asIssuer(NATIVE_ROUTE + " --limit 0").expect(1, "needs a verifier");
     asIssuer(NATIVE_ROUTE + " --limit 0 --verifier 72=" + address(OTHER))
         .expect(1, "no verifier on chain 71", "needs a verifier");
@@ -274,7 +282,8 @@ final class RouteCommandsTest {
     asIssuer(deploy + " --fund 4 --dry-run").expect(0, "to the guardian", "The route is linked");
 
     asIssuer("route roles --guardian " + VERIFIER).expect(0);
-    asIssuer(deploy + " --fund 4").expect(0, "to the guardian and verifier " + VERIFIER);
+    asIssuer("route deploy --route CN --fund 4")
+        .expect(0, "to the guardian and verifier " + VERIFIER);
     assertEquals(List.of(tokens(2), tokens(4), tokens(3), tokens(4)), roleBalances());
   }
 
@@ -434,7 +443,7 @@ final class RouteCommandsTest {
           mint.wrapper().setRoles(address(OTHER), HolderBridge.NATIVE, HolderBridge.NATIVE));
       asIssuer("route deploy --route RT --limit 1").expect(1, "can create any amount");
       assertEquals(List.of(), lock.contract().linkedChains());
-      asIssuer("route deploy --route RT --limit 1 --issuer 72=" + address(OTHER))
+      asIssuer("route deploy --route RT --limit 72=1 --issuer 72=" + address(OTHER))
           .expect(0, "The route is linked");
     }
   }
@@ -457,6 +466,8 @@ final class RouteCommandsTest {
 
     List<BigInteger> nonces = nonces();
     asIssuer(SALE).expect(0);
+    asIssuer(SALE.replace("--rate 2", "--rate 3")).expect(1, "gas-pool rate");
+    asIssuer(SALE.replace("--daily-max 1", "--daily-max 0.5")).expect(1, "gas-pool caps");
     asIssuer("gas-pool withdraw --at 71 --amount all").expect(1, "has 0 native tokens to withdraw");
     bridge
         .run("gas-pool withdraw --at 71 --amount 1 --pool " + pool.getContractAddress())

@@ -8,6 +8,7 @@ import static dev.mallard.testnet.app.TestCli.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -218,6 +220,24 @@ final class RouteCreationTest {
   }
 
   @Test
+  void aChainWithoutItsFileIsAFailureButStopsNoPause() throws Exception {
+    asAdmin("route deploy --lock 71=native --limit 1 --new 72 --name Coin --symbol CN").expect(0);
+    asAdmin(SALE).expect(0);
+    String one = "--chain=" + bridge.a.file();
+    Function<String, Result> withOne = line -> chains.runWithKey(admin, line, List.of(one));
+    assertAll(
+        () -> withOne.apply("route pause").expect(1, "chain 72"),
+        () -> withOne.apply("route cancel --all-from 72").expect(1, "chain 72"),
+        () -> withOne.apply("route roles --guardian " + address(OTHER)).expect(1, "chain 72"),
+        () -> withOne.apply("gas-pool pause").expect(1, "chain 72"));
+    for (String kind : List.of("route", "gas-pool")) {
+      assertEquals(
+          List.of("true"), JsonReport.of(1, kind, "status", one).findValuesAsString("paused"));
+      withOne.apply(kind + " pause --at 71").expect(0);
+    }
+  }
+
+  @Test
   void aRouteThatWasHandedOverMustBeNamedByItsAddress() throws Exception {
     try (TestRoute lock =
             TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
@@ -237,7 +257,7 @@ final class RouteCreationTest {
       assertContains(failing("route status"), "its first issuer was " + first);
 
       bridge
-          .run("route deploy --limit 1 --route " + locking)
+          .run("route deploy --limit 71=1 --route " + locking)
           .expect(
               0,
               "created by " + first,

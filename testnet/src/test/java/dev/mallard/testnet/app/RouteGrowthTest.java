@@ -48,7 +48,7 @@ final class RouteGrowthTest {
           "route deploy --dir " + folder + " --limit 500 --lock " + A + "=" + token + " --new " + B;
       assertContains(run(network, first), "The route is linked", "Its fingerprint is now");
 
-      String third = "route deploy --dir " + folder + " --limit 500 --route BRG --new " + C + "=6";
+      String third = "route deploy --dir " + folder + " --limit 400 --route BRG --new " + C + "=6";
       assertContains(
           TestCli.runFailing(
               (third + " --yes --key " + folder.resolve("admin.json")).split(" ", -1)),
@@ -60,7 +60,7 @@ final class RouteGrowthTest {
       network.connect(B, C);
       assertContains(
           TestCli.run("route", "status", "--dir", folder.toString()), "connected, but not linked");
-      run(network, first + " --new " + C + "=6");
+      run(network, third);
       assertEquals(List.of(2, 2, 2), linkCounts(folder));
       for (long chain : List.of(A, B, C)) {
         assertEquals(1, ChainFile.read(network.file(chain)).applications().routes().size());
@@ -83,9 +83,22 @@ final class RouteGrowthTest {
       run(
           network,
           "gas-pool sponsor " + other + " --allow-unverified --at " + C + " --dir " + folder);
-      String opposite =
-          ("gas-pool deploy --from " + B + " --to " + A + " --dir " + folder)
+      String sale =
+          ("gas-pool deploy --from " + B + " --to " + A)
               + " --rate 1 --purchase-max 1 --daily-max 2 --fund 3";
+      String withoutC = " --chain " + network.file(A) + " --chain " + network.file(B);
+      String key = " --dry-run --key " + folder.resolve("admin.json");
+      assertAll(
+          () -> assertEquals(1, TestCli.execute((sale + withoutC + key).split(" ", -1))),
+          () ->
+              assertEquals(
+                  1, TestCli.execute(("gas-pool arrival-gas" + withoutC + key).split(" ", -1))));
+      String caps = "gas-pool caps --at " + A + " --with " + C + withoutC;
+      run(network, caps + " --purchase-max 0 --daily-max 0");
+      TestCli.run((sale + withoutC + key).split(" ", -1));
+      run(network, caps + " --purchase-max 1 --daily-max 2");
+
+      String opposite = sale + " --dir " + folder;
       assertContains(
           TestCli.runFailing(
               (opposite + " --yes --key " + folder.resolve("admin.json")).split(" ", -1)),

@@ -1,6 +1,5 @@
 package dev.mallard.app.cli.route;
 
-import dev.mallard.app.cli.governance.ResumeGuard;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.ChainName;
@@ -9,6 +8,7 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.admin.NomineeCheck;
+import dev.mallard.app.cli.governance.ResumeGuard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.issuer.Creation;
@@ -129,7 +129,9 @@ public final class GasPoolCommand extends CommandGroup {
       throws IOException {
     require(!at.id.equals(with), "--at and --with name the same chain");
     PoolEnd.Caps wanted = caps.parse();
-    RsmId remote = pools.files().known(with);
+    require(with > 0, with + " is not the ID of a chain");
+    // The other chain needs no file, so that a link with an unknown chain can be closed.
+    RsmId remote = new RsmId(with);
     PoolEnd pool = pools.own(at.known(pools));
     requireLink(pool, remote);
     return pools.apply(pool, pool.setCaps(pools.wallet(pool.id()), remote, wanted));

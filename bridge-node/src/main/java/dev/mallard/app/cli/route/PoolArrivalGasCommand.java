@@ -33,26 +33,31 @@ final class PoolArrivalGasCommand extends BaseCommand {
   @Mixin private ArrivalGasOptions gas = new ArrivalGasOptions();
   @Mixin private PoolOptions pools = new PoolOptions();
 
+  private boolean isIncomplete;
+
   @Override
   public Integer call() throws IOException {
     Optional<ArrivalTarget> chosen = gas.chosen(Carrier.Kind.GAS_POOL);
     List<PurchaseGas> sales = findSales();
-    if (sales.isEmpty()) {
+    if (sales.isEmpty() && !isIncomplete) {
       throw new Refusal(
           "the chain files list no such sale of this account; see `mallard gas-pool status`");
     }
     List<Plan> plans = new ArrayList<>();
-    boolean isAnyRefused = false;
     for (PurchaseGas sale : sales) {
       try {
         plan(sale, chosen.orElse(ArrivalTarget.atLeast(sale.needed()))).ifPresent(plans::add);
       } catch (Refusal refusal) {
-        err().println("mallard: " + refusal.getMessage());
-        isAnyRefused = true;
+        fail(String.valueOf(refusal.getMessage()));
       }
     }
     int code = ChainPlans.execute(pools.transactions(), plans);
-    return isAnyRefused ? ExitCode.FAILED : code;
+    return isIncomplete ? ExitCode.FAILED : code;
+  }
+
+  private void fail(String reason) {
+    err().println("mallard: " + reason);
+    isIncomplete = true;
   }
 
   private List<PurchaseGas> findSales() throws IOException {
@@ -69,7 +74,7 @@ final class PoolArrivalGasCommand extends BaseCommand {
           if (chains.has(remote)) {
             sales.add(PurchaseGas.read(pools.requireSponsor(pool), chains.open(remote)));
           } else {
-            warn("the sale to chain " + remote + " was not checked: give that chain's file");
+            fail("the sale to chain " + remote + " was not checked: give that chain's file");
           }
         }
       }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "The caps and --fund are in native tokens of --to. Once the sale is set up, a repeat changes no cap or rate, and adds no funds. It raises the arrival gas if --to needs more.",
+      "The caps and --fund are in native tokens of --to. Once the sale is set up, a repeat refuses other caps or another rate, and adds no funds. It raises the arrival gas if --to needs more.",
       "For a Safe, run the command with --sponsor SAFE and any --key, and then with --export FOLDER --account SAFE."
     })
 final class PoolDeployCommand extends BaseCommand {
@@ -112,7 +112,7 @@ final class PoolDeployCommand extends BaseCommand {
     if (!deployed.isDone()) {
       return deployed.exitCode();
     }
-    SequencedMap<PoolEnd, Plan> plans = setup.planSettings(this::warn);
+    SequencedMap<PoolEnd, Plan> plans = setup.planSettings();
     if (!options.isDryRun()) {
       for (Map.Entry<RsmId, BridgeAddress> pool : setup.pools().entrySet()) {
         list(pool.getKey(), pool.getValue());

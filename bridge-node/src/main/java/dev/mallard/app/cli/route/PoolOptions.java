@@ -1,18 +1,18 @@
 package dev.mallard.app.cli.route;
 
-import dev.mallard.bridge.evm.issuer.KnownChains;
-import dev.mallard.bridge.family.model.IoFunction;
-import dev.mallard.app.cli.governance.ResumeGuard;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.governance.ResumeGuard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.issuer.Creation;
+import dev.mallard.bridge.evm.issuer.KnownChains;
 import dev.mallard.bridge.evm.issuer.PoolEnd;
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.config.input.Eip55;
@@ -166,6 +166,16 @@ final class PoolOptions extends CommandSupport {
       try {
         for (PoolEnd pool : find(chain, account)) {
           codes.add(apply(requireSponsor(pool), step.apply(pool)));
+          for (RsmId remote : pool.peers().keySet()) {
+            if (at == null && !files.chains().has(remote)) {
+              err()
+                  .println(
+                      "mallard: the linked pool on chain "
+                          + remote
+                          + " is unchanged: give that chain's file");
+              codes.add(ExitCode.FAILED);
+            }
+          }
         }
       } catch (IOException failure) {
         err().println("mallard: " + chainLabel(chain) + ": " + failure.getMessage());

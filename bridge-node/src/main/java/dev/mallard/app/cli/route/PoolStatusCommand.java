@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
     name = "status",
     description = {
       "Verify the listed gas pools, and show their funds, caps and rates. Needs no key.",
-      "Exits with 1 if a pool is broken, empty or unverified, as when a chain or its creation cannot be read, if a rate has expired, or if its messages may be forged. A pause is only a warning."
+      "Exits with 1 if a pool is broken, empty or unverified, as when a linked chain's file is missing, or a chain or its creation cannot be read, if a rate has expired, or if its messages may be forged. A pause is only a warning."
     })
 final class PoolStatusCommand extends BaseCommand {
   @Mixin private ChainOptions files = new ChainOptions();

@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
       "",
       "Give --lock, --mint, --new or --reserve once for each chain, as in:",
       "  mallard route deploy --lock 1=0xTOKEN --new 10 --limit 50000 --key FILE",
-      "A repeat changes no role and no limit that is set. For a Safe, run the command with --issuer SAFE and any --key, and then with --export FOLDER --account SAFE."
+      "Each new link needs a --limit. A repeat refuses another role or limit than the one that is set. For a Safe, run the command with --issuer SAFE and any --key, and then with --export FOLDER --account SAFE."
     })
 final class RouteDeployCommand extends BaseCommand {
   @Option(
@@ -306,7 +306,7 @@ final class RouteDeployCommand extends BaseCommand {
         selected.stream().filter(end -> typed.equalsIgnoreCase(end.address().toHex())).toList(),
         name,
         symbol,
-        limits.parse(files),
+        limits.parseIfAny(files),
         files.accounts("--issuer", issuers),
         files.accounts("--guardian", guardians),
         files.accounts("--verifier", verifiers),

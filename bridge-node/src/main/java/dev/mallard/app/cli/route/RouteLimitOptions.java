@@ -14,7 +14,6 @@ final class RouteLimitOptions extends CommandSupport {
   @Option(
       names = "--limit",
       paramLabel = "[CHAIN=]N",
-      required = true,
       description = {
         "Rate limit: the whole tokens that one chain's transfers and refunds get at once on each other chain. With CHAIN, only for those that this chain causes. May be repeated.",
         "Larger amounts wait for the verifier or, without one, for time; forgers can then take twice the limit and its refill. 0 needs a verifier."
@@ -28,6 +27,11 @@ final class RouteLimitOptions extends CommandSupport {
   private int refillHours = 24;
 
   RouteRequest.Limits parse(ChainOptions files) throws IOException {
+    require(!limits.isEmpty(), "give --limit");
+    return parseIfAny(files);
+  }
+
+  RouteRequest.Limits parseIfAny(ChainOptions files) throws IOException {
     require(
         refillHours > 0 && refillHours <= REFILL_HOURS_MAX,
         "--limit-refill-hours " + refillHours + " is not between 1 and " + REFILL_HOURS_MAX);

@@ -116,9 +116,7 @@ final class RouteOptions extends CommandSupport {
     route()
         .unread()
         .forEach((chain, unread) -> {
-          if (at == null && unread.lacksFile()) {
-            warn("the route's contract on chain " + chain + " is skipped: give that chain's file");
-          } else if (at == null || at == chain.value()) {
+          if (at == null || at == chain.value()) {
             fail(unread.reason());
           }
         });

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description = {
       "Verify the listed routes, and show their roles, links, limits and waiting payouts. Needs no key.",
-      "Exits with 1 if a route is broken, unfinished or unverified, as when a chain or a contract's creation cannot be read, or if its messages may be forged. A pause is only a warning."
+      "Exits with 1 if a route is broken, unfinished or unverified, as when a chain's file is missing, or a chain or a contract's creation cannot be read, or if its messages may be forged. A pause is only a warning."
     })
 final class RouteStatusCommand extends BaseCommand {
   @Option(

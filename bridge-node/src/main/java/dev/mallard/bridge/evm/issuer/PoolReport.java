@@ -77,15 +77,17 @@ public record PoolReport(
               pool.offer(remote),
               pool.arrivalGas(remote)));
       if (!chains.has(remote)) {
-        warnings.add(
-            "the linked pool on chain " + remote + " was not verified: give that chain's file");
+        findings
+            .unverified()
+            .add(
+                "the linked pool on chain " + remote + " was not verified: give that chain's file");
         continue;
       }
       try {
         PoolEnd other = verifiedPeer(chains, pool, remote, peer.getValue());
         checkSale(chains, pool, other, problems, warnings);
         checkPayouts(pool, other, findings);
-        chains.forgerySign(pool.id(), remote, warnings::add).ifPresent(problems::add);
+        chains.forgerySign(pool.id(), remote, findings.unverified()::add).ifPresent(problems::add);
       } catch (Refusal wrong) {
         problems.add(String.valueOf(wrong.getMessage()));
       } catch (IOException failure) {

@@ -32,7 +32,8 @@ import org.web3j.abi.datatypes.Address;
 
 /**
  * Plans what a sponsor still lacks to sell one chain's native token on another. Once the sale has
- * been set up, a repeat changes no cap or rate, and adds no funds. It only raises the arrival gas.
+ * been set up, a repeat refuses other caps or another rate, and adds no funds. It only raises the
+ * arrival gas.
  */
 public final class PoolSetup {
   /** The factor by which the rate may rise before the source's caps refuse the largest purchase. */
@@ -200,16 +201,13 @@ public final class PoolSetup {
 
   /**
    * Checks a pool's links with third chains, whose purchases take from the same funds. Any account
-   * can deploy a pool, link it, and then hand it to the sponsor.
+   * can deploy a pool, link it, and then hand it to the sponsor. A link with caps of zero takes
+   * nothing.
    */
-  private void verifyOtherPeers(PoolEnd pool, Consumer<String> warnings) throws IOException {
+  private void verifyOtherPeers(PoolEnd pool) throws IOException {
     for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
       RsmId remote = peer.getKey();
-      if (!chains.has(remote)) {
-        warnings.accept(
-            ("the pool " + pool.label() + " also pays the purchases of chain " + remote)
-                + ", whose pool was not verified: give that chain's file");
-      } else if (!poolChains().contains(remote)) {
+      if (!poolChains().contains(remote) && !pool.caps(remote).isZero()) {
         requireSponsor(read(remote, peer.getValue()));
       }
     }
@@ -275,14 +273,14 @@ public final class PoolSetup {
    * Verifies the pools, and returns the missing steps of each, whether or not the account is its
    * sponsor. The offer is the very last step, so it marks a sale as set up.
    */
-  public SequencedMap<PoolEnd, Plan> planSettings(Consumer<String> warnings) throws IOException {
+  public SequencedMap<PoolEnd, Plan> planSettings() throws IOException {
     verify();
     PoolEnd source = read(request.source());
     PoolEnd destination = read(request.destination());
     Optional<PoolEnd.Offer> offer = source.offer(destination.id());
     if (offer.isEmpty()) {
-      verifyOtherPeers(destination, warnings);
-      verifyOtherPeers(source, warnings);
+      verifyOtherPeers(destination);
+      verifyOtherPeers(source);
     }
     Wallet payer = chains.wallet(destination.id(), key);
     List<Step> paying = new ArrayList<>(List.of(destination.link(payer, source)));
@@ -294,8 +292,8 @@ public final class PoolSetup {
           SetupSteps.funding(
               payer, destination.address(), destination::available, request.funds(), "the pool"));
     } else if (!present.equals(request.caps())) {
-      warnings.accept(
-          "the caps stay "
+      throw new Refusal(
+          "the sale exists, with caps of "
               + destination.describe(present)
               + ": change them with `mallard gas-pool caps`");
     }
@@ -312,10 +310,9 @@ public final class PoolSetup {
         selling.add(source.setCaps(seller, destination.id(), priceCaps()));
       }
       selling.add(source.setOffer(seller, destination.id(), request.rate(), request.validity()));
-    } else if (!offer.get().rate().equals(request.rate())
-        || offer.get().expiresAt().isBefore(source.now())) {
-      warnings.accept(
-          "the offer stays "
+    } else if (!offer.get().rate().equals(request.rate())) {
+      throw new Refusal(
+          "the sale exists, and offers "
               + source.describe(destination.id(), offer.get())
               + ": change it with `mallard gas-pool rate`");
     }

@@ -101,7 +101,7 @@ public record RouteReport(
     List<String> unverified = findings.unverified();
     List<String> warnings = findings.warnings();
     boolean isProven = problems.isEmpty() && unverified.isEmpty();
-    warnings.addAll(route.unverified());
+    unverified.addAll(route.unverified());
     unverified.addAll(route.readFailures());
     problems.addAll(route.provenErrors());
     problems.addAll(route.missingLinks());
@@ -111,7 +111,7 @@ public record RouteReport(
       try {
         ends.add(read(end, isProven, unverified));
         check(end, ends.getLast(), problems, warnings);
-        checkPeers(chains, route, end, problems, warnings);
+        checkPeers(chains, route, end, findings);
       } catch (Refusal wrongConnection) {
         problems.add(String.valueOf(wrongConnection.getMessage()));
       } catch (IOException failure) {
@@ -248,18 +248,18 @@ public record RouteReport(
   }
 
   private static void checkPeers(
-      KnownChains chains,
-      LinkedRoute route,
-      RouteEnd end,
-      List<String> problems,
-      List<String> warnings)
+      KnownChains chains, LinkedRoute route, RouteEnd end, StatusFindings findings)
       throws IOException {
+    List<String> problems = findings.problems();
+    List<String> warnings = findings.warnings();
     for (RsmId remote : end.links().keySet()) {
       chains.expiredSet(end.id(), remote).ifPresent(problems::add);
     }
     for (RouteEnd peer : route.ends()) {
       if (end.names(peer) && chains.verifyConnection(end.id(), peer.id())) {
-        chains.forgerySign(end.id(), peer.id(), warnings::add).ifPresent(problems::add);
+        chains
+            .forgerySign(end.id(), peer.id(), findings.unverified()::add)
+            .ifPresent(problems::add);
         checkArrivalGas(end, peer, problems, warnings);
       }
       if (peer.id().value() <= end.id().value()) {

@@ -10,6 +10,7 @@ import dev.mallard.bridge.flow.register.LimitChoice;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -38,6 +39,43 @@ public record RouteRequest(
     PerChain<BridgeAddress> guardians,
     PerChain<BridgeAddress> verifiers,
     PerChain<BigInteger> funds) {
+
+  /**
+   * Refuses a role or a limit that differs from an existing contract's. If the request names
+   * chains, its limits apply only to their links.
+   */
+  void requireUnchanged(LinkedRoute route) throws IOException {
+    List<RsmId> named = ends.stream().map(End::chain).toList();
+    for (RouteEnd end : route.ends()) {
+      RouteRoles roles = end.roles();
+      requireRole(end, "--issuer", issuers, Optional.of(roles.issuer()));
+      requireRole(end, "--guardian", guardians, roles.guardian());
+      requireRole(end, "--verifier", verifiers, roles.verifier());
+      for (RsmId remote : end.links().keySet()) {
+        if ((named.isEmpty() || named.contains(end.id()) || named.contains(remote))
+            && limits.capacities().on(remote).isPresent()
+            && !limits
+                .rate(end.id(), end.custody().decimals(), roles, remote)
+                .equals(end.rate(remote))) {
+          throw new Refusal(
+              ("the limit for " + chainLabel(remote) + " on " + chainLabel(end.id()))
+                  + (" is " + end.describe(end.rate(remote)))
+                  + ": change it with `mallard route limit`, or give --limit only for new links");
+        }
+      }
+    }
+  }
+
+  private static void requireRole(
+      RouteEnd end, String option, PerChain<BridgeAddress> given, Optional<BridgeAddress> holder)
+      throws Refusal {
+    if (given.on(end.id()).isPresent() && !given.on(end.id()).equals(holder)) {
+      throw new Refusal(
+          (end.label() + " has " + RouteEnd.describe(end.roles()))
+              + (": change that with `mallard route roles`, or give " + option)
+              + " only for new chains");
+    }
+  }
 
   /** How the route holds the token on one chain. */
   public sealed interface End {

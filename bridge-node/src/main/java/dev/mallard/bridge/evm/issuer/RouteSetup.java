@@ -20,7 +20,6 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -104,6 +103,7 @@ public final class RouteSetup {
     if (!setup.links.isEmpty()) {
       setup.requireOwn(route);
     }
+    request.requireUnchanged(route);
     setup.findFunding();
     return setup;
   }
@@ -317,27 +317,11 @@ public final class RouteSetup {
       throw new Refusal(
           "a route joins two or more chains: add --new, --mint or --reserve for another chain");
     }
-    for (RouteEnd end : route.ends()) {
-      warnOfOtherRole(end, "guardian", request.guardians(), end.roles().guardian());
-      warnOfOtherRole(end, "verifier", request.verifiers(), end.roles().verifier());
-    }
     for (WantedEnd end : undeployed(route)) {
       checkToken(
           end, !locking.isEmpty(), !route.ends().stream().allMatch(one -> one.links().isEmpty()));
     }
     LinkedRoute.partialVerification(roles).ifPresent(warnings);
-  }
-
-  private void warnOfOtherRole(
-      RouteEnd end, String role, PerChain<BridgeAddress> given, Optional<BridgeAddress> holder) {
-    if (given.on(end.id()).isPresent() && !given.on(end.id()).equals(holder)) {
-      warnings.accept(
-          "the "
-              + role
-              + " of "
-              + end.label()
-              + " stays as it is: change it with `mallard route roles`");
-    }
   }
 
   private void checkToken(WantedEnd end, boolean hasLock, boolean isLive) throws IOException {
@@ -375,8 +359,9 @@ public final class RouteSetup {
       boolean hasPeer = present != null && !present.links().isEmpty();
       for (RsmId remote : all.stream().filter(other -> !other.equals(chain)).toList()) {
         if (present != null && present.links().containsKey(remote)) {
-          warnOfOtherLimit(present, remote);
-        } else if (chains.verifyConnection(chain, remote)) {
+          continue;
+        }
+        if (chains.verifyConnection(chain, remote)) {
           int decimals =
               (present != null
                       ? present.custody()
@@ -401,26 +386,6 @@ public final class RouteSetup {
                 + " is connected with none of the route's other chains: "
                 + Comparison.CONNECT);
       }
-    }
-  }
-
-  private void warnOfOtherLimit(RouteEnd end, RsmId remote) throws IOException {
-    Rate rate = end.rate(remote);
-    BigDecimal capacity = new BigDecimal(rate.capacity(), end.custody().decimals());
-    if (request
-        .limits()
-        .capacities()
-        .on(remote)
-        .filter(given -> given.compareTo(capacity) != 0)
-        .isPresent()) {
-      warnings.accept(
-          ("the limit for "
-                  + chainLabel(remote)
-                  + " on "
-                  + chainLabel(end.id())
-                  + " stays "
-                  + end.describe(rate))
-              + ": change it with `mallard route limit`");
     }
   }
 
