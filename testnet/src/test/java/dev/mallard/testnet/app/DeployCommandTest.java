@@ -135,19 +135,35 @@ final class DeployCommandTest {
     String rpc = "http://" + chain.endpoint() + "?key=hunter2";
     String text = Files.readString(chain.path);
     Files.writeString(chain.path, text.replaceFirst("(?m)^rpc = .*", "rpc = '" + rpc + "'"));
-    String warning = TestCli.run("fingerprint", chain.path.toString());
+    String refusal = TestCli.runFailing("fingerprint", chain.path.toString());
     assertFalse(TestCli.run(chain.deployCommand("--dry-run")).contains("publish the file"));
 
     String output = TestCli.run(chain.deployCommand());
     assertEquals(text, Files.readString(chain.path));
     assertEquals(rpc, chain.file().rpc().toString());
-    TestCli.assertContains(warning, "may be secret");
+    TestCli.assertContains(refusal, "may be secret");
     TestCli.assertContains(output, "replace any password or access key");
-    assertFalse((warning + output).contains("hunter2"));
+    assertFalse((refusal + output).contains("hunter2"));
 
     TestCli.run(chain.deployCommand("--public-rpc=" + rpc));
     assertEquals(
         Fingerprint.of(chain.path) + "\n", TestCli.run("fingerprint", chain.path.toString()));
+  }
+
+  @Test
+  void aHostIsPublishedOnlyByName() throws IOException {
+    // The chain's node is also the proxy, so the name is never resolved.
+    String proxy = "--proxy=http://" + chain.endpoint();
+    String[] unnamed = chain.deployCommand(proxy);
+    unnamed[1] = "--rpc=http://own.test:8545";
+    assertEquals(2, TestCli.execute(unnamed));
+    assertFalse(Files.exists(chain.path));
+
+    String[] named = chain.deployCommand(proxy, "--public-rpc=https://public.test");
+    named[1] = unnamed[1];
+    TestCli.run(named);
+    TestCli.run(unnamed);
+    assertFalse(Files.readString(chain.path).contains("own.test"));
   }
 
   @Test

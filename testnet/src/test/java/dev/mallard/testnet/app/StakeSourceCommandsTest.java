@@ -314,6 +314,25 @@ final class StakeSourceCommandsTest {
   }
 
   @Test
+  void anUnbondingPeriodThatTheChainDoesNotRevealMustBeGiven() throws Exception {
+    try (DialectProxy proxy = new DialectProxy(anvil())) {
+      DialectProxy.Rule cosmos = asCosmosWithoutUndelegation(PRECOMPILE_ERROR);
+      String distribution = selector("delegatorValidators(address)");
+      proxy.setRules(
+          List.of(
+              call ->
+                  call.is("eth_call") && call.params().encode().contains(distribution)
+                      ? call.forward()
+                      : null,
+              cosmos));
+      String[] deploy = chain.deployCommand("--stake=staking-module");
+      deploy[1] = "--rpc=" + proxy.url();
+      assertContains(TestCli.runFailing(deploy), "--unbonding-days");
+      assertFalse(Files.exists(chain.path));
+    }
+  }
+
+  @Test
   void coverageIsUnknownWhileTheHeaderAdapterIsStale() throws Exception {
     StubContract module = StubContract.install(chain.rpc, STUB);
     module.answer("stakeOf", new Address(chain.admin().address()), COIN);

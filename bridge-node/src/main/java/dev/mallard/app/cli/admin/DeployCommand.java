@@ -11,6 +11,7 @@ import dev.mallard.bridge.family.FamilyDetection;
 import dev.mallard.bridge.family.Network;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.ChainFileReader;
+import dev.mallard.bridge.family.chain.ChainFileUrl;
 import dev.mallard.bridge.family.chain.ChainNames;
 import dev.mallard.bridge.family.chain.Fingerprint;
 import dev.mallard.bridge.family.model.account.AccountAddress;
@@ -282,6 +283,11 @@ public final class DeployCommand extends BaseCommand {
     require(
         chainId == null || (chainId > 0 && chainId <= CHAIN_ID_MAX),
         "--chain-id " + chainId + " is not between 1 and " + CHAIN_ID_MAX);
+    require(
+        Files.exists(file)
+            || ChainFileUrl.isLoopback(rpc)
+            || listing.listing().publicRpc().isPresent(),
+        "give --public-rpc URL, the RPC that the chain file publishes. It may equal --rpc if that is public");
     return new DeployRequest(
         token.applyTo(rpc),
         file,

@@ -27,9 +27,9 @@ public final class FingerprintCommand extends BaseCommand {
   public Integer call() throws IOException {
     Fingerprint fingerprint = Fingerprint.of(file);
     if (ChainFileReader.mayHoldSecret(file)) {
-      warn(
+      throw new IOException(
           ("the RPC URL in " + file + " has a password, path or query, which may be secret.")
-              + " Before you publish the file, repeat `mallard deploy`, which moves that URL out");
+              + " Before you publish the file, repeat `mallard deploy`, which moves that URL out. If the URL is public, also give it as --public-rpc");
     }
     json.printText(fingerprint.toString());
     json.print(Map.of("sha256", fingerprint.hex()));

@@ -17,8 +17,8 @@ final class ListingOptions {
       paramLabel = "URL",
       converter = Converters.PublicUrl.class,
       description =
-          "A public JSON-RPC URL, for the chain file and for wallets (default: the scheme,"
-              + " host and port of --rpc).")
+          "A public JSON-RPC URL, for the chain file and for wallets. A new file needs it,"
+              + " unless --rpc is a loopback address.")
   private @Nullable URI publicRpc;
 
   @Option(

@@ -89,9 +89,6 @@ final class Publication {
     if (ChainFileUrl.isLoopback(publicRpc)) {
       return names + ", which other machines cannot reach." + remedy;
     }
-    if (!rpc.equals(publicRpc) && publicRpc.equals(Urls.withoutSecrets(rpc))) {
-      return names + " without its credentials, path and query, so it may refuse others." + remedy;
-    }
     return names + ". The other chain's operators and all users must reach it." + remedy;
   }
 

@@ -52,8 +52,7 @@ final class StakeOptions extends CommandSupport {
       names = "--unbonding-days",
       paramLabel = "DAYS",
       description =
-          "The chain's unbonding period, or a shorter one (default: read from the chain; if a"
-              + " Cosmos chain does not reveal it, 21).")
+          "The chain's unbonding period, or a shorter one (default: read from the chain).")
   private @Nullable Integer unbondingDays;
 
   @Option(

@@ -217,11 +217,6 @@ public final class StakeSelection {
           choice.isTestNetwork()
               ? Collections.max(List.of(real.get(), RegistryRules.TEST_UNBONDING_MIN))
               : real.get();
-    } else if (source.kind() == StakeSource.COSMOS_STAKING) {
-      unbonding = RegistryRules.UNBONDING_USUAL;
-      feedback.warn(
-          "the chain does not reveal its unbonding period, so 21 days are assumed: compare its"
-              + " parameter unbonding_time, and give --unbonding-days if it differs");
     } else {
       throw new IOException(
           source.describe() + " does not reveal the unbonding period: give --unbonding-days");
