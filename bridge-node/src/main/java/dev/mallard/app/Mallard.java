@@ -55,13 +55,11 @@ import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
 import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.node.MallardNode;
-import dev.mallard.node.provider.FileLedgerProvider;
 import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.picsou.internal.wire.Release;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -195,7 +193,6 @@ public final class Mallard extends CommandGroup {
       command.setOut(PrintableWriter.over(command.getOut()));
       command.setErr(PrintableWriter.over(command.getErr()));
     }
-    warnOfFileUrls(named.getLast());
     UserPath.warnOfLiterals(named.getLast());
     HttpOptions.apply(named.getLast(), System.getenv());
     ChainArguments chains = new ChainArguments(named.getLast(), Terminal.ofProcess());
@@ -209,20 +206,6 @@ public final class Mallard extends CommandGroup {
       CommandChains.close(named.getLast());
       chains.reportChangedFiles();
     }
-  }
-
-  /**
-   * Prints a warning for each {@code file:} ledger URL among the arguments that has a host, query
-   * or fragment, which are ignored. The root command does this, because many subcommands take such
-   * a URL and a picocli converter cannot print.
-   */
-  private static void warnOfFileUrls(CommandLine command) {
-    command.getParseResult().matchedArgs().stream()
-        .flatMap(argument -> argument.typedValues().stream())
-        .flatMap(value ->
-            value instanceof URI url ? FileLedgerProvider.warning(url).stream() : Stream.empty())
-        .distinct()
-        .forEach(warning -> command.getErr().println("warning: " + warning));
   }
 
   private static List<Subcommand> subcommands() {

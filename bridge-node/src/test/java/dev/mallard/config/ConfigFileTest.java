@@ -4,7 +4,6 @@ import static dev.mallard.config.ConfigFolder.errors;
 import static dev.mallard.config.ConfigFolder.validConfig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.connector.EvmChain;
@@ -209,8 +208,7 @@ final class ConfigFileTest {
         config.remotes().getFirst().inbox());
 
     ConfigResult hosted = example.read(Map.of(), Map.of("chain.ledger", "file://srv/blocks.log"));
-    String warnings = assertInstanceOf(ConfigResult.Valid.class, hosted).warnings().toString();
-    assertTrue(warnings.contains("the local file /blocks.log"), warnings);
+    assertTrue(has(errors(hosted), "chain.ledger", "file:/srv/blocks.log"));
   }
 
   @Test

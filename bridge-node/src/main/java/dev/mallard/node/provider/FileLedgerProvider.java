@@ -16,11 +16,15 @@ public final class FileLedgerProvider implements LedgerProvider {
     return Set.of("file");
   }
 
+  /** Refuses a host, because {@code file://srv/blocks.log} would open {@code /blocks.log}. */
   @Override
   public Optional<URI> parse(String url) {
     return Optional.of(URI.create(url))
         .filter(
-            file -> url.startsWith("file:") && file.getPath() != null && !file.getPath().isEmpty());
+            file -> url.startsWith("file:") && file.getPath() != null && !file.getPath().isEmpty())
+        .filter(file -> file.getRawQuery() == null && file.getRawFragment() == null)
+        .filter(
+            file -> file.getRawAuthority() == null || file.getRawAuthority().equals("localhost"));
   }
 
   @Override
@@ -31,22 +35,5 @@ public final class FileLedgerProvider implements LedgerProvider {
   @Override
   public boolean hidesCredentials() {
     return true;
-  }
-
-  /**
-   * Returns a warning if a file URL has a query, a fragment, or a host other than {@code
-   * localhost}. Only the path is used, so {@code file://srv/blocks.log} means {@code /blocks.log}.
-   */
-  public static Optional<String> warning(URI url) {
-    boolean isOnlyPath =
-        url.getRawQuery() == null
-            && url.getRawFragment() == null
-            && (url.getRawAuthority() == null || url.getRawAuthority().equals("localhost"));
-    return isOnlyPath || !"file".equals(url.getScheme())
-        ? Optional.empty()
-        : Optional.of(
-            "the host, query and fragment of a file URL are ignored, so the ledger is the local"
-                + " file "
-                + url.getPath());
   }
 }

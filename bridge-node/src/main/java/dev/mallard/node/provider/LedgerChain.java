@@ -42,11 +42,6 @@ public record LedgerChain(URI url) implements ConfiguredChain {
   }
 
   @Override
-  public List<String> warnings() {
-    return FileLedgerProvider.warning(url).map(text -> "chain.ledger: " + text).stream().toList();
-  }
-
-  @Override
   public List<NodeService> services(ChainConnector connector, NodeContext node) throws IOException {
     return connector instanceof LedgerConnector ledger
         ? Ledgers.provider(url.getScheme()).services(url, ledger.desk(), node)

@@ -127,7 +127,6 @@ public final class ConnectionFailure {
         || has(refused, CertPathValidatorException.class)) {
       return "is not trusted: specify its CA's PEM file in "
           + caSetting
-          + JavaStores.ignoredTrustStore().map(why -> " (" + why + ")").orElse("")
           + find(refused, CertPathValidatorException.class)
               .map(invalid -> " (" + message(invalid) + ")")
               .orElse("");

@@ -9,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -36,9 +35,14 @@ public final class JavaStores {
    */
   public static List<X509Certificate> trusted() throws IOException {
     String name = System.getProperty(TRUST_STORE, "");
+    File file = new File(name);
+    if (!name.isEmpty() && !name.equals(NO_FILE) && !(file.isFile() && file.canRead())) {
+      // The JDK would silently trust its public CAs instead.
+      throw new IOException(TRUST_STORE + ": " + name + " is not a readable file");
+    }
     try {
       return isTrustStorePem()
-          ? CaFile.read(new File(name).toPath()).certificates()
+          ? CaFile.read(file.toPath()).certificates()
           : inKeyStore(name.isEmpty() ? "the JDK's cacerts" : name);
     } catch (IOException unusable) {
       throw new IOException(TRUST_STORE + ": " + unusable.getMessage(), unusable);
@@ -75,18 +79,6 @@ public final class JavaStores {
     } catch (IOException notText) {
       return false;
     }
-  }
-
-  /**
-   * Returns a warning if the configured trust store is not a readable file, because the JDK then
-   * silently uses its public CAs.
-   */
-  static Optional<String> ignoredTrustStore() {
-    String name = System.getProperty(TRUST_STORE, NO_FILE);
-    File file = new File(name);
-    return name.equals(NO_FILE) || (file.isFile() && file.canRead())
-        ? Optional.empty()
-        : Optional.of(TRUST_STORE + " is ignored, because " + name + " is not a readable file");
   }
 
   /**

@@ -271,11 +271,8 @@ final class CommandTreeTest {
     assertContains(
         TestCli.output("ledger", "members", "file:log", "--id=9", member), "the absolute path");
     Path other = folder.resolve("other");
-    assertContains(
-        TestCli.run("ledger", "members", "file://localhost.localdomain" + other, "--id=9", member),
-        "warning: the host",
-        "the local file " + other);
-    assertTrue(Files.exists(other));
+    assertEquals(2, TestCli.execute("ledger", "members", "file://data" + other, "--id=9", member));
+    assertFalse(Files.exists(other));
     assertContains(
         TestCli.output("ledger", "status", "http://127.0.0.1:99999/a/"),
         "an etcd member's address");

@@ -17,6 +17,7 @@ import io.netty.channel.Channel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -206,7 +207,10 @@ final class ReloadTest {
     String[] add = a.command("remote", "add", network.file(C), "--rpc", rpc);
     String[] remove = a.command("remote", "remove", C);
 
+    Files.setPosixFilePermissions(a.config(), PosixFilePermissions.fromString("rw-r--r--"));
     TestCli.run(add);
+    assertEquals(
+        "rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(a.config())));
     assertTrue(Files.exists(copy) && Files.exists(secret));
     Path otherNode = Files.copy(a.config(), a.home.resolve("other.toml"));
     TestCli.run(remove);

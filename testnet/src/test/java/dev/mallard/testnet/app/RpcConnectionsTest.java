@@ -167,7 +167,7 @@ final class RpcConnectionsTest {
         run(1, probe, TRUST_STORE + "=trust.p12"), "needs javax.net.ssl.trustStorePassword");
     assertContains(
         run(1, probe, TRUST_STORE + "=hosts"), "hosts is neither a PEM file nor a store");
-    assertContains(run(1, probe, TRUST_STORE + "=none"), "none is not a readable file");
+    assertContains(run(1, probe + CA, TRUST_STORE + "=none"), "none is not a readable file");
     run(0, "probe --rpc " + plain, TRUST_STORE + "=hosts");
   }
 

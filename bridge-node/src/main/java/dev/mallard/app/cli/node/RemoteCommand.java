@@ -15,6 +15,7 @@ import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.config.SecretFile;
 import dev.mallard.config.input.Urls;
 import dev.mallard.node.reload.ReloadResult;
 import dev.mallard.node.reload.ReloadSocket;
@@ -120,7 +121,7 @@ public final class RemoteCommand extends CommandGroup {
       ChainDescriptor chain = rpc == null ? given : given.withPrivateRpc(rpc);
       String summary = add(config, tables, chain.id(), chain.inbox(), NodeFolder.remoteOf(chain));
       if (!chain.rpc().equals(Urls.withoutSecrets(chain.rpc()))) {
-        warn("the RPC URL may hold a secret, so let only the node's user read " + file());
+        SecretFile.hideFromOthers(file());
       }
       if (config.api().chainFiles().isEmpty()) {
         warn("api.chain-files is not set, so the web UI and quotes do not know this chain");
