@@ -1,5 +1,5 @@
 import type { Hex } from 'viem';
-import type { Unknown } from './types.js';
+import type { QuoteWarning, Unknown } from './types.js';
 
 /**
  * What went wrong, for programs.
@@ -13,7 +13,7 @@ import type { Unknown } from './types.js';
  * - `replaced`: another transaction took the place of this one
  * - `unknown`: the call may or may not have been sent; look it up before you repeat it
  * - `status-unknown`: no node knows what became of a message; the field `unknown` says why
- * - `refused`: a contract refuses it; nothing was sent, or the transaction reverted
+ * - `refused`: the quote or a contract refuses it; nothing was sent, or the transaction reverted
  * - `payout-refused`: the token or the recipient refuses a route's due payout; `releaseOrCancel` ends it
  * - `chain-away`: the wallet can't reach its chain
  * - `unexpected`: anything else, such as an exception in a callback; see `cause`
@@ -46,6 +46,8 @@ export interface ErrorDetails {
   unknown?: Unknown | undefined;
   /** The wei that the account should add, with a margin, for a route's call that it cannot pay. */
   shortfall?: bigint;
+  /** The quote's warning that refuses the call. */
+  warning?: QuoteWarning;
   /** The exception behind it. */
   cause?: unknown;
 }
@@ -59,16 +61,17 @@ export class MallardError extends Error {
   readonly data: Hex | undefined;
   readonly unknown: Unknown | undefined;
   readonly shortfall: bigint | undefined;
+  readonly warning: QuoteWarning | undefined;
 
   constructor(
     readonly kind: ErrorKind,
     message: string,
     readonly remedy: string,
-    { status, problem, contractError, data, unknown, shortfall, cause }: ErrorDetails = {},
+    { status, problem, contractError, data, unknown, shortfall, warning, cause }: ErrorDetails = {},
   ) {
     super(message, cause === undefined ? {} : { cause });
     [this.status, this.problem, this.contractError, this.data] = [status, problem, contractError, data];
-    [this.unknown, this.shortfall] = [unknown, shortfall];
+    [this.unknown, this.shortfall, this.warning] = [unknown, shortfall, warning];
   }
 }
 

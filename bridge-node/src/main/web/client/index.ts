@@ -17,17 +17,18 @@ import {
   readPurchaseAmount,
   readTransfer,
 } from './input.js';
-import { fallbackFor } from './lookup.js';
 import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './message.js';
-import { NodeApi, noNode, type Query } from './node.js';
+import { NodeApi, noNode } from './node.js';
+import { obey, readQuote } from './quote.js';
 import { purchaseCall, routeTransferCall } from './route-calls.js';
 import { RouteTransfer } from './route-transfer.js';
 import { findPair, isPurchase, isUnrecognizedTransfer, purchaseIn, requirePool } from './routes.js';
 import { withStatus } from './status.js';
 import { decimalsOn, roundDown, routeToken, smallestAmount } from './tokens.js';
-import { checkAmount, checkToken, checkWarnings, fitToDestination } from './transfer-checks.js';
+import { checkAmount, checkToken, fitToDestination } from './transfer-checks.js';
 import type {
   Chain,
+  CheckOptions,
   Deployment,
   Escrow,
   GasRequest,
@@ -39,7 +40,6 @@ import type {
   Peers,
   PurchaseRequest,
   Quote,
-  QuoteWarning,
   SendStep,
   Status,
   Token,
@@ -75,6 +75,8 @@ const QUOTED_DATA_BYTES_MAX = 768;
 
 const NO_DETAILS_YET = 'urn:mallard:problem:no-details-yet';
 
+const SEND_OPTIONS = ['onStep', 'onWarning', 'accept'];
+
 const ETHER = { symbol: 'ETH', name: 'Ether', decimals: 18 };
 
 export interface ConnectOptions {
@@ -86,19 +88,9 @@ export interface ConnectOptions {
   fallbacks?: (string | { url: string; token?: string })[];
 }
 
-export interface SendOptions {
+export interface SendOptions extends CheckOptions {
   /** Hears what happens until the message is in a block. */
   onStep?: (step: SendStep) => void;
-  /** Receives each warning that does not block, such as `overdue`, before the wallet signs. Throw to send nothing. */
-  onWarning?: (warning: QuoteWarning) => void | Promise<void>;
-}
-
-export interface TransferOptions extends SendOptions {
-  /**
-   * The recipient may be a contract that is not told of the tokens. Without this such a transfer is refused: most
-   * contracts could never pass them on.
-   */
-  toContract?: boolean;
 }
 
 export interface RefundOptions extends Pick<SendOptions, 'onStep'> {
@@ -178,29 +170,21 @@ export class Mallard {
     const call = request.call && { callGas, ...data };
     const sender = readOptionalAccount('account', account)?.address;
     const query = { from, to, token, amount, route, account: sender, recipient, ...call };
-    return this.#quote(query, signal);
+    return readQuote(this.#node, '/v1/quote', query, signal);
   }
 
   async quoteMessage(request: MessageRequest, account?: Address | string): Promise<Quote> {
     const { from, to, recipient, payload, gas, flags } = readMessage(request);
     const query = { from, to, recipient, gas, flags, payloadBytes: (payload.length - 2) / 2 };
     const sender = account === undefined || account === null ? undefined : readParty('account', account);
-    return this.#quote({ ...query, account: sender });
+    return readQuote(this.#node, '/v1/quote', { ...query, account: sender });
   }
 
   /** Quotes a purchase of `amount` wei of the destination's native token. Without a `gas`, its warnings say why. */
   async quoteGas(request: GasRequest, signal?: AbortSignal): Promise<Quote> {
     const query = readPurchaseAmount(request);
     requirePool(this.deployment, query.from, query.to);
-    return this.#quote(query, signal, '/v1/gas');
-  }
-
-  /** Drops the warning that the node cannot track a route if a fallback node can. */
-  async #quote(query: Query, signal?: AbortSignal, path = '/v1/quote'): Promise<Quote> {
-    const quote = await this.#node.get<Quote>(path, query, signal);
-    const others = quote.warnings?.filter(({ code }) => code !== 'route-untracked');
-    if (others?.length === quote.warnings?.length) return quote;
-    return (await fallbackFor(this.#node, `${query.from}-${query.to}`, signal)) ? { ...quote, warnings: others } : quote;
+    return readQuote(this.#node, '/v1/gas', query, signal);
   }
 
   /**
@@ -213,7 +197,7 @@ export class Mallard {
     const transfer = fitToDestination(this.deployment, readTransfer(smallest));
     const { wallet, chain, account } = await this.#open(transfer.from);
     const quote = await this.quote(smallest, account);
-    if (quote.value === undefined) checkWarnings(quote);
+    if (quote.value === undefined) await obey(quote);
     const [balance, value] = [BigInt(quote.balance ?? 0), BigInt(quote.value ?? 1)];
     if (transfer.token !== zeroAddress) return roundDown(balance, smallest.amount);
     await wallet.comeHere();
@@ -223,22 +207,20 @@ export class Mallard {
   }
 
   /** Sends tokens, after approving exactly their amount if need be. Resolves when the transaction is in a block. */
-  async transfer(request: TransferRequest, options: TransferOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep', 'onWarning', 'toContract']);
+  async transfer(request: TransferRequest, options: SendOptions = {}): Promise<SentMessage> {
+    checkFields('second argument', options, SEND_OPTIONS);
     const transfer = fitToDestination(this.deployment, readTransfer(request));
     const sender = await this.#open(transfer.from);
     const { wallet, chain, account } = sender;
-    const quote = checkWarnings(await this.quote(request, account), !!options.toContract);
+    const quote = await obey(await this.quote(request, account), options);
     checkAmount(quote, transfer.amount);
-    const { value = 0, warnings } = quote;
     const end = transfer.route && findPair(this.deployment, transfer.from, transfer.to, transfer.route)?.source;
     const allowance = !end ? quote.allowance : end.needsApproval ? (quote.allowance ?? 0) : undefined;
     const spender = transfer.route ?? chain.bridge;
-    for (const warning of warnings) await options.onWarning?.(warning);
     await wallet.comeHere();
     const approvals =
       allowance === undefined ? [] : await wallet.approvals(account, spender, transfer.token, BigInt(allowance), transfer.amount);
-    const call = this.#transferCall(chain, account, transfer, BigInt(value));
+    const call = this.#transferCall(chain, account, transfer, BigInt(quote.value ?? 0));
     return this.#send(sender, approvals, call, transfer.refundTo ?? account, options);
   }
 
@@ -252,13 +234,14 @@ export class Mallard {
    * Buys the gas that a quote offers. Resolves when the transaction is in a block. The purchase is a message of its own:
    * `delivered` means that the recipient has the gas, and otherwise its receipt refunds the price.
    */
-  async buyGas(request: PurchaseRequest, options: Pick<SendOptions, 'onStep'> = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep']);
+  async buyGas(request: PurchaseRequest, options: SendOptions = {}): Promise<SentMessage> {
+    checkFields('second argument', options, SEND_OPTIONS);
     const purchase = readPurchase(request);
-    const { from, to, pool } = purchase;
+    const { from, to, pool, amount, recipient } = purchase;
     requirePool(this.deployment, from, to, pool);
     const sender = await this.#open(from);
     const { wallet, account } = sender;
+    await obey(await this.quoteGas({ from, to, amount, recipient: recipient ?? account }), options);
     await wallet.comeHere();
     const find = async (tx: Hex) => {
       for (const message of (await this.messages({ tx, stream: `${from}-${to}` })).messages) {
@@ -276,12 +259,11 @@ export class Mallard {
 
   /** Sends a message to a contract. Resolves when the transaction is in a block. */
   async send(request: MessageRequest, options: SendOptions = {}): Promise<SentMessage> {
-    checkFields('second argument', options, ['onStep', 'onWarning']);
+    checkFields('second argument', options, SEND_OPTIONS);
     const message = readMessage(request);
     const sender = await this.#open(message.from);
     const { wallet, chain, account } = sender;
-    const { value = 0, warnings } = checkWarnings(await this.quoteMessage(request, account));
-    for (const warning of warnings) await options.onWarning?.(warning);
+    const { value = 0 } = await obey(await this.quoteMessage(request, account), options);
     await wallet.comeHere();
     const call = messageCall(this.deployment, chain, account, message, BigInt(value));
     return this.#send(sender, [], call, account, options);

@@ -1,6 +1,6 @@
 import { MallardError, toMallardError } from './errors.js';
 import type { NodeApi } from './node.js';
-import { isLasting, isStuck } from './status.js';
+import { isLasting, isStuck, mayBeRouteTransfer } from './status.js';
 import type { Message } from './types.js';
 
 /** A fallback node that hangs must not hold up the others. */
@@ -27,7 +27,7 @@ export async function lookUp(node: NodeApi, id: string, review: Review, signal?:
     const reply = await ask(fallback, id, review, limited(signal));
     // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
     const isUsable = !(reply instanceof MallardError) || reply.unknown;
-    if (isUsable && !isBehind(reply, best) && rank(reply) < rank(best)) best = reply;
+    if (isUsable && !isBehind(reply, best) && !missesPayout(reply, best) && rank(reply) < rank(best)) best = reply;
   }
   if (best instanceof MallardError) throw best;
   return best;
@@ -59,6 +59,12 @@ function ask(node: NodeApi, id: string, review: Review, signal?: AbortSignal): P
 /** A node that has missed the delivery may call the message pending forever. */
 function isBehind(reply: Reply, other: Reply): boolean {
   return reply.status === 'pending' && !(other instanceof MallardError) && !!other.outcome;
+}
+
+/** Nodes up to release 0.5.0 call the transfer of an unlisted route delivered, even while its payout waits. */
+function missesPayout(reply: Reply, other: Reply): boolean {
+  if (reply instanceof MallardError || other instanceof MallardError) return false;
+  return mayBeRouteTransfer(reply) && other.status === 'unknown' && other.outcome === 'executed';
 }
 
 /** Lower is better: a complete message, a known status, a node that may still learn the status, and one that will not. */

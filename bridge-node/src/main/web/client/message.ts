@@ -3,7 +3,7 @@ import { guardMethods, MallardError, unknownStatus } from './errors.js';
 import { isSame } from './input.js';
 import { fallbackFor, isPassing, lookUp } from './lookup.js';
 import type { NodeApi } from './node.js';
-import { isLasting, isStuck, needsRejection, withStatus, withUnseenPayout } from './status.js';
+import { isLasting, isStuck, mayBeRouteTransfer, needsRejection, UNLISTED, withStatus, withUnseenPayout } from './status.js';
 import type { Deployment, Message, Unknown } from './types.js';
 
 const PAUSE_MILLIS_MIN = 300;
@@ -129,11 +129,12 @@ export class SentMessage {
     let last: Message | undefined;
     for await (const message of this.stages(options)) {
       const { transfer, status } = message;
-      const isKnown = status !== 'unknown' && !this.#isUnrecognized(message);
-      if (isKnown && (!transfer?.route || transfer.claim || status === 'delivered')) return message;
+      const isKnown = status !== 'unknown' && !mayBeRouteTransfer(message);
+      if (status === 'delivered' || (isKnown && (!transfer?.route || transfer.claim))) return message;
       last = message;
     }
-    if (last?.unknown && !options.signal?.aborted) throw unknownStatus(this.id, last.unknown);
+    const gap = last && (last.unknown ?? (mayBeRouteTransfer(last) && UNLISTED));
+    if (gap && !options.signal?.aborted) throw unknownStatus(this.id, gap);
     return last ?? this.now();
   }
 
@@ -148,10 +149,10 @@ export class SentMessage {
   }
 
   #isAlike(message: Message): boolean {
-    // An unrecognized transfer has no amount or accounts to compare.
-    const hasTerms = ![message, this.#last].some((one) => one && this.#isUnrecognized(one));
+    // A node that does not list a transfer's route reports no amount or accounts to compare.
+    const hasTerms = !!message.transfer && !!this.#last?.transfer;
     if (this.#last) return contentOf(message, hasTerms) === contentOf(this.#last, hasTerms);
-    return !this.#account || !hasTerms || namesAsSender(message, this.#account);
+    return !this.#account || this.#isUnrecognized(message) || namesAsSender(message, this.#account);
   }
 
   /** Finds its new number. Of several messages of one transaction it is the first that is like what was seen. */

@@ -3,11 +3,11 @@ import { type Address, decodeAbiParameters, type Hex, parseAbiParameters } from 
 import { MallardError } from './errors.js';
 import { isSame } from './input.js';
 import { endsOf } from './message.js';
+import { mayBeRouteTransfer } from './status.js';
 import type { Deployment, Message, RouteEnd, TokenRoute } from './types.js';
 
 export { needsRejection } from './status.js';
 
-const TRANSFER_BYTES = 100;
 const REJECTION_BYTES = 80;
 const PURCHASE_BYTES = 128;
 
@@ -50,7 +50,7 @@ export function isRejection(deployment: Deployment, message: Message): boolean {
 
 /** Whether this is a listed route's transfer that a node reports as a plain message, because it does not list the route. */
 export function isUnrecognizedTransfer(deployment: Deployment, message: Message): boolean {
-  return !message.transfer && message.payloadBytes === TRANSFER_BYTES && isBetweenEnds(deployment, message);
+  return mayBeRouteTransfer(message) && isBetweenEnds(deployment, message);
 }
 
 function isBetweenEnds(deployment: Deployment, message: Message): boolean {

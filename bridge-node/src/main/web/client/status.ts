@@ -2,7 +2,14 @@ import type { Message, MessageStatus, Stage, Unknown } from './types.js';
 
 const ASKED: Unknown = { reason: 'not-read', detail: 'the node is asking the other chain’s nodes about the message' };
 const SILENT: Unknown = { reason: 'remote', detail: 'the other chain’s nodes do not report the message’s status' };
-const UNLISTED: Unknown = { reason: 'remote', detail: 'the node that has the message does not list its token route' };
+export const UNLISTED: Unknown = { reason: 'remote', detail: 'the node that has the message does not list its token route' };
+
+const ROUTE_TRANSFER_BYTES = 100;
+
+/** Whether a message may be the transfer of a token route that the node does not list. */
+export function mayBeRouteTransfer({ transfer, payloadBytes }: Message): boolean {
+  return !transfer && payloadBytes === ROUTE_TRANSFER_BYTES;
+}
 
 /** Whether waiting for the node does not help. This includes reasons that a later release adds. */
 export function isLasting(unknown: Unknown | undefined): boolean {

@@ -8,16 +8,6 @@ import type { Deployment, Quote } from './types.js';
 /** The least call gas with which the EVM TokenBridge passes on `data`. */
 const CALL_GAS_MIN = 20_000;
 
-/** Throws the first warning that blocks. */
-export function checkWarnings(quote: Quote, toContract = true): Quote {
-  const found = quote.warnings.find(
-    ({ code, isFatal }) => isFatal || (!toContract && code === 'recipient-is-a-contract'),
-  );
-  if (!found) return quote;
-  const remedy = found.isFatal ? found.remedy : `${found.remedy} To send anyway, pass the option \`toContract: true\`.`;
-  throw new MallardError(found.code === 'balance' ? 'balance' : 'refused', found.text, remedy);
-}
-
 /** Returns a transfer's token. A route must be listed and carry that token, whereas a quote decides for the TokenBridge. */
 export function checkToken(deployment: Deployment, { from, to, token, route }: CheckedTransfer): ListedToken | undefined {
   if (!route) return findToken(deployment, from, token);

@@ -34,6 +34,14 @@ export type Deployment = Omit<Schemas['Deployment'], 'abi'> & {
   abi: Record<'outbox' | 'inbox' | 'bridge', Abi> & Partial<Record<'route' | 'gasPool', Abi>>;
 };
 
+/** How a sending call treats the warnings of its quote. */
+export interface CheckOptions {
+  /** The codes of the risks that the caller accepts. Each overrides only a warning with that code and `isAcceptable`. */
+  accept?: QuoteWarning['code'][];
+  /** Receives each warning that does not block, such as `overdue`, before the wallet signs. Throw to send nothing. */
+  onWarning?: (warning: QuoteWarning) => void | Promise<void>;
+}
+
 export interface TransferRequest {
   /** Chain ids. */
   from: number | bigint;

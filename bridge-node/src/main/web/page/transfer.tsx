@@ -1,18 +1,20 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Address, formatUnits, zeroAddress } from 'viem';
 import { isEvm } from '../client/families.js';
-import type { Chain, Deployment, NativeToken, Overdue, Quote, QuoteWarning, SendStep } from '../client/index.js';
+import type { Chain, Deployment, NativeToken, Quote, QuoteWarning, SendStep } from '../client/index.js';
 import { isSame, MallardError, nativeTokenOf } from '../client/index.js';
+import { findRefusal } from '../client/quote.js';
 import { endOn } from '../client/routes.js';
 import { assetOn, roundDown, smallestAmount } from '../client/tokens.js';
 import { EarlierTransfer, OptIn } from './algorand/actions.js';
 import { openAlgorand, sendFromAlgorand, signerOf } from './algorand/sending.js';
-import { SmartAccountWarning } from './algorand/smart-account.js';
+import { useSmartAccountCheck } from './algorand/smart-account.js';
 import { AlgorandWalletRow, chooseAlgorandWallet } from './algorand/wallet-choice.js';
 import { algorandConnection } from './algorand/wallets.js';
 import { bridge, deploymentError, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
 import { type Fields, readAmount, readFields, readRecipient, routeName } from './fields.js';
+import { Findings } from './findings.js';
 import { addressOn, amountOf, coinsOf, nameOf, namesOf, roughly, roundedUp, shorten, tokenChainsOf, withChainNames } from './format.js';
 import { buyGasFor, GasChoice, NO_GAS, reserveFor } from './gas.js';
 import { noteSent } from './own.js';
@@ -22,7 +24,6 @@ import { noteQuery, replaceRoute, route } from './route.js';
 import { Carrier, TokenField, Trust } from './token-choice.js';
 import { chooseWallet } from './wallet-button.js';
 import { connected } from './wallets.js';
-import { withOverdue } from './warnings.js';
 
 const QUOTE_MILLIS = 6_000;
 const TYPING_MILLIS = 250;
@@ -32,6 +33,17 @@ const LARGE_DIGITS_MAX = 6;
 const LOOK_MILLIS = 1_000;
 /** Warnings that mean nothing until an amount is typed. */
 const AMOUNT_WARNINGS = ['balance', 'recipient-below-minimum'];
+/** Warnings after which a transfer could wait indefinitely, the gravest first. */
+const OBSTACLES: Partial<Record<QuoteWarning['code'], string>> = {
+  'stream-halted': 'this route is halted',
+  'stream-diverged': 'the two chains disagree about this route',
+  'destination-unchecked': 'the destination is unreachable',
+  'destination-stalled': 'the destination makes no blocks',
+  overdue: 'earlier messages are overdue',
+  'no-quorum': 'too few validators are reachable',
+  paused: 'transfers are paused',
+  'route-untracked': 'this node does not serve the route',
+};
 
 type Step = SendStep | 'asking' | 'submitting';
 
@@ -94,16 +106,20 @@ function Form({ deployment }: { deployment: Deployment }) {
     ...(routeEnd && { route: routeEnd.address }),
   };
   const algorandRequest = { sender: account ?? '', to, asset: BigInt(address ?? 0), recipient: payee ?? '' };
-  const { quote, lastQuote, parties, quoteError, refreshQuote } = useQuote(request, account);
-  // The choice lapses when the chains, the token or an account change, or when a link changes the form.
+  const { quote, lastQuote, isQuoted, parties, quoteError, refreshQuote } = useQuote(request, account);
+  // A choice lapses when the chains, the token or an account change, or when a link changes the form.
+  const subject = `${parties} ${changes}`;
   const [gasChosenFor, chooseGasFor] = useState<string>();
-  const gasChoice = `${parties} ${changes}`;
-  const offer = gasChosenFor === gasChoice ? lastQuote?.gas : undefined;
+  const [risks, setRisks] = useState<{ subject: string; accepted: string[] }>();
+  useEffect(() => setRisks(undefined), [subject]);
+  const accepted = risks?.subject === subject ? risks.accepted : [];
+  const offer = gasChosenFor === subject ? lastQuote?.gas : undefined;
   const gasReserve = offer && address === zeroAddress ? reserveFor(offer) : 0n;
-  const late = useOverdue().find(({ stream }) => stream === `${from}-${to}`);
   const isIncomplete = deployment.isComplete === false;
-  /** Whether that was said. */
-  const toContract = !!quote?.warnings.some(({ code }) => code === 'recipient-is-a-contract');
+  const there = nameOf(deployment, to);
+  const isOwnEvmAccount = !!fromAlgorand && !!wallet && isSame(payee ?? '', wallet.account);
+  const mayLackCodeThere = !!lastQuote && !lastQuote.warnings.some(({ code }) => code === 'recipient-is-a-contract');
+  const ownFindings = useSmartAccountCheck(isOwnEvmAccount && mayLackCodeThere ? wallet : undefined, there);
 
   // Whoever wants to name somebody types at once.
   useEffect(() => {
@@ -131,6 +147,7 @@ function Form({ deployment }: { deployment: Deployment }) {
     if (!request || !units || isRecipientWrong) return document.getElementById(units ? 'recipient' : 'amount')?.focus();
     setError(undefined);
     setStep('asking');
+    const accept = warnings.map(({ code }) => code).filter((code) => accepted.includes(code));
     let sentAs: string | undefined;
     const onStep = (next: SendStep) => {
       setStep(next);
@@ -142,9 +159,9 @@ function Form({ deployment }: { deployment: Deployment }) {
     try {
       if (fromAlgorand && algorand) {
         const signer = signerOf(algorand, fromAlgorand, (now) => setStep(now === 'signing' ? { step: 'confirm' } : now));
-        return await sendFromAlgorand(fromAlgorand, { ...algorandRequest, amount: units }, signer, toContract);
+        return await sendFromAlgorand(fromAlgorand, { ...algorandRequest, amount: units }, signer, { accept });
       }
-      const message = await bridge.value.withWallet(wallet?.wallet.provider).transfer(request, { onStep, toContract });
+      const message = await bridge.value.withWallet(wallet?.wallet.provider).transfer(request, { onStep, accept });
       const { id, transaction = '' } = message;
       noteSent(account, id, transaction);
       const purchase = offer && { from, to, offer, recipient: (payee ?? account) as Address };
@@ -152,8 +169,14 @@ function Form({ deployment }: { deployment: Deployment }) {
       if (route.value.view === 'message' && route.value.name === sentAs)
         replaceRoute(`#/message/${id}?tx=${transaction}`);
     } catch (thrown) {
-      if (sentAs) sendingError.value = { sentAs, error: toError(thrown) };
-      else setError(toError(thrown));
+      const failure = toError(thrown);
+      if (sentAs) sendingError.value = { sentAs, error: failure };
+      else if (!failure.warning) setError(failure);
+      else {
+        // The new quote shows the remedy and any choice.
+        setError(new MallardError('refused', 'Nothing was sent.', withChainNames(deployment, failure.warning.text)));
+        refreshQuote();
+      }
     } finally {
       setStep(undefined);
     }
@@ -187,22 +210,19 @@ function Form({ deployment }: { deployment: Deployment }) {
     if (lacksAccountThere) chooseWalletFor(toAlgorand);
   };
 
-  const there = nameOf(deployment, to);
   const rounded = units && names ? amountOf(roundDown(units, smallest), names.decimals, true) : '';
   const what = `${rounded} ${names?.symbol ?? ''}`.trim();
   const isWrapped = !token?.route && token?.home.chain !== to;
-  const quoted = (quote?.warnings ?? []).filter(
+  const warnings = (quote?.warnings ?? []).filter(
     ({ code }) => code !== NO_GAS && (units || !AMOUNT_WARNINGS.includes(code)) && (payee || code !== 'recipient-incomplete'),
   );
-  const warnings = withOverdue(deployment, quoted, late);
+  const findings = [...warnings, ...(ownFindings ?? [])];
   const ownOptIn = payee === accountThere && warnings.find(({ code }) => code === 'recipient-not-opted-in');
   const assetThere = token && assetOn(token, to)?.id;
   const lacksGasPrice = !!units && gasReserve > 0n && !!quote?.balance && BigInt(quote.balance) < BigInt(quote.value ?? 0) + gasReserve;
-  // Nothing is sent over a route before its holders' trust is on the page.
-  const isStopped =
-    warnings.some(({ code, isFatal }) => code === 'route-untracked' || (!!units && isFatal)) ||
-    lacksGasPrice ||
-    (!!account && !!routeEnd && !lastQuote?.route);
+  // Nothing is sent before its check is on the page. An incomplete form only moves the focus.
+  const isComplete = !!account && !!units && !isRecipientWrong;
+  const isStopped = isComplete && (!isQuoted || !ownFindings || !!findRefusal(findings, accepted) || lacksGasPrice);
   const fieldError = isChecked && problem;
   return (
     <form class="transfer" onSubmit={(event) => void submit(event)} noValidate>
@@ -325,13 +345,12 @@ function Form({ deployment }: { deployment: Deployment }) {
           Check the amount and the recipient before you send.
         </Notice>
       )}
-      {warnings
-        .filter((warning) => warning !== ownOptIn)
-        .map(({ code, text, remedy, isFatal }) => (
-          <Notice key={text} mood={isFatal || code === 'route-untracked' ? 'bad' : 'waits'} title={withChainNames(deployment, text)}>
-            {withChainNames(deployment, remedy)}
-          </Notice>
-        ))}
+      <Findings
+        findings={findings.filter((one) => one !== ownOptIn || one.isAcceptable)}
+        accepted={accepted}
+        isDisabled={!!step}
+        onChange={(next) => setRisks({ subject, accepted: next })}
+      />
       {token?.route && lastQuote?.route && <Trust route={token.route} terms={lastQuote.route} />}
       {lastQuote && (
         <GasChoice
@@ -340,7 +359,7 @@ function Form({ deployment }: { deployment: Deployment }) {
           to={to}
           isChosen={!!offer}
           isDisabled={!!step}
-          onChange={(isChosen) => chooseGasFor(isChosen ? gasChoice : undefined)}
+          onChange={(isChosen) => chooseGasFor(isChosen ? subject : undefined)}
         />
       )}
       {lacksGasPrice && (
@@ -350,9 +369,6 @@ function Form({ deployment }: { deployment: Deployment }) {
       )}
       {ownOptIn && toAlgorand && assetThere && names && (
         <OptIn chain={toAlgorand} asset={assetThere} symbol={names.symbol} onDone={refreshQuote} />
-      )}
-      {fromAlgorand && quote && !toContract && wallet && isSame(payee ?? '', wallet.account) && (
-        <SmartAccountWarning own={wallet} there={there} />
       )}
       {fromAlgorand && account && !step && <EarlierTransfer chain={fromAlgorand} account={account} />}
       {(error ?? quoteError) && <Trouble error={(error ?? quoteError) as MallardError} what="Transfer" />}
@@ -402,11 +418,8 @@ function useLook(changes: number, isFilled: boolean): { isSeen: boolean; isChang
 }
 
 function tellTime(quote: Quote | undefined, warnings: QuoteWarning[]): string {
-  if (warnings.some(({ code }) => code === 'stream-halted')) return 'unknown: this route is halted';
-  if (warnings.some(({ code }) => code === 'overdue')) return 'unknown: earlier messages are overdue';
-  if (warnings.some(({ code }) => code === 'no-quorum')) return 'unknown: too few validators are reachable';
-  if (warnings.some(({ code }) => code === 'paused')) return 'unknown: transfers are paused';
-  if (warnings.some(({ code }) => code === 'route-untracked')) return 'unknown: this node does not serve the route';
+  const [, obstacle] = Object.entries(OBSTACLES).find(([code]) => warnings.some((one) => one.code === code)) ?? [];
+  if (obstacle) return `unknown: ${obstacle}`;
   if (!quote) return '…';
   const { seconds, limitSeconds } = quote;
   if (quote.route?.awaitsVerifier) return 'unknown: the payout waits for the route’s verifier';
@@ -482,7 +495,8 @@ function Balance(props: { quote: Quote | undefined; token: NativeToken | undefin
 
 /**
  * Requests a quote when the request changes, and periodically. `lastQuote` stays while only the amount changes, and
- * always belongs to the current `parties`: the chains, the token and the accounts.
+ * always belongs to the current `parties`: the chains, the token and the accounts. `isQuoted` says that `quote` is for
+ * the current request, and has a price.
  */
 function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined, account: string | undefined) {
   const key = request && JSON.stringify({ ...request, amount: `${request.amount}`, account });
@@ -493,29 +507,18 @@ function useQuote(request: Parameters<typeof bridge.value.quote>[0] | undefined,
   }, [key]);
   const mallard = useCell(bridge);
   const parties = JSON.stringify({ ...request, amount: undefined, account });
-  const [last, setLast] = useState<{ parties: string; quote: Quote }>();
+  const [last, setLast] = useState<{ key: string | undefined; parties: string; quote: Quote }>();
   const ask = async (signal: AbortSignal) => {
     const quote = request && (await mallard.quote(request, account, signal));
     // A quote that refuses the amount may lack the route's terms and the offer.
     const isUsable = quote && !signal.aborted && quote.fee !== undefined;
-    if (isUsable) setLast({ parties, quote });
+    if (isUsable) setLast({ key, parties, quote });
     return quote;
   };
   const [refreshes, setRefreshes] = useState(0);
   const { value, error } = useAnswer(ask, [settled, mallard, refreshes], QUOTE_MILLIS);
   const refreshQuote = () => setRefreshes(refreshes + 1);
   const lastQuote = last?.parties === parties ? last.quote : undefined;
-  return { quote: value, lastQuote, parties, quoteError: error?.kind === 'node-away' ? undefined : error, refreshQuote };
-}
-
-/** Polls the node's status for overdue messages, unless it needs an API token that the page does not have. */
-function useOverdue(): Overdue[] {
-  const mallard = useCell(bridge);
-  const [refused, setRefused] = useState<typeof mallard>();
-  const ask = async (signal: AbortSignal) => (refused === mallard ? [] : (await mallard.status(signal)).overdue);
-  const { value, error } = useAnswer(ask, [mallard, refused], QUOTE_MILLIS);
-  useEffect(() => {
-    if (error?.status === 401) setRefused(mallard);
-  }, [error]);
-  return value ?? [];
+  const isQuoted = last?.key === key && value?.fee !== undefined;
+  return { quote: value, lastQuote, isQuoted, parties, quoteError: error?.kind === 'node-away' ? undefined : error, refreshQuote };
 }

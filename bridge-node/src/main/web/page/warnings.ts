@@ -1,4 +1,4 @@
-import type { Deployment, Endpoint, Health, Overdue, QuoteWarning, Status } from '../client/index.js';
+import type { Deployment, Endpoint, Health, Overdue, Status } from '../client/index.js';
 import { duration, nameOf } from './format.js';
 
 export function describeState(state: NonNullable<Endpoint['state']>): string {
@@ -8,15 +8,6 @@ export function describeState(state: NonNullable<Endpoint['state']>): string {
 function describeOverdue(deployment: Deployment, { stream, waitedSeconds, summary }: Overdue): string {
   const [from, to] = stream.split('-').map((id) => nameOf(deployment, Number(id)));
   return `A message from ${from} to ${to} has waited for ${duration(1000 * waitedSeconds)}: ${summary}`;
-}
-
-/** Returns a quote's warnings with the status's overdue message, which is known even if no quote arrives. */
-export function withOverdue(deployment: Deployment, quoted: QuoteWarning[], late: Overdue | undefined): QuoteWarning[] {
-  // The quote's own warning also counts the time before the node saw the message.
-  if (!late || quoted.some(({ code }) => code === 'overdue')) return quoted;
-  const text = `${describeOverdue(deployment, late)}.`;
-  const remedy = 'Your message would wait behind it for an unknown time. If it is urgent, do not send it now.';
-  return [...quoted, { code: 'overdue', text, remedy, isFatal: false }];
 }
 
 /** Returns the faults that do not affect readiness, as passing health checks: overdue messages, then faulty RPCs. */

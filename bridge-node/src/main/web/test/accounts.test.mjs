@@ -89,7 +89,8 @@ describe('tokens, one of which needs its allowance reset', { concurrency: true }
       const holder = mallard.withWallet((await importClient()).fromKey(key)([there]));
       const before = await real.balanceOf(wallet.account);
       const back = { from: to, to: from, token: world.coinThere, amount, recipient: wallet.account };
-      for await (const { outcome } of (await holder.transfer(back, { toContract: true })).stages()) if (outcome) break;
+      const message = await holder.transfer(back, { accept: ['recipient-is-a-contract'] });
+      for await (const { outcome } of message.stages()) if (outcome) break;
       assert.equal(await real.balanceOf(wallet.account), before + amount);
     });
   }
@@ -126,6 +127,11 @@ test('an open page learns of the token, and follows the smart account’s own tr
   await page.getByRole('button', { name: 'Test wallet' }).click();
   await page.getByLabel('Token', { exact: true }).selectOption({ label: 'USDS' }, PATIENCE);
   await page.getByLabel('Amount').fill('12.000001');
+  // The account exists only on the source, so it cannot be the recipient.
+  await page.getByRole('checkbox', { name: /recipient-only-on-source/ }).waitFor(PATIENCE);
+  assert.ok(await page.locator('button.main').isDisabled());
+  const toItself = mallard.withWallet(pageWallet).transfer({ ...transfer, recipient: undefined });
+  await assert.rejects(toItself, ({ warning }) => warning.code === 'recipient-only-on-source');
   await page.getByRole('button', { name: 'Edit' }).click();
   await page.getByLabel(/^Recipient address on/).fill(transfer.recipient);
   await page.getByRole('button', { name: 'Send 12.000001 USDS' }).click(PATIENCE);

@@ -114,6 +114,21 @@ for (const [name, state, change, expected] of [
   });
 }
 
+test('a transfer from Algorand overrides only the risk that it names', async () => {
+  const warning = { code: 'escrow-short', text: 'It is short.', remedy: '', isFatal: true, isAcceptable: true };
+  fake.state.quote = { warnings: [warning] };
+  await assert.rejects(algorand.transfer(OUTBOUND, wallet, { accept: ['paused'] }), { kind: 'refused', warning });
+  assert.deepEqual(wallet.requests, []);
+  assert.equal((await algorand.transfer(OUTBOUND, wallet, { accept: ['escrow-short'] })).id, FIRST);
+});
+
+test('every transaction names its network and its sender, so that no switch in the wallet redirects it', async () => {
+  const { genesisHash } = mallard.deployment.chains[1];
+  const groups = [await algorand.buildTransfer(OUTBOUND), await algorand.buildOptIn(ADDRESS, WRAPPED_ETHER)];
+  for (const one of groups.flatMap(({ transactions }) => transactions))
+    assert.deepEqual([Buffer.from(one.genesisHash).toString('base64'), `${one.sender}`], [genesisHash, ADDRESS]);
+});
+
 test('a group that the wallet has changed or rejected is not submitted', async () => {
   const failsAs = (kind, signTxns) => assert.rejects(algorand.transfer(OUTBOUND, { signTxns }), { kind });
   const other = await algorand.buildTransfer({ ...OUTBOUND, amount: 6n });
@@ -171,10 +186,17 @@ test('the page loads algosdk only for the opt-in, and shows the rounding before 
   await closePage(page);
 });
 
-test('the page warns of a smart account as recipient, and shows stake in whole ALGO', async () => {
+test('the page refuses a smart account as recipient until that risk is accepted, and shows stake in whole ALGO', async () => {
   const safe = { request: (request) => (request.method === 'eth_getCode' ? '0x6080' : evmWallet.request(request)) };
-  const page = await openForm(browser, fake.url, safe, wallet, { from: ALGORAND });
+  const page = await openForm(browser, fake.url, safe, wallet, { from: ALGORAND, amount: '2.5' });
+  await connectAlgorandWallet(page);
   await page.getByText('Your smart account may not exist on Northchain.').waitFor();
+  await page.getByText(/^Balance:/).waitFor();
+  const choice = page.getByRole('checkbox', { name: /smart-account-missing/ });
+  await choice.check();
+  await page.getByRole('button', { name: 'Send 2.5 ALGO', disabled: false }).waitFor();
+  await choice.uncheck();
+  await page.getByRole('button', { name: 'Send 2.5 ALGO', disabled: true }).waitFor();
   await page.getByRole('link', { name: 'Escrow' }).click();
   const escrow = page.getByRole('region', { name: 'Locked on Northchain for Algorand' });
   assert.match(await escrow.innerText(), /Slashable on Algorand\s+200 ALGO.*worth 300 ALGO/s);

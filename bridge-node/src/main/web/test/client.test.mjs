@@ -150,11 +150,11 @@ test('a transaction that failed says why, also with an error that only its contr
   );
 });
 
-test('a contract that is not told of its tokens gets them only if that is meant', async () => {
+test('a contract that is not told of its tokens gets them only if that is meant, also by an older node', async () => {
   const mallard = await connect();
   const transfer = { ...TRANSFER, recipient: mallard.deployment.chains[1].registry };
-  await assert.rejects(mallard.transfer(transfer), { kind: 'refused', message: /is a contract/, remedy: /toContract/ });
-  await mallard.transfer(transfer, { toContract: true });
+  await assert.rejects(mallard.transfer(transfer), { kind: 'refused', message: /is a contract/, remedy: /accept/ });
+  await mallard.transfer(transfer, { accept: ['recipient-is-a-contract'] });
 });
 
 test('a transaction that was sped up is followed, one that was cancelled is told of', async () => {

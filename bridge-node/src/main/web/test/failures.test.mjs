@@ -265,22 +265,6 @@ test('the form promises no time while a message is overdue, and adds a rate limi
   await close(page);
 });
 
-test('the form warns of an overdue message in its direction while no quote arrives', async () => {
-  const page = await open('#/network');
-  const status = await (await fetch(`${node.url}/v1/status`)).json();
-  status.overdue = [{ stream: '31337-31338', waitedSeconds: 75, summary: 'it waits for chain 31338' }];
-  await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
-  await page.route(/\/v1\/quote/, () => undefined);
-  await page.goto(`${node.url}/#/transfer?amount=1`);
-  await page.getByRole('heading', { name: 'Transfer tokens' }).waitFor(PATIENCE);
-  const warning = page.getByText('has waited for 75 s: it waits for Southchain');
-  await warning.waitFor(PATIENCE);
-  assert.match(await page.locator('dt:text-is("Estimated time") + dd').innerText(), /^unknown:/);
-  await page.getByRole('button', { name: 'Swap the chains' }).click();
-  await warning.waitFor({ state: 'detached', ...PATIENCE });
-  await close(page);
-});
-
 /** Returns the deployment as a node reads it while Southchain does not answer. */
 async function readWithoutSouthchain() {
   const whole = await (await fetch(`${node.url}/v1/deployment`)).json();

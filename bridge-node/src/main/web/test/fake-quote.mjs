@@ -1,4 +1,4 @@
-// The fake node's quotes.
+// The fake node's quotes. Its own warnings have no `isAcceptable`, as in release 0.5.0; a test can add others.
 import { zeroAddress } from 'viem';
 
 export function quoteOf(query, { chains, tokens, settings, balanceOf }) {
@@ -11,7 +11,7 @@ export function quoteOf(query, { chains, tokens, settings, balanceOf }) {
   const fee = 21_000_000_000_000n;
   const account = query.get('account');
   const balance = account ? balanceOf(from, token, account) : undefined;
-  const warnings = [];
+  const warnings = [...(settings.warnings ?? [])];
   const warn = (code, text, remedy, isFatal) => warnings.push({ code, text, remedy, isFatal });
   if (balance !== undefined && balance < amount)
     warn('balance', 'That is more than you have.', 'Send less, or choose another account.', true);

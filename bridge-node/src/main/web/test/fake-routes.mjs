@@ -277,7 +277,7 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
     amendQuote,
     /** Lets the rejections reach their source, which wait while `settings.holdsRejections` is set. */
     deliverRejections: () => heldRejections.splice(0).forEach((deliver) => deliver()),
-    quotePurchase: (query) => ({ gas: { ...OFFER, amount: query.get('amount') }, warnings: [] }),
+    quotePurchase: (query) => ({ gas: { ...OFFER, amount: query.get('amount') }, warnings: settings.warnings ?? [] }),
     amendDeployment: (deployment) => ({ ...deployment, routes, gasPools, abi: { ...deployment.abi, ...abi } }),
     /**
      * Adds a transfer of an account to itself that has its outcome already. In a `change`, `report` overrides fields of

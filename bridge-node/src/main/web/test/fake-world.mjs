@@ -1,5 +1,13 @@
 import { startFakeNode } from './fake-node.mjs';
 
+const UNTRACKED = {
+  code: 'route-untracked',
+  text: 'This node cannot track that route.',
+  remedy: 'Use another node.',
+  isFatal: true,
+  isAcceptable: true,
+};
+
 /** What the browser test needs of a network, by a fake node. */
 export async function startFakeWorld() {
   let node = await startFakeNode();
@@ -17,7 +25,7 @@ export async function startFakeWorld() {
     limit: () => ({ ...north, amount: '1200' }),
     stopNode: () => node.close(),
     startNode: async () => (node = await startFakeNode({ port: new URL(url).port })),
-    setUntracked: (is) => (node.settings.isUntracked = is),
+    setUntracked: (is) => (node.settings.warnings = is ? [UNTRACKED] : []),
     loseHalf: () => (node.settings.isHalfAway = true),
     bringBack: () => (node.settings.isHalfAway = false),
     announce: (notices) => (node.settings.notices = notices),

@@ -321,6 +321,8 @@ test('a keyboard is enough, and what is missing gets the focus', FAKE_ONLY, asyn
   await page.getByText('Invalid recipient address.').waitFor(PATIENCE);
   await page.keyboard.press('Control+A');
   await page.keyboard.type(STRANGER);
+  await page.locator('.transfer .account').waitFor(PATIENCE);
+  await page.getByRole('button', { name: /^Send/, disabled: false }).waitFor(PATIENCE);
   await page.keyboard.press('Enter');
   await page.getByRole('status').getByText('Arrived', { exact: true }).waitFor(PATIENCE);
   await close(page);

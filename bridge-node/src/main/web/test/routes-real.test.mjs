@@ -203,7 +203,7 @@ test('a purchase that the pool cannot pay is refunded', async () => {
   );
   const { gas: offer } = await mallard.quoteGas({ ...chains, amount: parseEther('0.01') });
   const recipient = privateKeyToAddress(generatePrivateKey());
-  await call(rpcOf(mint), 'anvil_setCode', [recipient, REVERTS]);
+  holder.beforeSending = () => call(rpcOf(mint), 'anvil_setCode', [recipient, REVERTS]);
   const purchase = await mallard.buyGas({ ...chains, offer, recipient });
   const page = await openPage(browser, url, holder);
   page.setDefaultTimeout(90_000);

@@ -72,6 +72,34 @@ describe('following', { concurrency: true, timeout: 35_000 }, () => {
   }
 });
 
+describe('a transfer whose route the first node does not list', { timeout: 20_000 }, () => {
+  const [sender, recipient] = ['0x01', '0x02'];
+  const sent = { id: ID, stream: '1-2', sender, recipient, payloadBytes: 100, sourceTransaction: '0x03', stages: [] };
+  const pending = { ...sent, status: 'pending', isFinal: false };
+  const unlisted = { ...pending, status: 'unknown', outcome: 'executed', unknown: { reason: 'remote', detail: 'unlisted' } };
+  const delivered = { ...sent, status: 'delivered', outcome: 'executed', isFinal: true };
+  const follow = async (t, ...nodes) => {
+    const [url, ...fallbacks] = (await Promise.all(nodes.map((one) => serve(t, one)))).map((node) => node.url);
+    return (await connect(url, { fallbacks })).message(ID);
+  };
+
+  test('is no success, whatever an older node without the route says', async (t) => {
+    await assert.rejects((await follow(t, [pending, unlisted])).outcome(), { kind: 'status-unknown' });
+    await assert.rejects((await follow(t, [unlisted], [delivered])).outcome(), { kind: 'status-unknown' });
+  });
+
+  test('is followed on a fallback that lists the route', async (t) => {
+    const paid = { ...delivered, transfer: { route: sender, amount: '5', recipient } };
+    const message = await follow(t, [pending, unlisted], [paid]);
+    assert.deepEqual(await message.outcome({ signal: t.signal }), paid);
+  });
+
+  test('has no known refund', async (t) => {
+    const failed = { ...sent, status: 'failed', outcome: 'failed', isFinal: true };
+    await assert.rejects((await follow(t, [pending, failed])).awaitRefund(), { kind: 'status-unknown' });
+  });
+});
+
 test('each node gets only its own API token', async (t) => {
   const nodes = await Promise.all([1, 2, 3].map(() => serve(t, [suite.responses['404 pruned']])));
   const fallbacks = [nodes[1].url, { url: nodes[2].url, token: 'third' }];

@@ -3,12 +3,13 @@ import type { Algodv2, Transaction } from 'algosdk';
 import { bytesToBigInt, concat, type Hex, numberToHex, sha256, zeroAddress } from 'viem';
 import { guardMethods, MallardError, rethrow } from '../errors.js';
 import { isEvm } from '../families.js';
-import type { Mallard, TransferOptions } from '../index.js';
+import type { Mallard } from '../index.js';
 import { checkFields, readAddress, readAlgorandAddress, readChainId, readTransfer, readUint64 } from '../input.js';
 import { SentMessage, sleep } from '../message.js';
+import { obey } from '../quote.js';
 import { assetAddress, decimalsOn, findToken, roundDown, smallestAmount } from '../tokens.js';
-import { checkAmount, checkWarnings, fitToDestination } from '../transfer-checks.js';
-import type { Chain, Message, Quote, Token } from '../types.js';
+import { checkAmount, fitToDestination } from '../transfer-checks.js';
+import type { Chain, CheckOptions, Message, Quote, Token } from '../types.js';
 import { Algod } from './algod.js';
 import { type GroupContext, networkFeeOf, optInGroup, releaseGroup, transferGroup } from './groups.js';
 import { boxName, decodeRecord, originOf, ticketOf, type TransferRecord } from './records.js';
@@ -39,7 +40,7 @@ export interface AlgorandTransferRequest {
   refundTo?: string;
 }
 
-export type AlgorandTransferOptions = Pick<TransferOptions, 'onWarning' | 'toContract'>;
+export type AlgorandTransferOptions = CheckOptions;
 
 export function newNonce(): bigint {
   return bytesToBigInt(crypto.getRandomValues(new Uint8Array(8)));
@@ -118,11 +119,10 @@ export class AlgorandBridge {
   }
 
   async buildTransfer(request: AlgorandTransferRequest, options: AlgorandTransferOptions = {}): Promise<UnsignedGroup> {
-    checkFields('last argument', options, ['onWarning', 'toContract']);
+    checkFields('last argument', options, ['onWarning', 'accept']);
     const { sender, quoted, call } = this.#read(request);
-    const quote = checkWarnings(await this.#mallard.quote(quoted, sender), !!options.toContract);
+    const quote = await obey(await this.#mallard.quote(quoted, sender), options);
     checkAmount(quote, call.amount);
-    for (const warning of quote.warnings) await options.onWarning?.(warning);
     const group = transferGroup(await this.#context(sender), call, feePaymentOf(quote, call));
     return this.#algod.prepare(sender, group, 'The deadline may be out of range, or the nonce already used.');
   }
@@ -132,7 +132,7 @@ export class AlgorandBridge {
     const amount = smallestAmount(this.#tokenOf(request.asset), this.#chain.id, readChainId('to', request.to));
     const { sender, quoted, call } = this.#read({ ...request, amount, nonce: 0n });
     const quote = await this.#mallard.quote(quoted, sender);
-    if (quote.value === undefined) checkWarnings(quote);
+    if (quote.value === undefined) await obey(quote);
     let most = BigInt(quote.balance ?? 0);
     if (call.asset === 0n) {
       const fee = feePaymentOf(quote, call);

@@ -1,7 +1,7 @@
 // Sends from Algorand. An account keeps its nonce until the page has shown the transfer that used it, so that all
 // attempts until then, also after a reload or in another tab, send at most one transfer.
 import type { AlgorandBridge, AlgorandTransferRequest, AlgorandWallet } from '../../client/algorand/index.js';
-import type { Chain, SentMessage } from '../../client/index.js';
+import type { Chain, CheckOptions, SentMessage } from '../../client/index.js';
 import { bridge } from '../bridge.js';
 import { readStored, store } from '../storage.js';
 import { type Connection, notLoaded } from './wallets.js';
@@ -52,7 +52,7 @@ export async function sendFromAlgorand(
   chain: Chain,
   request: Omit<AlgorandTransferRequest, 'nonce'>,
   wallet: AlgorandWallet,
-  toContract: boolean,
+  options: CheckOptions,
 ): Promise<void> {
   const { newNonce } = await loadClient();
   const earlier = await findEarlier(chain, request.sender);
@@ -62,7 +62,7 @@ export async function sendFromAlgorand(
   const nonce = pendingNonce(key) ?? newNonce();
   nonces.set(key, nonce);
   store(key, `${nonce}`);
-  showSent(chain, request.sender, await algorand.transfer({ ...request, nonce }, wallet, { toContract }), false);
+  showSent(chain, request.sender, await algorand.transfer({ ...request, nonce }, wallet, options), false);
 }
 
 function keyOf({ genesisHash, outbox }: Chain, account: string): string {

@@ -1,0 +1,44 @@
+// Shows what the check before a transfer has found, and lets the user accept each risk that may be accepted.
+import type { JSX } from 'preact';
+import type { QuoteWarning } from '../client/index.js';
+import { bridge } from './bridge.js';
+import { useCell } from './cell.js';
+import { withChainNames } from './format.js';
+import { Notice } from './parts.js';
+
+/** A quote's warning, or the page's own about something that the node cannot know. */
+export type Finding = Omit<QuoteWarning, 'code'> & { code: string };
+
+interface Props {
+  findings: Finding[];
+  accepted: string[];
+  isDisabled: boolean;
+  onChange: (accepted: string[]) => void;
+}
+
+/** Findings with the same code share one choice, which follows the last of them. */
+export function Findings({ findings, accepted, isDisabled, onChange }: Props): JSX.Element {
+  const { deployment } = useCell(bridge);
+  const choose = (code: string, isChosen: boolean) =>
+    onChange(isChosen ? [...accepted, code] : accepted.filter((other) => other !== code));
+  return (
+    <>
+      {findings.map(({ code, text, remedy, isFatal }, place) => (
+        <Notice key={`${code} ${text}`} mood={isFatal ? 'bad' : 'waits'} title={withChainNames(deployment, text)}>
+          {withChainNames(deployment, remedy)}
+          {place === findings.map((one) => one.isAcceptable && one.code).lastIndexOf(code) && (
+            <label class="choice">
+              <input
+                type="checkbox"
+                checked={accepted.includes(code)}
+                disabled={isDisabled}
+                onChange={(event) => choose(code, event.currentTarget.checked)}
+              />
+              I accept this risk ({code}).
+            </label>
+          )}
+        </Notice>
+      ))}
+    </>
+  );
+}
