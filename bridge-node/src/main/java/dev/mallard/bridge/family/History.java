@@ -92,6 +92,9 @@ public interface History {
   /** Finds the outcome of an incoming message. It uses {@code near} as {@link #departure} does. */
   Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException;
 
+  /** Returns whether no reorg can replace the block that the chain has at this height. */
+  boolean isFinal(long block) throws IOException;
+
   /**
    * Returns the state of the claim that reports an outgoing message's failure to its sender, if
    * any.

@@ -156,6 +156,16 @@ final class HolderChains implements AutoCloseable {
     return new Result(code, out.toString());
   }
 
+  /** Mines until the present blocks of both chains are final. */
+  void finalizeBlocks() throws IOException {
+    for (Chain chain : List.of(a, b)) {
+      long head = chain.client.latestBlock();
+      while (chain.rpc.block("finalized").orElseThrow().ref().number() < head) {
+        chain.rpc.order("anvil_mine", 1);
+      }
+    }
+  }
+
   void save() throws IOException {
     for (Chain chain : List.of(a, b)) {
       chain.snapshot = chain.rpc.ask("evm_snapshot");

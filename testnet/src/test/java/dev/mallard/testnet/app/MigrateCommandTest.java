@@ -75,6 +75,7 @@ final class MigrateCommandTest extends HolderTestBase {
           Duration.ofMinutes(2),
           () -> running.isDone() || isBurnt());
       deliverBothLegs();
+      chains.finalizeBlocks();
       waited = running.get();
     }
 

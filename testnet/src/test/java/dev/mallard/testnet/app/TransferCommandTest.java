@@ -157,6 +157,9 @@ final class TransferCommandTest extends HolderTestBase {
     String follow = line(bridge, "--follow " + hash);
     assertEquals(2, TokenFixtures.json(0, follow).getJsonArray("transfers").size());
     bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
+    JsonObject early = TokenFixtures.json(1, follow + " --wait --timeout 1");
+    assertEquals("sent", early.getJsonArray("transfers").getJsonObject(0).getString("state"));
+    chains.finalizeBlocks();
     JsonArray own =
         TokenFixtures.json(0, follow + " --wait --sender " + DELEGATED).getJsonArray("transfers");
     assertEquals(1, own.size());
@@ -215,9 +218,9 @@ final class TransferCommandTest extends HolderTestBase {
     String unknown = "--follow 0x" + "12".repeat(32);
     for (List<String> wrong :
         List.of(
-            List.of(sender, "needs --recipient"),
-            List.of(sender + " --wait", "--follow HASH --wait"),
-            List.of(sender + " --key k.json", "--key has no meaning"),
+            List.of(sender + " --amount 1", "needs --recipient"),
+            List.of(sender + " --amount 1 --wait", "--follow HASH --wait"),
+            List.of(sender + " --amount 1 --key k.json", "--key has no meaning"),
             List.of(unknown + " --amount 1", "--amount has no meaning"),
             List.of("--follow 0x12", "not a transaction hash"))) {
       String[] arguments = line(v2, wrong.getFirst()).split(" ", -1);
@@ -261,6 +264,7 @@ final class TransferCommandTest extends HolderTestBase {
           Duration.ofMinutes(2),
           () -> running.isDone() || isLocked(bridge));
       bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
+      chains.finalizeBlocks();
       waited = running.get();
     }
     String hash = waited.expect(1, "until the pause ends", "mallard release 71-72-").find(HASH);
@@ -282,6 +286,7 @@ final class TransferCommandTest extends HolderTestBase {
     String within = v2.run("transfer --amount 1").expect(0).find(HASH);
     String beyond = v2.run("transfer --amount 1").expect(0).find(HASH);
     v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
+    chains.finalizeBlocks();
 
     assertEquals("arrived", state(v2, 0, within));
     assertContains(

@@ -79,7 +79,7 @@ final class ArrivalWait {
   }
 
   /**
-   * Waits until the transfer is delivered or the timeout expires. It waits for a delayed payout
+   * Waits until a final block has delivered the transfer, or the timeout expires. It waits for a delayed payout
    * only if a route's verifier decides on it, because other delays can take days. If a chain's RPC
    * endpoint is unreachable, it retries until the timeout, because the bridge delivers the transfer
    * regardless.
@@ -106,7 +106,12 @@ final class ArrivalWait {
           arrival = history.arrival(id, departureTime(chains.getFirst(), id));
         }
         if (arrival instanceof Lookup.Found<Arrival>(Arrival found)) {
-          return reportArrival(chains, id, found, isRouted);
+          status = "delivered; waiting until " + chains.getLast().label() + " finalizes the block";
+          // A reorg may have moved the delivery before its height became final.
+          if (history.isFinal(found.mark().block())
+              && history.arrival(id, Optional.of(found.mark().at())).equals(arrival)) {
+            return reportArrival(chains, id, found, isRouted);
+          }
         }
         if (arrival instanceof Lookup.Unavailable<Arrival>(String why)) {
           printUnknown(why);
@@ -123,7 +128,7 @@ final class ArrivalWait {
         status = String.valueOf(unreachable.getMessage());
       }
     } while (waiting.pause(status));
-    out.println("not delivered after " + timeoutSeconds + " s; it is not lost");
+    out.println("no final result after " + timeoutSeconds + " s; it is not lost");
     out.println("To track it:  mallard message " + id);
     return Result.IN_FLIGHT;
   }

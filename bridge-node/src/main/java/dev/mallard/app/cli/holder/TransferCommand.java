@@ -150,7 +150,7 @@ public final class TransferCommand extends BaseCommand {
       names = "--timeout",
       paramLabel = "SECONDS",
       description = "How long --wait waits (default: ${DEFAULT-VALUE}).")
-  private int timeoutSeconds = 600;
+  private int timeoutSeconds = 3_600;
 
   @Option(
       names = "--from",

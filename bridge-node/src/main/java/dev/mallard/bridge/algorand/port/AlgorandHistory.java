@@ -44,6 +44,11 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
   }
 
   @Override
+  public boolean isFinal(long block) {
+    return true;
+  }
+
+  @Override
   public boolean readSent(RsmId destination, long last, BiPredicate<OutboxEntry, Long> reader)
       throws IOException {
     return new EventSearch(deployment.chain()).readSent(destination, reader);

@@ -260,7 +260,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return RemoteSet.of(this, firstEpoch(BigInteger.valueOf(remote.value())));
   }
 
-  final Optional<BlockHead> finalizedHead() throws IOException {
+  public final Optional<BlockHead> finalizedHead() throws IOException {
     return new EvmNode(file.rpc(), chain.profile()).block("finalized");
   }
 

@@ -68,6 +68,11 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   }
 
   @Override
+  public boolean isFinal(long block) throws IOException {
+    return chain.finalizedHead().filter(head -> head.ref().number() >= block).isPresent();
+  }
+
+  @Override
   public boolean readSent(RsmId destination, long last, BiPredicate<OutboxEntry, Long> reader)
       throws IOException {
     return new SentSearch(chain, number(destination))

@@ -27,9 +27,9 @@ import org.apache.tuweni.bytes.Bytes32;
 /**
  * Signs transfers that a local network's chain has never sent, with some of its validators' keys.
  */
-record ForgedDelivery(EvmDeployment source, EvmDeployment destination, List<BridgeKey> keys) {
+public record ForgedDelivery(EvmDeployment source, EvmDeployment destination, List<BridgeKey> keys) {
   /** The recipient. It sends no transaction, so its balance is the bridge's loss. */
-  static final BridgeAddress THIEF =
+  public static final BridgeAddress THIEF =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000f0e0d");
 
   private static final long GAS_LIMIT = 600_000;
@@ -38,7 +38,7 @@ record ForgedDelivery(EvmDeployment source, EvmDeployment destination, List<Brid
   record Sender(BridgeAddress address, BridgeAddress peer) {}
 
   /** Returns the Inbox's call data for one payout of its chain's native token for each amount. */
-  String callData(List<BigInteger> amounts) throws IOException {
+  public String callData(List<BigInteger> amounts) throws IOException {
     Sender bridges = new Sender(source.file().bridge(), destination.file().bridge());
     return callData(bridges, new TokenId(destination.id(), BridgeAddress.ZERO), amounts);
   }
