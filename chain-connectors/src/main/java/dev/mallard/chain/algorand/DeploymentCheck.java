@@ -68,7 +68,7 @@ record DeploymentCheck(AlgorandOptions options) {
               new AlgodInventory(url, options.token()).history(algod.status().lastRound()));
         } catch (AlgodException e) {
           checks.add(
-              new HealthCheck(HISTORY, true, "not read: " + e.getMessage(), BlockHistory.REMEDY));
+              new HealthCheck(HISTORY, false, "not read: " + e.getMessage(), "repeat the check"));
         }
       }
     }
@@ -88,9 +88,10 @@ record DeploymentCheck(AlgorandOptions options) {
         .map(risk ->
             new HealthCheck(
                 HISTORY,
-                true,
+                !history.isTooShort(),
                 risk,
-                BlockHistory.REMEDY + "; or add an archival algod to chain.algod-urls"))
+                (history.isTooShort() ? BlockHistory.REMEDY_SHORT : BlockHistory.REMEDY)
+                    + "; or add an archival algod to chain.algod-urls"))
         .orElseGet(() ->
             new HealthCheck(
                 HISTORY, true, "the blocks from round " + history.oldest() + " are kept", ""));

@@ -131,7 +131,7 @@ abstract class OperationScenario extends RecordedScenario {
       pruning.oldestBlock = startRound;
       HealthCheck pruned = liveChecks(pruning.url()).getLast();
       assertTrue(
-          pruned.ok() && pruned.detail().contains("before round " + startRound), pruned::toString);
+          !pruned.ok() && pruned.detail().contains("before round " + startRound), pruned::toString);
       assertTrue(pruned.remedy().contains("MaxBlockHistoryLookback"), pruned::toString);
 
       assertEquals(

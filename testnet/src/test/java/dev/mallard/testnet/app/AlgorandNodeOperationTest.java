@@ -127,7 +127,7 @@ final class AlgorandNodeOperationTest {
     assertFalse(next.contains("not checked for overdue"), next);
     assertContains(
         TestCli.output("check", "--live", "--config=" + config),
-        "WARN  algod history",
+        "FAIL  algod history",
         "MaxBlockHistoryLookback");
     // The destination's nodes know of no message, so their quotes have only the two chains.
     ChainDescriptor source = Families.read(chainFile);

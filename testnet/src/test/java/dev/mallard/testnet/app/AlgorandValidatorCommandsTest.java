@@ -282,6 +282,13 @@ final class AlgorandValidatorCommandsTest {
       assertEquals(2, TestCli.execute(setup("a", own)));
       assertContains(
           TestCli.runFailing(setup("a", own + " --rpc=" + algod.url())), "Nothing was sent");
+      try (MeteredAlgod pruning = new MeteredAlgod(algod.http())) {
+        pruning.oldestBlock = algod.client().status().lastRound();
+        assertContains(
+            TestCli.runFailing(setup("a", own + " --rpc=" + pruning.url())),
+            "FAIL  algod history",
+            "Nothing was sent");
+      }
       // This covers two deliveries, but not the account's minimum balance too.
       String[] tooLittle = setup("a", own + " --rpc=" + rpc);
       Arrays.asList(tooLittle).replaceAll(word -> word.replace("--fund=1", "--fund=0.65"));
@@ -305,6 +312,17 @@ final class AlgorandValidatorCommandsTest {
             + (" --set=chain.head-age-seconds-max=86400 --api-port=" + algod.url().getPort())
             + (" --dir=" + folder.resolve(node) + " " + options))
         .split(" ", -1);
+  }
+
+  @Test
+  void aNodeWhoseAlgodPrunesDoesNotJoin() throws IOException {
+    deploy(10, 0);
+    try (MeteredAlgod pruning = new MeteredAlgod(algod.http())) {
+      pruning.oldestBlock = algod.client().status().lastRound();
+      assertContains(
+          refused("join --set=chain.algod-urls=" + pruning.url()), "MaxBlockHistoryLookback");
+    }
+    assertEquals(Optional.empty(), bridge.reader().bond(key.address()));
   }
 
   @Test

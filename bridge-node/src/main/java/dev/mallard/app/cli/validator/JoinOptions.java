@@ -5,6 +5,7 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.validator.BondPlan;
 import dev.mallard.bridge.family.model.validator.EpochOutlook;
+import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
@@ -54,6 +55,11 @@ final class JoinOptions extends CommandSupport {
    */
   Plan plan(ValidatorContext context, Path config, Consumer<String> notes) throws IOException {
     context.chain().requireUsable(notes);
+    for (HealthCheck check : context.node().chain().familyConfig().liveChecks()) {
+      if (!check.ok()) {
+        throw new IOException(check.component() + ": " + check.detail() + "; " + check.remedy());
+      }
+    }
     Endpoint endpoint =
         context
             .node()

@@ -18,8 +18,17 @@ public record BlockHistory(long oldest, long last) {
           + ROUNDS_ENOUGH
           + " (a month) or \"Archival\": true in algod's config.json, and restart algod";
 
+  /** The remedy for a history that {@link #isTooShort}. Pruned blocks do not come back. */
+  public static final String REMEDY_SHORT =
+      REMEDY + ". Then wait until it has " + PRUNED_BY_ROUND + " blocks, about 20 hours";
+
   public long kept() {
     return last - oldest + 1;
+  }
+
+  /** Returns whether algod has pruned, and keeps no more blocks than a default setting explains. */
+  public boolean isTooShort() {
+    return oldest > 1 && kept() < PRUNED_BY_ROUND;
   }
 
   /** Returns what the bridge risks with this algod, or empty if it is seen to keep enough. */
