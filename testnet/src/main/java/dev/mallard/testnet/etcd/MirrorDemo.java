@@ -183,7 +183,7 @@ public final class MirrorDemo extends TwoClusterScenario {
 
   private void promote(long lease) throws IOException {
     long begin = System.nanoTime();
-    mallard("mirror", "promote", copy).orThrow();
+    mallard("mirror", "promote", copy, "--accept=unfenced-primary").orThrow();
     report.check(
         "the promoted copy accepts writes", mayWrite(copy, COPY_PREFIX), "tested as user app");
     report.figure(
@@ -243,7 +243,15 @@ public final class MirrorDemo extends TwoClusterScenario {
     for (int machine : primary.machines()) {
       network.restartNode(primary.side(), machine);
     }
-    mallard("mirror", "start", "--primary", copy, "--copy", primary, "--overwrite").orThrow();
+    mallard(
+            "mirror",
+            "start",
+            "--primary",
+            copy,
+            "--copy",
+            primary,
+            "--overwrite=" + primary.state().id().value())
+        .orThrow();
     primary.awaitReady();
     network.await("a complete snapshot", () -> primary.isCopyOf(copy));
     copy.flush(COPY_PREFIX, primary, PRIMARY_PREFIX);

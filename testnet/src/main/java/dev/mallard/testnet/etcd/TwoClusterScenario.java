@@ -78,7 +78,8 @@ public abstract class TwoClusterScenario {
   /** Ends the sharing of keys on both clusters. */
   void unshare() throws IOException {
     for (EtcdCluster cluster : List.of(primary, copy)) {
-      CommandResult.mallard("ledger", "unshare", cluster.ledger()).orThrow();
+      CommandResult.mallard("ledger", "unshare", cluster.ledger(), "--accept=unpromoted-copy")
+          .orThrow();
     }
   }
 }

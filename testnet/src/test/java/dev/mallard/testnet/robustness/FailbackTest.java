@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,9 @@ final class FailbackTest {
   private static final long REUSED_ID = 2;
   private static final long REVOKED_ID = 3;
   private static final long NEW_ID = 4;
+
+  /** The clusters have no authentication. */
+  private static final String UNFENCED = "--accept=unfenced-primary";
 
   private final Grants grants = new Grants();
 
@@ -68,7 +72,27 @@ final class FailbackTest {
 
     home.killNodes();
     home.commit(new Transaction().put(key("lost"), "1").delete(KeyRange.of(key("kept"))));
+    assertRefused("--accept unpromoted-copy", "ledger", "unshare", url(standby));
+    assertRefused("--accept unfenced-primary", "mirror", "promote", url(standby));
+    assertRefused(
+        "--accept changes-in-flight",
+        "mirror",
+        "promote",
+        url(standby),
+        "--primary",
+        url(home),
+        UNFENCED);
     promoteAndBump(standby, home, oracle, replicated);
+    assertRefused(
+        "--overwrite names chain 1",
+        "mirror",
+        "start",
+        "--primary",
+        url(home),
+        "--copy",
+        url(standby),
+        "--unfenced",
+        "--overwrite=1");
 
     // The old primary still has all three leases, with their first TTLs.
     home.startNodes();
@@ -81,7 +105,7 @@ final class FailbackTest {
     standby.commit(new Transaction().put(key("added"), "2").delete(KeyRange.of(key("deleted"))));
     replicated = oracle.awaitReplicated(home);
     verify(standby, home);
-    promoteAndBump(home, standby, oracle, replicated);
+    promoteAndBump(home, standby, oracle, replicated, "--primary=" + url(standby));
     assertEquals(
         Map.of(KEPT_ID, 10_000L, REUSED_ID, 40_000L), Oracle.Contents.of(home).leaseSeconds());
 
@@ -104,13 +128,16 @@ final class FailbackTest {
         "--copy",
         url(copy),
         "--unfenced",
-        "--overwrite");
+        "--overwrite=" + Retry.get("the copy's ID", () -> copy.sharing().desk().rsm().value()));
     return oracle;
   }
 
-  private static void promoteAndBump(Cluster copy, Cluster primary, Oracle oracle, long revision)
+  private static void promoteAndBump(
+      Cluster copy, Cluster primary, Oracle oracle, long revision, String... options)
       throws IOException {
-    String output = mallard("mirror", "promote", url(copy), "--quiet-seconds=1");
+    Stream<Object> promote =
+        Stream.of("mirror", "promote", url(copy), "--quiet-seconds=1", UNFENCED);
+    String output = mallard(Stream.concat(promote, Stream.of(options)).toArray());
     oracle.assertPromoted(Oracle.Contents.of(copy), revision);
     Matcher bump = BUMP.matcher(output);
     assertTrue(bump.find(), output);
@@ -152,6 +179,19 @@ final class FailbackTest {
   /** Repeats a command until it succeeds, because an etcd election can fail any request. */
   private static String mallard(Object... arguments) {
     return Retry.get(Arrays.toString(arguments), () -> CommandResult.mallard(arguments).orThrow());
+  }
+
+  /** Repeats a command that fails for another reason, such as an etcd election. */
+  private static void assertRefused(String cause, Object... arguments) {
+    Retry.run(
+        Arrays.toString(arguments),
+        () -> {
+          CommandResult result = CommandResult.mallard(arguments);
+          assertFalse(result.isSuccess(), result.output());
+          if (!result.output().contains(cause)) {
+            throw new IOException(result.output());
+          }
+        });
   }
 
   private static URI url(Cluster cluster) {

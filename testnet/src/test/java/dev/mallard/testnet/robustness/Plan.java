@@ -35,7 +35,7 @@ record Plan(
     LOST
   }
 
-  /** When the operator passes {@code --force}. One who never does ends the faults and retries. */
+  /** When the operator accepts every risk. One who never does ends the faults and retries. */
   enum Force {
     AT_ONCE,
     IF_REFUSED,

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.etcd.Transaction;
-import dev.mallard.chain.etcd.share.Mirror;
+import dev.mallard.chain.etcd.share.Promotion;
 import dev.mallard.chain.etcd.share.RecoveryPoint;
 import dev.mallard.chain.etcd.share.Sharing;
 import java.io.IOException;
@@ -13,11 +13,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /** Runs one {@link Plan} on two new clusters, and checks the mirror's guarantees. */
 final class Scenario implements AutoCloseable {
+  /** The clusters have no authentication, and the oracle checks each key by itself. */
+  private static final Set<Promotion.Risk> UNFENCED =
+      Set.of(Promotion.Risk.UNFENCED_PRIMARY, Promotion.Risk.DIFFERING_KEYS);
 
   private static final Duration QUIET = Duration.ofSeconds(2);
   private static final int IDLE_POLLS = 5;
@@ -219,7 +223,7 @@ final class Scenario implements AutoCloseable {
     List<String> warnings = new ArrayList<>();
     RecoveryPoint point;
     try {
-      point = Mirror.promote(sharing, /* isForced= */ false, QUIET, warnings::add);
+      point = promote(sharing, UNFENCED, warnings::add);
     } catch (IOException e) {
       steps.accept(e.getMessage());
       if (Retry.get("the copy's rules", sharing::rules).isCopy()) {
@@ -227,9 +231,7 @@ final class Scenario implements AutoCloseable {
         throw e;
       }
       report(label + ": interrupted and repeated");
-      point =
-          Retry.get(
-              "the rest of promote", () -> Mirror.promote(sharing, /* isForced= */ false, QUIET));
+      point = Retry.get("the rest of promote", () -> promote(sharing, UNFENCED, steps));
     }
     long end = System.nanoTime();
     warnings.forEach(steps);
@@ -250,7 +252,12 @@ final class Scenario implements AutoCloseable {
   private RecoveryPoint promoteByForce() {
     report("promote by force, primary " + plan.primary());
     return Retry.get(
-        "promote by force", () -> Mirror.promote(copy.sharing(), /* isForced= */ true));
+        "promote by force", () -> promote(copy.sharing(), Set.of(Promotion.Risk.values()), steps));
+  }
+
+  private static RecoveryPoint promote(
+      Sharing copy, Set<Promotion.Risk> accepted, Consumer<String> warnings) throws IOException {
+    return new Promotion(copy, Optional.empty(), accepted, QUIET, warnings).run();
   }
 
   /**

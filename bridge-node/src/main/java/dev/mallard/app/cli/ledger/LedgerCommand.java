@@ -230,14 +230,27 @@ public final class LedgerCommand extends CommandGroup {
               paramLabel = "ID",
               converter = LedgerOptions.ChainId.class,
               description = LedgerOptions.WITH_DESCRIPTION)
-          @Nullable Long with)
+          @Nullable Long with,
+      @Mixin SenderOptions sender)
       throws IOException {
     return ledgerOptions.withClient(client -> {
-      LedgerOptions.sharing(client, with)
-          .declare(Rules.ofContract(address("--contract", contract), gas, Key.of(out), Key.of(in)));
+      Sharing sharing = LedgerOptions.sharing(client, with);
+      Rules rules = Rules.ofContract(address("--contract", contract), gas, Key.of(out), Key.of(in));
+      sender.requireReliableWatches(sharing.capacity().status());
+      sharing.declare(rules);
       return done(
           "The keys under " + out + " are now sent to the contract, followed by their changes.");
     });
+  }
+
+  /** The loss that {@code unshare} can cause. */
+  enum UnshareRisk {
+    UNPROMOTED_COPY;
+
+    @Override
+    public String toString() {
+      return "unpromoted-copy";
+    }
   }
 
   @Command(
@@ -252,10 +265,22 @@ public final class LedgerCommand extends CommandGroup {
               paramLabel = "ID",
               converter = LedgerOptions.ChainId.class,
               description = LedgerOptions.WITH_DESCRIPTION)
-          @Nullable Long with)
+          @Nullable Long with,
+      @Option(
+              names = "--accept",
+              paramLabel = "RISK",
+              description =
+                  "unpromoted-copy: make a mirror's copy writable although it may be incomplete.")
+          @Nullable UnshareRisk accepted)
       throws IOException {
     return ledgerOptions.withClient(client -> {
       Sharing sharing = LedgerOptions.sharing(client, with);
+      if (sharing.rules().isCopy() && accepted == null) {
+        throw new IOException(
+            ("chain " + client.rsm() + " is a copy, and would accept writes without the checks of")
+                + " a promotion: run `mallard mirror promote` first, or pass --accept "
+                + UnshareRisk.UNPROMOTED_COPY);
+      }
       sharing.declare(Rules.of(Rules.Kind.NOTHING, List.of()));
       return done(
           "Chain " + client.rsm() + " no longer shares keys with chain " + sharing.other() + ".");

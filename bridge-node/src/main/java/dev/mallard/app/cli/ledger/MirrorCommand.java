@@ -4,6 +4,7 @@ import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.share.Mirror;
+import dev.mallard.chain.etcd.share.Promotion;
 import dev.mallard.chain.etcd.share.RecoveryPoint;
 import dev.mallard.chain.etcd.share.RevisionBump;
 import dev.mallard.chain.etcd.share.Rules;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,14 +68,18 @@ public final class MirrorCommand extends CommandGroup {
           @Nullable List<String> prefixes,
       @Option(
               names = "--overwrite",
+              paramLabel = "ID",
+              converter = LedgerOptions.ChainId.class,
               description =
-                  "Allow the copy's existing keys under these prefixes to be replaced or deleted.")
-          boolean mayOverwrite,
+                  "Allow the existing keys of the copy, which has this ID, to be replaced or deleted"
+                      + " under these prefixes.")
+          @Nullable Long overwritten,
       @Option(
               names = "--unfenced",
               description =
                   "Accept a copy without authentication, which cannot reject client writes.")
-          boolean mayBeUnfenced)
+          boolean mayBeUnfenced,
+      @Mixin SenderOptions sender)
       throws IOException {
     try (LedgerDesk primaryClient = LedgerOptions.open(primaryUrl);
         LedgerDesk copyClient = LedgerOptions.open(copyUrl)) {
@@ -83,8 +89,14 @@ public final class MirrorCommand extends CommandGroup {
                 + primaryClient.rsm()
                 + ": name two clusters with different IDs");
       }
+      if (overwritten != null && overwritten != copyClient.rsm().value()) {
+        throw new IOException(
+            ("--copy is chain " + copyClient.rsm() + ", but --overwrite names chain " + overwritten)
+                + ": check that --primary and --copy are not swapped");
+      }
       Sharing primary =
           new Sharing(LedgerOptions.etcd(primaryClient), primaryClient, copyClient.rsm());
+      sender.requireReliableWatches(primary.capacity().status());
       List<Share> shares =
           prefixes == null && primary.rules().isPrimary()
               ? primary.rules().shares()
@@ -96,9 +108,8 @@ public final class MirrorCommand extends CommandGroup {
               primary,
               new Sharing(LedgerOptions.etcd(copyClient), copyClient, primaryClient.rsm()),
               shares,
-              mayOverwrite,
+              overwritten != null,
               mayBeUnfenced);
-      primary.capacity().status().versionWarning().ifPresent(this::warn);
       return done(
           "Chain "
               + copyClient.rsm()
@@ -127,22 +138,36 @@ public final class MirrorCommand extends CommandGroup {
   @Command(
       name = "promote",
       description = {
-        "Promote a copy to primary: it accepts writes and stops replicating the former primary.",
-        "The former primary is not stopped: keep its clients from using it."
+        "Fence the primary, wait for its last changes, and make the copy the primary.",
+        "If the primary is lost, give --accept unfenced-primary in place of --primary."
+      },
+      footer = {
+        "",
+        "Risks:",
+        "  unfenced-primary   Writes that the old primary has not sent, or accepts later, are lost.",
+        "  changes-in-flight  Do not wait: changes that could still arrive are lost.",
+        "  partial-snapshot   The copy has only a part of the keys, or of a large transaction.",
+        "  differing-keys     The keys in the copy's findings are missing or have other values."
       },
       mixinStandardHelpOptions = true)
   int promote(
       @Mixin LedgerOptions ledgerOptions,
       @Option(
-              names = "--force",
-              description =
-                  "Promote even while changes still arrive or wait to be applied, or during the first"
-                      + " snapshot.")
-          boolean isForced,
+              names = "--primary",
+              paramLabel = "LEDGER",
+              converter = LedgerOptions.Converter.class,
+              description = "The primary to fence, as a user who may change roles.")
+          @Nullable URI primaryUrl,
+      @Option(
+              names = "--accept",
+              paramLabel = "RISK",
+              split = ",",
+              description = "Promote in spite of this risk. Repeatable.")
+          @Nullable Set<Promotion.Risk> risks,
       @Option(
               names = "--quiet-seconds",
               paramLabel = "N",
-              defaultValue = "" + Mirror.QUIET_SECONDS,
+              defaultValue = "" + Promotion.QUIET_SECONDS,
               description =
                   "If the primary still responds, no change may arrive for this long (default:"
                       + " ${DEFAULT-VALUE}).")
@@ -166,12 +191,22 @@ public final class MirrorCommand extends CommandGroup {
                 + copy.other()
                 + ": there is nothing to promote");
       }
-      if (before.isCopy() && !isForced) {
+      Set<Promotion.Risk> accepted = Objects.requireNonNullElse(risks, Set.of());
+      if (before.isCopy() && !accepted.contains(Promotion.Risk.CHANGES_IN_FLIGHT)) {
         println("Waiting until no more changes arrive ...");
       }
       boolean wasPromoted = before.isPrimary() && !copy.isPromotionUnfinished();
-      RecoveryPoint point =
-          Mirror.promote(copy, isForced, Duration.ofSeconds(quietSeconds), this::warn);
+      RecoveryPoint point;
+      try (LedgerDesk old =
+          before.isCopy() && primaryUrl != null ? openPrimary(primaryUrl) : null) {
+        Optional<Sharing> primary =
+            old == null
+                ? Optional.empty()
+                : Optional.of(new Sharing(LedgerOptions.etcd(old), old, client.rsm()));
+        point =
+            new Promotion(copy, primary, accepted, Duration.ofSeconds(quietSeconds), this::warn)
+                .run();
+      }
       long findings = SharingStatus.of(copy, 1).findingsCount();
       if (wasPromoted) {
         println("Chain " + client.rsm() + " is already a primary.");
@@ -185,13 +220,23 @@ public final class MirrorCommand extends CommandGroup {
                 + (findings == 0
                     ? "."
                     : "; but " + findings + " keys may differ: `mirror status` names them."),
-            "When the former primary is back, `mirror status` with both counts the lost changes,"
-                + " and",
-            "`mirror start --overwrite` makes it the copy.");
+            "`mirror status` with both clusters counts any lost changes, and",
+            "`mirror start --overwrite " + copy.other() + "` makes the former primary the copy.");
       }
       RevisionBump.pending(copy).ifPresent(this::printRevisionBumpGuide);
       return ExitCode.OK;
     });
+  }
+
+  private static LedgerDesk openPrimary(URI url) throws IOException {
+    try {
+      return LedgerOptions.open(url);
+    } catch (IOException unreachable) {
+      throw new IOException(
+          ("--primary: " + unreachable.getMessage() + ". If it is lost, omit --primary")
+              + (" and pass --accept " + Promotion.Risk.UNFENCED_PRIMARY),
+          unreachable);
+    }
   }
 
   private void printRevisionBumpGuide(RevisionBump bump) {

@@ -63,7 +63,8 @@ public final class ReconcileCommand extends CommandGroup {
               paramLabel = "ID",
               converter = LedgerOptions.ChainId.class,
               description = LedgerOptions.WITH_DESCRIPTION)
-          @Nullable Long with)
+          @Nullable Long with,
+      @Mixin SenderOptions sender)
       throws IOException {
     List<Share> shares =
         Stream.of(
@@ -77,8 +78,11 @@ public final class ReconcileCommand extends CommandGroup {
     return ledgerOptions.withClient(client -> {
       Sharing sharing = LedgerOptions.sharing(client, with);
       Rules rules = Rules.of(Rules.Kind.RECONCILE, shares);
+      if (rules.isSending()) {
+        sender.requireReliableWatches(sharing.capacity().status());
+      }
       if (!mayOverwrite) {
-        sharing.checkNothingLost(rules);
+        sharing.checkNothingLost(rules, "--overwrite");
       }
       sharing.declare(rules);
       return done(

@@ -1,6 +1,8 @@
 package dev.mallard.chain.etcd.share;
 
+import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.Key;
+import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -39,6 +41,10 @@ final class Findings {
 
   static Key prefix(Sharing sharing) {
     return sharing.key("findings/");
+  }
+
+  static long count(Sharing sharing) throws IOException {
+    return sharing.etcd().range(KeyRange.below(prefix(sharing)), 1, EtcdClient.NOW).count();
   }
 
   void add(Key key, String description) {

@@ -7,24 +7,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import org.apache.tuweni.bytes.Bytes;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The operator's disaster recovery actions on a primary and its copy. Each action can be repeated
- * if it was interrupted.
+ * Starts a mirror between a primary and its copy, and measures its lag. A start can be repeated if
+ * it was interrupted.
  */
 public final class Mirror {
-  private static final Logger LOG = LoggerFactory.getLogger(Mirror.class);
-
-  /**
-   * The default number of seconds for which a primary that still responds must send no changes
-   * before {@link #promote} proceeds.
-   */
-  public static final int QUIET_SECONDS = 20;
-
   private static final Duration LAG_COUNT_TIMEOUT = Duration.ofSeconds(10);
 
   private Mirror() {}
@@ -63,7 +51,7 @@ public final class Mirror {
     primary.checkPrefixes(sending);
     copy.checkPrefixes(receiving);
     if (!mayOverwrite) {
-      copy.checkNothingLost(receiving);
+      copy.checkNothingLost(receiving, "--overwrite " + primary.other());
     }
     WriteFence fence = new WriteFence(copy);
     boolean isFenced = fence.isPossible();
@@ -78,7 +66,11 @@ public final class Mirror {
     connect(copy, primary);
     Optional<List<String>> roles =
         isFenced ? Optional.of(fence.raise(receiving.shares())) : Optional.empty();
-    copy.etcd().commit(new Transaction().delete(KeyRange.of(RevisionBump.key(copy))));
+    copy.etcd()
+        .commit(
+            new Transaction()
+                .delete(KeyRange.of(RevisionBump.key(copy)))
+                .delete(KeyRange.of(fence.retiredKey())));
     copy.declare(receiving);
     primary.declare(sending);
     return roles;
@@ -88,81 +80,6 @@ public final class Mirror {
     if (!local.desk().links().containsKey(local.other())) {
       local.desk().connect(remote.desk().table(), /* hasContracts= */ false);
     }
-  }
-
-  /**
-   * Promotes a copy to primary, even if the old primary is lost. Unless forced, it first waits
-   * until the copy's nodes have applied the bundles that they hold. After the promotion, no change
-   * from the old primary is applied.
-   *
-   * @param isForced whether to promote even if changes still arrive or the copy is not at a
-   *     consistent revision
-   * @return the recovery point, up to which the promoted cluster has the old primary's changes
-   */
-  public static RecoveryPoint promote(Sharing copy, boolean isForced) throws IOException {
-    return promote(copy, isForced, Duration.ofSeconds(QUIET_SECONDS));
-  }
-
-  /**
-   * Promotes a copy like {@link #promote(Sharing, boolean)}, with a custom quiet period.
-   *
-   * @param quiet the time for which a primary that still responds must send no changes
-   */
-  public static RecoveryPoint promote(Sharing copy, boolean isForced, Duration quiet)
-      throws IOException {
-    return promote(copy, isForced, quiet, LOG::warn);
-  }
-
-  /** Promotes a copy, and passes on a warning of anything that could not be checked. */
-  public static RecoveryPoint promote(
-      Sharing copy, boolean isForced, Duration quiet, Consumer<String> warnings)
-      throws IOException {
-    new WriteFence(copy).checkUser();
-    CopySpaceReclaimer space = new CopySpaceReclaimer(copy.ledger());
-    QuietCheck check = new QuietCheck(copy, QuietCheck.TIMEOUT, warnings);
-    boolean isCopy = copy.rules().isCopy();
-    if (isCopy || Leases.hasNotes(copy)) {
-      space.makeRoomToFinish(FileGrowth.NONE);
-    }
-    Optional<Sharing.State> idle =
-        isCopy && !isForced ? Optional.of(check.await(quiet)) : Optional.empty();
-    ChangeWriter.retrying(
-        copy,
-        space,
-        (state, writer) -> {
-          if (idle.isPresent()) {
-            check.requireNoChanges(idle.get(), state);
-          }
-          return makePrimary(copy, state, writer, isForced);
-        });
-    if (isCopy) {
-      // A new instance compacts at once, which frees the pages of a discarded resynchronisation.
-      new CopySpaceReclaimer(copy.ledger()).makeRoomToFinish(FileGrowth.NONE);
-    }
-    copy.releaseCopy();
-    return copy.state().applied().point();
-  }
-
-  /**
-   * Makes a copy the primary by reversing the direction of replication for its prefixes, and stores
-   * the {@link RevisionBump} that the operator should then apply. Returns false if the cluster is
-   * not a copy.
-   */
-  private static boolean makePrimary(
-      Sharing copy, Sharing.State state, ChangeWriter writer, boolean isForced) throws IOException {
-    if (!state.rules().isCopy()) {
-      return false;
-    }
-    if (!isForced && !state.isConsistent()) {
-      throw new IOException(
-          "the copy is in the middle of a snapshot or of a large transaction, so its keys match no"
-              + " revision of the primary: wait if the primary is running, or pass --force");
-    }
-    Bytes bump = RevisionBump.of(copy, state).toBytes();
-    writer.declare(
-        Rules.of(Rules.Kind.MIRROR, state.rules().shares().stream().map(Share::reversed).toList()),
-        writes -> writes.put(RevisionBump.key(copy), bump));
-    return true;
   }
 
   /**

@@ -160,7 +160,6 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
   }
 
   private static IOException refusal(String reason) {
-    return new IOException(
-        reason + " and try again, or pass --force and lose the changes in flight");
+    return Promotion.Risk.CHANGES_IN_FLIGHT.refusal(reason + " and try again");
   }
 }

@@ -109,8 +109,9 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
     if (new WriteFence(this).lift()) {
       for (Sharing third : all(ledger, desk)) {
         Rules rules = third.rules();
-        if (rules.isCopy()) {
-          new WriteFence(third).raise(rules.shares());
+        WriteFence fence = new WriteFence(third);
+        if (rules.isCopy() || fence.isRetired()) {
+          fence.raise(rules.shares());
         }
       }
     }
@@ -119,8 +120,10 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
   /**
    * Throws if local keys exist under a prefix that the given rules newly reserve for the other
    * chain's writes, since replication would replace or delete those keys.
+   *
+   * @param override the option that accepts the loss
    */
-  public void checkNothingLost(Rules rules) throws IOException {
+  public void checkNothingLost(Rules rules, String override) throws IOException {
     List<Share> before = rules().shares();
     for (Share share : rules.shares()) {
       long keys = 0;
@@ -135,7 +138,9 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
                 + keys
                 + " keys "
                 + share.here()
-                + "* that would be replaced or deleted: pass --overwrite to accept their loss");
+                + "* that would be replaced or deleted: pass "
+                + override
+                + " to accept their loss");
       }
     }
   }
@@ -179,7 +184,8 @@ public record Sharing(EtcdLedger ledger, LedgerDesk desk, RsmId other) {
    * permissions.
    */
   public boolean isPromotionUnfinished() throws IOException {
-    return !rules().isCopy() && (Leases.hasNotes(this) || new WriteFence(this).isRaised());
+    WriteFence fence = new WriteFence(this);
+    return !rules().isCopy() && (Leases.hasNotes(this) || fence.isRaised()) && !fence.isRetired();
   }
 
   State state() throws IOException {

@@ -77,6 +77,9 @@ public record SharingStatus(
 
   private static Optional<Trouble> clusterTrouble(Sharing sharing, Sharing.State state)
       throws IOException {
+    if (state.rules().isPrimary() && new WriteFence(sharing).isRetired()) {
+      return Optional.of(WriteFence.RETIRED);
+    }
     if (!state.rules().isCopy() && sharing.isPromotionUnfinished()) {
       Capacity capacity = sharing.capacity();
       if (capacity.hasNoSpaceAlarm()) {

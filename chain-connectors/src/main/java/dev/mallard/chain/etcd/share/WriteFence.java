@@ -27,12 +27,21 @@ import org.apache.tuweni.bytes.Bytes;
  * Makes a mirror's copy reject writes through role permissions, which are etcd's only means to do
  * so. Roles lose their write permissions on mirrored keys, and regain them when the copy is
  * promoted. The roles {@code root} and {@code mallard} are exempt. The original permissions are
- * saved first, so both removing and restoring them can be repeated after a crash.
+ * saved first, so both removing and restoring them can be repeated after a crash. A promotion
+ * fences the old primary in the same way.
  */
 final class WriteFence {
   private static final Set<String> EXEMPT_ROLES = Set.of("root", "mallard");
 
+  /** The state of a primary after {@link #retire}. */
+  static final SharingStatus.Trouble RETIRED =
+      new SharingStatus.Trouble(
+          "this cluster was fenced for the promotion of its copy, and rejects clients' writes",
+          "finish `mallard mirror promote` on the copy, and then make this cluster its copy with"
+              + " `mallard mirror start`");
+
   private final EtcdClient etcd;
+  private final Key retiredKey;
   private final Key savedGrantsKey;
 
   /** A permission that etcd has granted to a role. */
@@ -62,6 +71,22 @@ final class WriteFence {
   WriteFence(Sharing sharing) {
     this.etcd = sharing.etcd();
     this.savedGrantsKey = sharing.key("fence");
+    this.retiredKey = sharing.key("retired");
+  }
+
+  /** Returns the key that tells a fenced primary from a copy whose promotion is unfinished. */
+  Key retiredKey() {
+    return retiredKey;
+  }
+
+  /** Fences a primary whose copy is about to be promoted. */
+  void retire(List<Share> shares) throws IOException {
+    etcd.commit(new Transaction().put(retiredKey, ""));
+    raise(shares);
+  }
+
+  boolean isRetired() throws IOException {
+    return etcd.get(retiredKey).isPresent();
   }
 
   /**
@@ -152,7 +177,8 @@ final class WriteFence {
         change(EtcdMethod.ROLE_GRANT, grant.toRequest());
       }
     }
-    etcd.commit(new Transaction().delete(KeyRange.of(savedGrantsKey)));
+    etcd.commit(
+        new Transaction().delete(KeyRange.of(savedGrantsKey)).delete(KeyRange.of(retiredKey)));
     return !saved.isEmpty();
   }
 

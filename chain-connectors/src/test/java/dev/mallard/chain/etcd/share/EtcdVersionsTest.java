@@ -10,12 +10,17 @@ import dev.mallard.chain.etcd.EtcdMember;
 import dev.mallard.chain.etcd.EtcdStatus;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.fixture.Waiter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -51,6 +56,69 @@ final class EtcdVersionsTest {
     assertTrue(version.matches("3\\.\\d+\\.\\d+"), version);
   }
 
+  @Test
+  void aPromotionFencesThePrimaryAndLosesNoAcknowledgedWrite() throws Exception {
+    String program = EtcdMember.program();
+    try (EtcdMember first = EtcdMember.start(program, primaryFolder, URL_TEMPLATE, OPTIONS);
+        EtcdMember second = EtcdMember.start(program, copyFolder, URL_TEMPLATE, OPTIONS);
+        ClusterFixture primary = new ClusterFixture(first, 1, 2, primaryFolder.resolve("node"));
+        ClusterFixture copy = new ClusterFixture(second, 2, 1, copyFolder.resolve("node"));
+        EtcdLedger root = new EtcdLedger(urlAsUser("root", first));
+        EtcdClient app = new EtcdClient(urlAsUser("app", first))) {
+      TwoClusters both = new TwoClusters() {};
+      both.one = primary;
+      both.two = copy;
+      both.start("b/", "b/");
+      copy.put("mallard/clerk", "a node");
+      enableAuthentication(first);
+      Sharing old = new Sharing(root, primary.ledgerClient, copy.ledgerClient.rsm());
+      Promotion promotion =
+          new Promotion(copy.sharing, Optional.of(old), Set.of(), Duration.ZERO, _ -> {});
+      Transaction write = new Transaction().put(Key.of("b/last"), "x");
+
+      // The skipped value arrives only after the fence is raised, and the refusal lifts it again.
+      primary.put("b/huge", "x".repeat(Change.VALUE_BYTES_MAX + 1));
+      assertRefused("--accept differing-keys", () -> relayOnceFenced(both, old, promotion));
+      assertTrue(app.commit(write).isPresent());
+      primary.delete("b/huge");
+      copy.status().dismiss(copy.sharing);
+
+      relayOnceFenced(both, old, promotion);
+      assertEquals(Map.of("last", "x"), copy.keys("b/"));
+      assertRefused("permission denied", () -> app.commit(write));
+      assertEquals(Optional.of(WriteFence.RETIRED), primary.status().trouble());
+      assertRefused("fenced", () -> TwoClusters.promoteAtAnyRisk(old));
+      assertRefused("permission denied", () -> app.commit(write));
+
+      List<Share> shares = copy.sharing.rules().shares();
+      Mirror.start(copy.sharing, old, shares, true, false);
+      both.settle();
+      TwoClusters.promoteAtAnyRisk(old);
+      assertTrue(app.commit(write).isPresent());
+    }
+  }
+
+  /** Runs a promotion, and relays the primary's changes only after the promotion has fenced it. */
+  private static void relayOnceFenced(TwoClusters both, Sharing primary, Promotion promotion)
+      throws Exception {
+    FutureTask<RecoveryPoint> running = new FutureTask<>(promotion::run);
+    Thread.ofPlatform().daemon().start(running);
+    Waiter.waitFor(
+        "the promotion",
+        Duration.ofMinutes(2),
+        () -> {
+          if (new WriteFence(primary).isRaised()) {
+            both.exchange();
+          }
+          return running.isDone();
+        });
+    if (running.state() == Future.State.FAILED
+        && running.exceptionNow() instanceof IOException refusal) {
+      throw refusal;
+    }
+    running.get();
+  }
+
   /** Each member raises its own alarm, and a promotion clears only that of the member it uses. */
   @ParameterizedTest
   @ValueSource(strings = {"--backend-batch-limit=1", "--backend-batch-interval=1h"})
@@ -77,7 +145,8 @@ final class EtcdVersionsTest {
       assertTrue(copy.sharing.state().applied().staging().isComplete());
       assertEquals(List.of(), root.member().status().alarms());
       assertTrue(
-          Mirror.promote(new Sharing(root, copy.ledgerClient, primary.ledgerClient.rsm()), true)
+          TwoClusters.promoteAtAnyRisk(
+                  new Sharing(root, copy.ledgerClient, primary.ledgerClient.rsm()))
               .isWhole());
       assertEquals(100_000, copy.get("b/99").value().size());
     }
@@ -117,8 +186,8 @@ final class EtcdVersionsTest {
       assertEquals(copy.etcd.read().revision(), status.revision());
       assertTrue(status.inUseBytes() > 0 && status.dbBytes() >= status.inUseBytes());
 
-      assertRefused("role root", () -> Mirror.promote(copy.sharing, true));
-      Mirror.promote(copyAsRoot, true);
+      assertRefused("role root", () -> TwoClusters.promoteAtAnyRisk(copy.sharing));
+      TwoClusters.promoteAtAnyRisk(copyAsRoot);
       assertTrue(app.commit(write).isPresent());
       return status.version();
     }

@@ -1,5 +1,8 @@
 package dev.mallard.chain.etcd.share;
 
+import static dev.mallard.chain.etcd.share.Promotion.Risk.CHANGES_IN_FLIGHT;
+import static dev.mallard.chain.etcd.share.Promotion.Risk.DIFFERING_KEYS;
+import static dev.mallard.chain.etcd.share.Promotion.Risk.UNFENCED_PRIMARY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
@@ -69,9 +73,36 @@ final class FailoverTest extends TwoClusters {
     relayOneBlock();
     relayOneBlock();
     two.put("mallard/clerk", "a node");
-    assertEquals(point, Mirror.promote(two.sharing, false));
+    assertEquals(
+        point,
+        promotion(two.sharing, Duration.ofSeconds(Promotion.QUIET_SECONDS), UNFENCED_PRIMARY)
+            .run());
     assertEquals(before, two.keys("b/"));
     assertEquals(0, two.etcd.range(Staging.keys(two.sharing), 1, EtcdClient.NOW).count());
+  }
+
+  @Test
+  void aSkippedValueAndAnUnfencedPrimaryMustEachBeAccepted() throws IOException {
+    start("a/", "b/");
+    one.put("a/huge", "x".repeat(Change.VALUE_BYTES_MAX + 1));
+    settle();
+    assertRefusedFor(
+        DIFFERING_KEYS, promotion(two.sharing, Duration.ZERO, CHANGES_IN_FLIGHT, UNFENCED_PRIMARY));
+    Set<Promotion.Risk> others = Set.of(CHANGES_IN_FLIGHT, DIFFERING_KEYS);
+    // Without authentication, even a reachable primary cannot be fenced.
+    for (Optional<Sharing> primary : List.of(Optional.<Sharing>empty(), Optional.of(one.sharing))) {
+      assertRefusedFor(
+          UNFENCED_PRIMARY, new Promotion(two.sharing, primary, others, Duration.ZERO, _ -> {}));
+    }
+    promotion(two.sharing, Duration.ZERO, CHANGES_IN_FLIGHT, UNFENCED_PRIMARY, DIFFERING_KEYS)
+        .run();
+    assertTrue(two.sharing.rules().isPrimary());
+  }
+
+  private void assertRefusedFor(Promotion.Risk risk, Promotion promotion) throws IOException {
+    String refusal = assertThrows(IOException.class, promotion::run).getMessage();
+    assertTrue(refusal.endsWith("--accept " + risk), refusal);
+    assertTrue(two.sharing.rules().isCopy());
   }
 
   @Test
@@ -97,7 +128,7 @@ final class FailoverTest extends TwoClusters {
                 new Staging(0, 2, target, 0, 1, 0, 0), state.applied().point().asInconsistent());
     two.etcd.commit(crashed.put(two.sharing.appliedKey(), interrupted.toBytes()));
 
-    assertEquals(target, Mirror.promote(two.sharing, true));
+    assertEquals(target, promoteAtAnyRisk(two.sharing));
     assertEquals(Map.of("a", "done", "b", "new", "c", "new", "d", "new"), two.keys("b/"));
   }
 
@@ -131,7 +162,15 @@ final class FailoverTest extends TwoClusters {
     }
     two.put("mallard/clerk", "a node");
     String refusal =
-        assertThrows(IOException.class, () -> Mirror.promote(two.sharing, false)).getMessage();
+        assertThrows(
+                IOException.class,
+                () ->
+                    promotion(
+                            two.sharing,
+                            Duration.ofSeconds(Promotion.QUIET_SECONDS),
+                            UNFENCED_PRIMARY)
+                        .run())
+            .getMessage();
     assertTrue(refusal.contains("snapshot"), refusal);
   }
 
@@ -167,7 +206,7 @@ final class FailoverTest extends TwoClusters {
     start("a/", "b/");
     List<Long> byChanges = queueLockContenders("a/second/", 0x200);
     settle();
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
     assertQueue(bySnapshot, "b/first/");
     assertQueue(byChanges, "b/second/");
   }
@@ -184,7 +223,7 @@ final class FailoverTest extends TwoClusters {
             Leases.read(two.etcd.get(note).orElseThrow()).toBuilder()
                 .setMovedValue(Protos.of(Bytes.ofUnsignedLong(0x300))));
     two.etcd.commit(new Transaction().put(note, moved).delete(KeyRange.of(key)));
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
     assertQueue(queue, "b/lock/");
   }
 
@@ -196,7 +235,7 @@ final class FailoverTest extends TwoClusters {
         CompletableFuture.supplyAsync(() ->
             assertThrows(
                     IOException.class,
-                    () -> Mirror.promote(two.sharing, false, Duration.ofMinutes(1)))
+                    () -> promotion(two.sharing, Duration.ofMinutes(1), UNFENCED_PRIMARY).run())
                 .getMessage());
     while (two.sharing.state().probeRevision() == 0 && !refusal.isDone()) {
       Thread.onSpinWait();
@@ -214,7 +253,7 @@ final class FailoverTest extends TwoClusters {
   void kubernetesIsUnhealthyUntilItsRevisionIsBumped() throws IOException {
     one.put("/registry/pods/a", "x");
     start("", "");
-    long revision = Mirror.promote(two.sharing, true).revision();
+    long revision = promoteAtAnyRisk(two.sharing).revision();
     RevisionBump bump = RevisionBump.pending(two.sharing).orElseThrow();
     assertTrue(bump.amount() >= revision + 1_000_000_000);
     assertEquals(Optional.of(bump.trouble()), two.status().trouble());

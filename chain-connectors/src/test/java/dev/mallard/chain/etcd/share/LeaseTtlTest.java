@@ -1,5 +1,6 @@
 package dev.mallard.chain.etcd.share;
 
+import static dev.mallard.chain.etcd.share.Promotion.Risk.UNFENCED_PRIMARY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.generated.sharing.SharingProto;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
@@ -34,7 +36,7 @@ final class LeaseTtlTest extends TwoClusters {
     put(one, "a/owner", 1);
     settle();
 
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
 
     assertEquals(3_600, two.etcd.leaseSeconds(two.get("b/owner").lease()));
   }
@@ -46,7 +48,7 @@ final class LeaseTtlTest extends TwoClusters {
     put(one, "a/detached", 0);
     settle();
 
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
 
     assertEquals(0, two.etcd.leaseSeconds(2));
   }
@@ -57,7 +59,7 @@ final class LeaseTtlTest extends TwoClusters {
     put(one, "a/owner", one.etcd.grant(3, 3_600));
     start("a/", "b/");
 
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
 
     assertEquals(3_600, two.etcd.leaseSeconds(two.get("b/owner").lease()));
   }
@@ -68,7 +70,7 @@ final class LeaseTtlTest extends TwoClusters {
     put(one, "a/owner", one.etcd.grant(4, 3_600));
     start("a/", "b/");
 
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
 
     assertEquals(4, two.get("local").lease());
     assertEquals(Set.of(Key.of("b/owner")), two.status().findings().keySet());
@@ -134,7 +136,7 @@ final class LeaseTtlTest extends TwoClusters {
     two.etcd.commit(new Transaction().put(two.sharing.rulesKey(), promoted.toBytes()));
 
     assertTrue(two.status().trouble().orElseThrow().what().contains("unfinished"));
-    Mirror.promote(two.sharing, false);
+    promotion(two.sharing, Duration.ofSeconds(Promotion.QUIET_SECONDS), UNFENCED_PRIMARY).run();
     assertTrue(two.status().trouble().orElseThrow().what().startsWith("there is no copy"));
   }
 }

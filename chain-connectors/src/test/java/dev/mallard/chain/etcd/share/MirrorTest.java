@@ -194,7 +194,7 @@ final class MirrorTest extends TwoClusters {
     assertEquals(0, two.get("b/lock").lease());
     one.put("a/late", "x");
     one.capture.step();
-    RecoveryPoint point = Mirror.promote(two.sharing, true);
+    RecoveryPoint point = promoteAtAnyRisk(two.sharing);
     settle();
     assertEquals(Set.of("lock", "freed"), two.keys("b/").keySet());
     assertEquals(lease, two.get("b/lock").lease());
@@ -295,7 +295,7 @@ final class MirrorTest extends TwoClusters {
         List.of(new Share(Key.EMPTY, Key.EMPTY, Share.Way.OUT)),
         true,
         true);
-    assertEquals(new RecoveryPoint(0, 0, false, 0), Mirror.promote(two.sharing, true));
+    assertEquals(new RecoveryPoint(0, 0, false, 0), promoteAtAnyRisk(two.sharing));
   }
 
   @Test
@@ -347,7 +347,7 @@ final class MirrorTest extends TwoClusters {
             .setKey(from)
             .setRangeEnd(ByteString.copyFromUtf8("b/revoked"))
             .build());
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
     assertEquals(List.of("b/kept"), writableRangeEnds(role));
   }
 

@@ -132,7 +132,7 @@ final class QuotaTest extends TwoClusters {
     assertTrue(refusal.contains("--quota-backend-bytes"), refusal);
     assertTrue(two.status().trouble().orElseThrow().what().contains("quota"));
     assertMirrored();
-    assertTrue(Mirror.promote(two.sharing, true).isWhole());
+    assertTrue(promoteAtAnyRisk(two.sharing).isWhole());
   }
 
   @Test
@@ -146,7 +146,7 @@ final class QuotaTest extends TwoClusters {
           }
         });
     assertTrue(two.status().trouble().orElseThrow().what().contains("NOSPACE"));
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
     two.put("a/client", "works");
     assertEquals(List.of(), two.etcd.status().alarms());
   }
@@ -171,7 +171,7 @@ final class QuotaTest extends TwoClusters {
       isComplete = false;
     }
 
-    assertTrue(Mirror.promote(two.sharing, true).isWhole());
+    assertTrue(promoteAtAnyRisk(two.sharing).isWhole());
 
     assertTrue(
         values(two).equals(isComplete ? values(one) : before), "the values are of one revision");
@@ -188,7 +188,7 @@ final class QuotaTest extends TwoClusters {
     }
     start("a/", "a/");
 
-    Mirror.promote(two.sharing, true);
+    promoteAtAnyRisk(two.sharing);
 
     assertEquals(lease, two.get("a/99").lease());
     two.compact();

@@ -63,7 +63,7 @@ final class QuotaTimingTest {
       // Only large values may need so much spare capacity that the copy stops early.
       int storedBytesMin = valueBytes < 64_000 ? QUOTA_BYTES / 3 * 2 : valueBytes;
       assertTrue(copy.etcd.status().inUseBytes() > storedBytesMin, refusal);
-      assertTrue(Mirror.promote(copy.sharing, true).isWhole());
+      assertTrue(TwoClusters.promoteAtAnyRisk(copy.sharing).isWhole());
       copy.compact();
       copy.put("a/client", "works");
       // The log also shows an alarm that has been cleared since.

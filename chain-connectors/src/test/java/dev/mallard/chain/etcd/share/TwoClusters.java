@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -50,6 +52,15 @@ abstract class TwoClusters {
   void start(String primaryPrefix, String copyPrefix) throws IOException {
     declareMirror(primaryPrefix, copyPrefix);
     settle();
+  }
+
+  /** Returns a promotion that is not given the primary. */
+  static Promotion promotion(Sharing copy, Duration quiet, Promotion.Risk... accepted) {
+    return new Promotion(copy, Optional.empty(), Set.of(accepted), quiet, _ -> {});
+  }
+
+  static RecoveryPoint promoteAtAnyRisk(Sharing copy) throws IOException {
+    return promotion(copy, Duration.ZERO, Promotion.Risk.values()).run();
   }
 
   void putMany(String prefix, int keys) throws IOException {
