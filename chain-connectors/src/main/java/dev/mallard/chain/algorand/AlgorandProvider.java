@@ -162,5 +162,12 @@ public final class AlgorandProvider implements ConnectorProvider {
     public List<HealthCheck> liveChecks() {
       return new DeploymentCheck(options).liveChecks(quorum);
     }
+
+    @Override
+    public List<HealthCheck> historyChecks() {
+      return liveChecks().stream()
+          .filter(check -> check.component().equals(DeploymentCheck.HISTORY))
+          .toList();
+    }
   }
 }

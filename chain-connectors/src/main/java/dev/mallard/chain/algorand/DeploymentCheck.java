@@ -22,7 +22,7 @@ import org.apache.tuweni.bytes.Bytes32;
 
 /** Compares a connector's options with what the algods report. All methods block. */
 record DeploymentCheck(AlgorandOptions options) {
-  private static final String HISTORY = "algod history";
+  static final String HISTORY = "algod history";
 
   /** Returns the settings that the applications contradict. */
   List<Mistake> mistakes(Algod algod, RsmId chain) throws AlgodException {

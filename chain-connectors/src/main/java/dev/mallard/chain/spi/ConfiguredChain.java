@@ -84,6 +84,14 @@ public interface ConfiguredChain {
     return List.of();
   }
 
+  /**
+   * Returns those {@link #liveChecks} that ask whether the chain's nodes keep enough old blocks. A
+   * validator does not join while one of them fails.
+   */
+  default List<HealthCheck> historyChecks() {
+    return List.of();
+  }
+
   /** Returns the background services that run alongside the connector, not yet started. */
   default List<NodeService> services(ChainConnector connector, NodeContext node)
       throws IOException {

@@ -55,7 +55,7 @@ final class JoinOptions extends CommandSupport {
    */
   Plan plan(ValidatorContext context, Path config, Consumer<String> notes) throws IOException {
     context.chain().requireUsable(notes);
-    for (HealthCheck check : context.node().chain().familyConfig().liveChecks()) {
+    for (HealthCheck check : context.node().chain().familyConfig().historyChecks()) {
       if (!check.ok()) {
         throw new IOException(check.component() + ": " + check.detail() + "; " + check.remedy());
       }

@@ -193,7 +193,7 @@ public record Promotion(
     long findings = Findings.count(copy);
     if (findings > 0) {
       throw Risk.DIFFERING_KEYS.refusal(
-          ("keys that may differ from the primary's, such as values that were too large to copy: ")
+          "keys that may differ from the primary's, such as values that were too large to copy: "
               + (findings + ". `mallard mirror status` names them: correct and dismiss them"));
     }
   }
