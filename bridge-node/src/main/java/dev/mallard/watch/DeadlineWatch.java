@@ -1,5 +1,9 @@
 package dev.mallard.watch;
 
+import dev.mallard.watch.key.Administrator;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
@@ -22,11 +26,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Alerts before the deadlines of a stream's recovery. The end of the pause comes from the Inbox's
- * state alone, so that alert also works with Algorand, and while the source is unreachable. The
- * others come from the steps that {@code mallard recover} lists. Used by one thread.
+ * Alerts before the deadlines of a stream's recovery, and prolongs its pauses if the key may. The end of the
+ * destination's pause comes from the Inbox's state alone, so that also works with Algorand, and while the source is unreachable. The
+ * rest comes from the steps that {@code mallard recover} lists. Used by one thread.
  */
 final class DeadlineWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(DeadlineWatch.class);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofHours(1);
 
   /** Reading the steps takes all logs of the stream, so it is this much rarer than an audit. */
@@ -38,19 +44,28 @@ final class DeadlineWatch {
   private final WatchedStream stream;
   private final StreamAlerts texts;
   private final Poller<ChainView, Reading> readings;
+  private final List<Prolongation> prolongations;
   private List<Alert> stepAlerts;
+
+  /** The chains on which a quorum's last reading has shown an open step to prolong the pause. */
+  private List<RsmId> dueChains = List.of();
+
   private Optional<Instant> failingSince = Optional.empty();
 
   /** Whether the last reading has shown steps. Some of them can outlast the proof. */
   private boolean isRecovering;
 
-  private record Reading(boolean hasSteps, List<Alert> alerts) {}
+  private record Reading(boolean hasSteps, List<RsmId> dueChains, List<Alert> alerts) {}
 
   DeadlineWatch(WatchContext context, WatchedStream stream, StreamAlerts texts) {
     this.context = context;
     this.stream = stream;
     this.texts = texts;
     this.readings = new Poller<>(context, stream.destination(), TIMEOUT);
+    this.prolongations =
+        stream.administrators().entrySet().stream()
+            .map(key -> new Prolongation(key.getKey(), key.getValue()))
+            .toList();
     this.stepAlerts =
         stream.hasRecovery() ? context.findAlerts(AlertKind.DEADLINE, subjectPrefix()) : List.of();
     this.isRecovering = !stepAlerts.isEmpty();
@@ -68,6 +83,8 @@ final class DeadlineWatch {
     List<Alert> alerts = new ArrayList<>();
     if (stream.hasRecovery() && (isForged || isRecovering)) {
       readSteps(proofs).ifPresent(alerts::add);
+    } else {
+      dueChains = List.of();
     }
     Set<String> keys = new HashSet<>();
     Stream.concat(
@@ -76,6 +93,49 @@ final class DeadlineWatch {
         .filter(alert -> keys.add(alert.key()))
         .forEach(alerts::add);
     return alerts;
+  }
+
+  /**
+   * Starts to prolong the pauses that are due, without waiting for a chain. Call it after {@link
+   * #poll}.
+   *
+   * @param isDestinationDue whether the Inbox's state alone shows that its payouts need a new hold
+   */
+  void prolong(boolean isDestinationDue) {
+    for (Prolongation one : prolongations) {
+      if (dueChains.contains(one.chain)
+          || (isDestinationDue && one.chain.equals(stream.id().destination()))) {
+        one.start();
+      }
+    }
+  }
+
+  /** The attempts to prolong one chain's pause, through each of its endpoints in turn. */
+  private final class Prolongation {
+    private final RsmId chain;
+    private final Poller<Administrator, Boolean> attempts;
+    private final AtomicInteger turn = new AtomicInteger();
+    private Optional<String> loggedError = Optional.empty();
+
+    Prolongation(RsmId chain, Administrator key) {
+      this.chain = chain;
+      this.attempts = new Poller<>(context, List.of(key), TIMEOUT);
+    }
+
+    void start() {
+      boolean isSource = chain.equals(stream.id().source());
+      int endpoints = (isSource ? stream.source() : stream.destination()).size();
+      boolean hasSucceeded = attempts.values().contains(true);
+      attempts.start(
+          hasSucceeded ? context.settings().auditInterval() : RETRY_INTERVAL,
+          key -> key.prolong(Math.floorMod(turn.getAndIncrement(), endpoints)));
+      Optional<String> error = attempts.error();
+      if (error.isPresent() && !error.equals(loggedError)) {
+        LOG.error(
+            "Prolonging the pause on {} failed, and will be retried: {}", chainLabel(chain), error.get());
+      }
+      loggedError = error;
+    }
   }
 
   /** Returns a warning if too few endpoints can show the steps. The earlier alerts then stand. */
@@ -88,6 +148,10 @@ final class DeadlineWatch {
     readings.start(Collections.min(List.of(interval, INTERVAL_MAX)), view -> read(view, proofs));
     List<Reading> found = readings.values();
     if (found.size() < context.quorum()) {
+      // As in `mallard recover run --wait`, no pause runs out while the steps cannot be read.
+      if (readings.error().isPresent()) {
+        dueChains = List.of(stream.id().source(), stream.id().destination());
+      }
       Instant since = failingSince.orElse(context.now());
       failingSince = readings.error().map(_ -> since);
       return readings
@@ -104,6 +168,7 @@ final class DeadlineWatch {
             .flatMap(one -> one.alerts().stream())
             .filter(alert -> agreed.contains(alert.key()))
             .toList();
+    dueChains = context.agreed(found.stream().map(Reading::dueChains).toList());
     isRecovering = found.stream().anyMatch(Reading::hasSteps);
     return Optional.empty();
   }
@@ -118,7 +183,7 @@ final class DeadlineWatch {
         return destination
             .recovery(source, proofs)
             .map(this::evaluate)
-            .orElse(new Reading(false, List.of()));
+            .orElse(new Reading(false, List.of(), List.of()));
       } catch (IOException unreadable) {
         failure = unreadable;
       }
@@ -140,7 +205,12 @@ final class DeadlineWatch {
                 "that party runs " + texts.recover("run")));
       }
     }
-    return new Reading(!steps.isEmpty(), alerts);
+    List<RsmId> due =
+        steps.stream()
+            .filter(step -> step.action() == Action.PROLONG && step.isOpen())
+            .map(RecoveryStep::chain)
+            .toList();
+    return new Reading(!steps.isEmpty(), due, alerts);
   }
 
   private Alert pauseAlert(Instant end) {

@@ -1,5 +1,6 @@
 package dev.mallard.watch;
 
+import dev.mallard.bridge.flow.recover.Runbook;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.InboxTrack;
@@ -185,6 +186,10 @@ final class StreamWatch {
                 lastBeforeRecovery,
                 wasPaused));
     context.report(name, alerts(needsPause));
+    // Algorand's hold also takes the place of a pause that a cooldown refuses.
+    deadlines.prolong(
+        (needsPause && pauses.isCoolingDown())
+            || neededPauseEnd.filter(end -> Runbook.isProlongationDue(end, inbox.time())).isPresent());
   }
 
   /** A route's link has the TokenBridge's reasons for a pause, but payouts of its own. */

@@ -1,5 +1,8 @@
 package dev.mallard.watch;
 
+import dev.mallard.watch.key.Administrator;
+import java.util.HashMap;
+import java.util.Map;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.flow.audit.SourceCheck;
@@ -81,8 +84,15 @@ public record WatchedEndpoints(
       Set<RsmId> watched,
       RouteListing listing) {}
 
-  /** Returns the stream from this chain to another. */
-  WatchedStream streamTo(WatchedEndpoints destination, Shared shared, WatchContext context) {
+  /**
+   * Returns the stream from this chain to another.
+   *
+   * @param own the key on this chain
+   */
+  WatchedStream streamTo(WatchedEndpoints destination, Shared shared, Optional<ChainKey> own, WatchContext context) {
+    Map<RsmId, Administrator> administrators = new HashMap<>();
+    own.ifPresent(key -> administrators.put(id(), key.asAdministrator(destination.id())));
+    shared.key().ifPresent(key -> administrators.put(destination.id(), key.asAdministrator(id())));
     Path records =
         context
             .store()
@@ -96,6 +106,7 @@ public record WatchedEndpoints(
         views(shared.chains(), destination.id()),
         destination.views(shared.chains(), id()),
         shared.key().map(key -> new KeyGuardian(key, id(), records, nonceCheck(), shared.roles())),
+        administrators,
         isEvm,
         new ListedRoutes() {
           @Override

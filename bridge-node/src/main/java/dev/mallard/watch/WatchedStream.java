@@ -1,5 +1,8 @@
 package dev.mallard.watch;
 
+import dev.mallard.watch.key.Administrator;
+import dev.mallard.stake.RsmId;
+import java.util.Map;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.key.Guardian;
 import dev.mallard.watch.route.ListedRoutes;
@@ -10,6 +13,7 @@ import java.util.Optional;
 /**
  * One direction of a watched connection.
  *
+ * @param administrators the key on each of the two chains that has one
  * @param hasRecovery whether {@code mallard recover} serves it
  * @param routes the token routes that the destination's file lists
  */
@@ -18,6 +22,7 @@ record WatchedStream(
     List<ChainView> source,
     List<ChainView> destination,
     Optional<Guardian> guardian,
+    Map<RsmId, Administrator> administrators,
     boolean hasRecovery,
     ListedRoutes routes) {
   /** Returns whether the watcher's key is expected to pause the destination's TokenBridge. */

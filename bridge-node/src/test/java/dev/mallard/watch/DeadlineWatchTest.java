@@ -1,5 +1,6 @@
 package dev.mallard.watch;
 
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,6 +54,29 @@ final class DeadlineWatchTest extends StreamWatchTestBase {
     inbox.pausedUntil = Optional.of(now.plus(Duration.ofDays(1)));
     run(60, 0);
     assertEquals(List.of(), deadlines());
+    assertEquals(Set.of(), prolongedChains);
+  }
+
+  @Test
+  void aNeededPauseIsProlongedTwoDaysBeforeItsAlert() {
+    forgeConflict();
+    inbox.pausedUntil = Optional.of(now.plus(Duration.ofDays(7)));
+    run(30, 1);
+    pass(Duration.ofHours(47));
+    assertEquals(Set.of(), prolongedChains);
+    pass(Duration.ofHours(1));
+    assertEquals(Set.of(2), prolongedChains);
+    assertEquals(List.of(), deadlines());
+  }
+
+  @Test
+  void theRecoverysStepsProlongThePausesOfBothChains() {
+    incident.destination.pausedUntil = Optional.of(Incident.day(4));
+    incident.source.pausedUntil = Optional.of(Incident.day(4));
+    inbox.recovery = Optional.of(incident.facts());
+    forgeConflict();
+    run(30, 1);
+    assertEquals(Set.of(1, 2), prolongedChains);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.mallard.watch;
 
+import java.util.Map;
 import static dev.mallard.watch.AlertKind.ENDPOINT;
 import static dev.mallard.watch.AlertKind.FORGERY;
 import static dev.mallard.watch.AlertKind.GUARDIAN;
@@ -416,6 +417,7 @@ final class StreamWatchTest extends StreamWatchTestBase {
                 List.of(source),
                 List.of(inbox, inbox),
                 Optional.of(new FakeGuardian()),
+                Map.of(),
                 true,
                 routes));
     for (int poll = 0; poll < 5; poll++) {

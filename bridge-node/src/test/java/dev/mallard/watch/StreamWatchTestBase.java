@@ -1,5 +1,7 @@
 package dev.mallard.watch;
 
+import java.util.HashSet;
+import java.util.Map;
 import static dev.mallard.watch.FakeView.forged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -43,6 +45,7 @@ abstract class StreamWatchTestBase extends WatchTestBase {
           return listed.get(addresses().indexOf(address));
         }
       };
+  final Set<Integer> prolongedChains = new HashSet<>();
   boolean refuses;
   boolean servesOnlyRoutes;
   StreamWatch watch;
@@ -88,8 +91,14 @@ abstract class StreamWatchTestBase extends WatchTestBase {
                 List.copyOf(sources),
                 List.copyOf(inboxes),
                 Optional.of(new FakeGuardian()),
+                Map.of(new RsmId(1), _ -> prolong(1), new RsmId(2), _ -> prolong(2)),
                 true,
                 routes));
+  }
+
+  private boolean prolong(int chain) {
+    prolongedChains.add(chain);
+    return true;
   }
 
   void useThreeEndpoints(int needed) throws IOException {

@@ -80,6 +80,12 @@ public interface Planner {
    */
   Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
 
+  /**
+   * Plans the recovery's step that keeps the payouts from a chain held. The plan is empty unless
+   * that step is due by the clock, and this account itself is the administrator.
+   */
+  Plan prolongPause(RsmId remote) throws IOException;
+
   /** Plans the pause of a token route's link with a chain, unless it is paused. */
   default Plan pauseRoute(BridgeAddress route, RsmId remote) throws IOException {
     throw new IOException(deployment().label() + " has no token routes");

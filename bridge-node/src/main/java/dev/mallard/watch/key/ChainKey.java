@@ -218,6 +218,19 @@ public final class ChainKey {
     mayHaveRouteTransaction &= !isMined;
   }
 
+  /** Returns this key as the administrator of the payouts from a chain. */
+  public Administrator asAdministrator(RsmId remote) {
+    return endpoint -> {
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        if (chains.open(endpoints.get(endpoint)).as(key).prolongPause(remote).steps().isEmpty()) {
+          return true;
+        }
+      }
+      // A prolongation has days to spare, so it ranks with the confirmations.
+      return confirm(endpoint, planner -> planner.prolongPause(remote));
+    };
+  }
+
   /** Sends a confirmation, and returns false if it had to give way to a pause. */
   boolean confirm(int endpoint, IoFunction<Planner, Plan> planning) throws IOException {
     try {

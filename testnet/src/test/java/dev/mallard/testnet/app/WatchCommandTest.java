@@ -236,6 +236,23 @@ final class WatchCommandTest {
   }
 
   @Test
+  void theAdministratorsKeyProlongsThePauseOnlyWhileTheForgersCanBePaid() throws Exception {
+    bridge.deliver(a, List.of(forge(Forgery.PAYOUT)));
+    pollAfter(Duration.ZERO);
+    pollAfter(HOUR);
+    for (int days = 0; days < 42; days += 6) {
+      pollAfter(Duration.ofDays(6));
+      assertTrue(isPaused(), watcher.alerts()::toString);
+    }
+
+    b.send(b.bridge(), b.bridge().cancel(BigInteger.ONE));
+    BigInteger end = b.bridge().pausedUntil(a.id).send();
+    pollAfter(HOUR);
+    pollAfter(Duration.ofDays(6));
+    assertEquals(end, b.bridge().pausedUntil(a.id).send(), "the notice needs the pause to end");
+  }
+
+  @Test
   void aNewWatcherPausesAPayoutWhoseSetExpiredAtTimeZero() throws Exception {
     byte[] backdated = ByteBuffer.wrap(foreignSet()).putLong(9, 0).array();
     Inbox.Entry set = entry(OutboxEntry.SYSTEM, Bytes.wrap(backdated));

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.clients;
 
+import dev.mallard.bridge.family.model.pause.Pause;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -68,7 +69,11 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
   }
 
   private boolean isPaused(ChainDescriptor at, RsmId with) throws IOException {
-    return chains.open(at).pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(with.value())).isPaused();
+    return pause(at, with).isPaused();
+  }
+
+  private Pause pause(ChainDescriptor at, RsmId with) throws IOException {
+    return chains.open(at).pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(with.value()));
   }
 
   private void finalizeEvm() throws IOException {
@@ -149,10 +154,27 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
           stepped.alerts()::toString);
       bridge.advanceTime(Duration.ofDays(1));
       pollLater(stepped);
-      assertTrue(isPaused(proxied(), ManualBridge.EVM), stepped.alerts()::toString);
+      assertTrue(pause(proxied(), ManualBridge.EVM).isActive(), stepped.alerts()::toString);
       cli.expect(0, "recover dismiss --yes --evidence " + temp.resolve("data"));
       pollLater(stepped);
       assertFalse(stepped.alerts().containsKey("forgery"));
+    }
+  }
+
+  @Test
+  void theAdministratorsKeyHoldsPayoutsBeyondThePause() throws IOException {
+    toAlgorand(ALGO, 1, Fate.ARRIVES);
+    bridge.accept(withAmount(bridge.evm.sent().getLast().entry(), amount(ALGO, 300)));
+    try (SteppedWatcher stepped = guardAlgorand(evmFile(), Optional.empty())) {
+      pollLater(stepped);
+      for (int days = 0; days < 15; days += 5) {
+        bridge.advanceTime(Duration.ofDays(5));
+        pollLater(stepped);
+      }
+      assertEquals(
+          generation().equals(Generation.CURRENT),
+          pause(proxied(), ManualBridge.EVM).heldUntil().isPresent(),
+          stepped.alerts()::toString);
     }
   }
 

@@ -44,6 +44,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Needs no stake and no bridge node. Without the guardian's key it only alerts.",
+      "If that key is the administrator's too, it prolongs a pause that is still needed.",
       "With the key of a listed token route's verifier, it confirms that route's genuine payouts.",
       "It follows changes to the routes that the chain files list.",
       "It never resumes and never slashes. docs/operate/WATCHER.md lists the alerts.",

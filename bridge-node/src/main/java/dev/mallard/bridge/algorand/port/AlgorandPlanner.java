@@ -1,5 +1,9 @@
 package dev.mallard.bridge.algorand.port;
 
+import java.util.stream.Stream;
+import java.time.Instant;
+import dev.mallard.bridge.flow.recover.Runbook;
+import dev.mallard.bridge.family.model.pause.Pause;
 import dev.mallard.bridge.algorand.client.AlgorandTexts;
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.algorand.connect.Admission;
@@ -94,5 +98,18 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
     return new AlgorandPauseSwitch(deployment.chain(), new RsmId(remote.longValueExact()))
         .plan(wallet, pauses);
+  }
+
+  /** A hold needs no running pause. */
+  @Override
+  public Plan prolongPause(RsmId remote) throws IOException {
+    Pause pause = deployment.pause(Part.TOKEN_BRIDGE, BigInteger.valueOf(remote.value()));
+    Instant now = deployment.time();
+    boolean isDue =
+        Stream.concat(pause.until().stream(), pause.heldUntil().stream())
+            .allMatch(end -> Runbook.isProlongationDue(end, now));
+    return isDue && isAdmin()
+        ? tokenBridge().holdPayouts(remote)
+        : new Plan(payer(), BigInteger.ZERO, List.of());
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.bridge.evm.port;
 
+import dev.mallard.bridge.evm.runbook.StepPlanner;
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.admin.EvmPauseSwitch;
 import dev.mallard.bridge.evm.admin.EvmRoles;
@@ -107,6 +108,11 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   @Override
   public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
     return new EvmPauseSwitch(chain, part, remote).plan(chain.wallet(), pauses);
+  }
+
+  @Override
+  public Plan prolongPause(RsmId remote) throws IOException {
+    return new StepPlanner(chain).planOwnProlongation(remote);
   }
 
   @Override

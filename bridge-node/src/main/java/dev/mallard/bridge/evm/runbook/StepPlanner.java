@@ -1,5 +1,6 @@
 package dev.mallard.bridge.evm.runbook;
 
+import dev.mallard.stake.RsmId;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.admin.AdminCalls;
@@ -39,10 +40,26 @@ import java.util.Optional;
  * approves or executes it in the council.
  */
 public record StepPlanner(WritableChain chain) {
+  private static final Encoder PLAIN = (call, arguments, _) -> call.encode(arguments, new byte[0]);
 
   /** Plans a step that needs only this chain, or returns empty if the account has no part in it. */
   public Optional<Plan> planCall(RecoveryStep step) throws IOException {
-    return planCall(step, (call, arguments, _) -> call.encode(arguments, new byte[0]));
+    return planCall(step, PLAIN);
+  }
+
+  /**
+   * Plans the step that prolongs a running pause, if it is due and the account is the
+   * administrator. It takes no part in a council, whose proposals one false RPC could mix up.
+   */
+  public Plan planOwnProlongation(RsmId remote) throws IOException {
+    if (callView(chain.bridge().admin()).equalsIgnoreCase(wallet().address())) {
+      for (RecoveryStep step : Runbook.precautions(SideReader.read(chain, remote))) {
+        if (step.isOpen()) {
+          return planOwnCall(step, PLAIN);
+        }
+      }
+    }
+    return wallet().plan(List.of());
   }
 
   /**
@@ -101,19 +118,11 @@ public record StepPlanner(WritableChain chain) {
     TokenBridge contract = Objects.requireNonNull(chain.guarded().get(call.contract()));
     boolean isGuardians = step.action().actor() == Actor.GUARDIAN;
     String holder = callView(isGuardians ? contract.guardian() : contract.admin());
-    // The chain has shown that the step is open. An equal call of an earlier run must not count.
-    Runner.forget(wallet(), "call ");
-    Runner.forget(wallet(), "propose ");
     if (holder.equalsIgnoreCase(wallet().address())) {
-      return Optional.of(
-          isGuardians
-              ? planSwitch(step)
-              : AdminCalls.planCall(
-                  chain,
-                  wallet(),
-                  call,
-                  encoder.encode(call, arguments, /* isByCouncil= */ false)));
+      return Optional.of(planOwnCall(step, encoder));
     }
+    // The chain has shown that the step is open. An equal proposal of an earlier run must not count.
+    Runner.forget(wallet(), "propose ");
     Optional<CouncilClient> council = CouncilClient.at(chain, holder);
     if (council.isEmpty()) {
       return Optional.empty();
@@ -134,6 +143,19 @@ public record StepPlanner(WritableChain chain) {
                 .get()
                 .planProposal(
                     wallet(), call, encoder.encode(call, arguments, /* isByCouncil= */ true)));
+  }
+
+  /** Plans the call of a step whose role the account itself has. */
+  private Plan planOwnCall(RecoveryStep step, Encoder encoder) throws IOException {
+    // The chain has shown that the step is open. An equal call of an earlier run must not count.
+    Runner.forget(wallet(), "call ");
+    if (step.action().actor() == Actor.GUARDIAN) {
+      return planSwitch(step);
+    }
+    CouncilCall call = CouncilCall.named(step.call().getFirst()).orElseThrow();
+    List<String> arguments = step.call().subList(1, step.call().size());
+    return AdminCalls.planCall(
+        chain, wallet(), call, encoder.encode(call, arguments, /* isByCouncil= */ false));
   }
 
   /** Returns whether the account can prolong a pause, or vote for that. */

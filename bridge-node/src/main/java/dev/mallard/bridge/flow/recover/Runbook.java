@@ -93,6 +93,11 @@ public final class Runbook {
     return !deadline.isAfter(now.plus(ALERT_LEAD));
   }
 
+  /** Returns whether a needed pause that has this end must be prolonged now. */
+  public static boolean isProlongationDue(Instant end, Instant now) {
+    return !end.minus(PROLONG_LEAD).isAfter(now);
+  }
+
   private void addAll() {
     if (mustHold()) {
       holdDestination();
