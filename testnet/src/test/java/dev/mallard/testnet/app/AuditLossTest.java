@@ -91,6 +91,7 @@ final class AuditLossTest {
     try (WatcherProcess watcher =
         WatcherProcess.start(
             folder,
+            List.of(a.path, b.path),
             options,
             command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")))) {
       Duration timeout = Duration.ofMinutes(2);

@@ -202,6 +202,7 @@ final class ForkTest {
     try (WatcherProcess watcher =
         WatcherProcess.start(
             folder.resolve("watcher"),
+            List.of(bridge.network.file(GETH)),
             options,
             command ->
                 ChildProcess.start("watcher", command, folder, folder.resolve("watch.log")))) {

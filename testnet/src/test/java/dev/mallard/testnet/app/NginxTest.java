@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import java.util.stream.Stream;
 import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.fixture.Waiter;
@@ -124,6 +125,7 @@ final class NginxTest {
   private WatcherProcess startWatcher(Path token) throws IOException {
     return WatcherProcess.start(
         temp.resolve("watcher"),
+        Stream.of(31_337, 31_338).map(new NetworkFolder(Path.of(network()))::chainFile).toList(),
         List.of(
             "--dir=" + network(), "--api-token-file=" + token, "--api-trusted-proxies=127.0.0.1"),
         command -> ChildProcess.start("watcher", command, temp, temp.resolve("watcher.log")));

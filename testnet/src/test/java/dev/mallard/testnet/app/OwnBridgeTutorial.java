@@ -69,13 +69,14 @@ final class OwnBridgeTutorial {
 
   /** Applies the changes of the page's section on Algorand. */
   OwnBridgeTutorial withAlgorand() {
-    assertEquals(6, algorand.size());
+    assertEquals(7, algorand.size());
     prepare.add(algorand.get(0));
     deploy.set(1, algorand.get(1));
     register.set(1, algorand.get(2));
     connect.set(0, algorand.get(3));
     connect.set(1, algorand.get(4));
     protect.set(0, algorand.get(5));
+    protect.set(1, algorand.get(6));
     return this;
   }
 

@@ -1,5 +1,9 @@
 package dev.mallard.testnet.app;
 
+import java.time.Instant;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import dev.mallard.watch.evidence.DataFolder;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.TestCli.assertContains;
@@ -179,8 +183,8 @@ final class ResumeGuardTest {
 
     writeProof(folder);
     assertRefused(resume("--accept no-evidence --evidence " + folder), "a watcher's proof stands");
-    TestCli.run(
-        ("recover dismiss --yes --evidence " + folder + " " + files()).split(" ", -1));
+    DataFolder data = new DataFolder(folder);
+    data.dismiss(data.evidence(new StreamId(new RsmId(72), new RsmId(71))).getFirst(), Instant.EPOCH);
     TestCli.run(resume("--evidence " + folder));
     assertFalse(origin.bridge.isPaused(source.id).send());
   }

@@ -321,6 +321,7 @@ final class RouteWatchTest {
     try (WatcherProcess process =
         WatcherProcess.start(
             folder,
+            List.of(pathOf(A), pathOf(B)),
             arguments,
             command -> ChildProcess.start("watch", command, folder, folder.resolve("watch.log")))) {
       waitForProcess(

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -248,11 +249,12 @@ final class ThreeChainsTest {
           --acknowledge-shortfall=31452:native:5@31452 | must end with @ID
           --acknowledge-shortfall=7:native:5@31452 | names no chain
           """)
-  void invalidOptionsAreUsageErrors(String option, String error) {
-    TestCli.assertContains(
-        TestCli.output("watch", a.path.toString(), b.path.toString(), c.path.toString(), option),
-        error,
-        "--help");
+  void invalidOptionsAreUsageErrors(String option, String error) throws IOException {
+    List<Path> files = List.of(a.path, b.path, c.path);
+    List<String> words = new ArrayList<>(List.of("watch", option));
+    files.forEach(file -> words.add(file.toString()));
+    words.addAll(WatcherProcess.rpcOptions(files));
+    TestCli.assertContains(TestCli.output(words.toArray(String[]::new)), error, "--help");
   }
 
   @Test

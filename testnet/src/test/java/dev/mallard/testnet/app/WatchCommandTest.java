@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import java.util.ArrayList;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -498,6 +499,8 @@ final class WatchCommandTest {
                 "watch",
                 a.path.toString(),
                 b.path.toString(),
+                "--rpc=" + a.id + "=" + a.file().rpc(),
+                "--rpc=" + b.id + "=" + b.file().rpc(),
                 "--data-dir=" + folder.resolve("data")),
             "another watcher");
         bridge.transfer(a, 1, HOLDER);
@@ -527,6 +530,7 @@ final class WatchCommandTest {
   private WatcherProcess launch(String... options) throws IOException {
     return WatcherProcess.start(
         folder,
+        List.of(a.path, b.path),
         Stream.concat(
                 Stream.of(a.path.toString(), b.path.toString(), "--head-age-max=0"),
                 Stream.of(options))
@@ -547,10 +551,13 @@ final class WatchCommandTest {
           --key=k.json | add --pause-unchecked
           --key=k.json --pause-unchecked=1h | a number of seconds
           --key=k.json --pause-unchecked=5 | shorter than --grace
+          --rpc-quorum=1 | give --rpc 31451=URL
+          --rpc=31451=http://127.0.0.1:1 | give --rpc 31452=URL
+          --rpc=31451=http://127.0.0.1:1 --rpc=31451=http://127.0.0.1:2 --rpc=31452=http://127.0.0.1:3 | no majority
           --pause-unchecked=600 | add --key, --signer or --wallet
           --wallet=http://127.0.0.1 | add --pause-unchecked
           --export=out | Unknown option
-          --rpc-quorum=2 | which has 1
+          --rpc=31451=http://127.0.0.1:1 --rpc-quorum=2 | which has 1
           --rpc=http://127.0.0.1/?key=secret | needs its chain
           --rpc=7=http://127.0.0.1/secret | not watched
           --rpc=31451=http://127.0.0.1 --rpc=31451=http://127.0.0.1/ | twice
@@ -561,13 +568,13 @@ final class WatchCommandTest {
           --api-host=0.0.0.0 | --api-token-file
           --api-trusted-proxies=10.0.0.1,proxy | no host names
           """)
-  void badOptionsAreRefused(String options, String error) {
-    String output =
-        TestCli.output(
-            Stream.concat(
-                    Stream.of("watch", a.path.toString(), b.path.toString()),
-                    Stream.of(options.split(" ", -1)))
-                .toArray(String[]::new));
+  void badOptionsAreRefused(String options, String error) throws IOException {
+    List<String> words = new ArrayList<>(List.of("watch", a.path.toString(), b.path.toString()));
+    words.addAll(List.of(options.split(" ", -1)));
+    if (!options.contains("--rpc")) {
+      words.addAll(WatcherProcess.rpcOptions(List.of(a.path, b.path)));
+    }
+    String output = TestCli.output(words.toArray(String[]::new));
     TestCli.assertContains(output, error, "--help");
     assertFalse(output.contains("secret"), output);
   }

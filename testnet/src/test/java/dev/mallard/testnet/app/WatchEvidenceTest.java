@@ -118,7 +118,7 @@ final class WatchEvidenceTest {
     assertFalse(poll().containsKey("not_paused"));
     assertTrue(b.bridge().isPaused(a.id).send());
 
-    TestCli.assertContains(dismiss("--yes"), "name one with --proof");
+    TestCli.assertContains(dismiss("--yes"), "--proof");
     TestCli.assertContains(dismiss("--yes", "--proof=" + proofs.getFirst().file()), "Dismissed");
     assertEquals(proofs.subList(1, 2), standing(folder));
   }
@@ -150,7 +150,9 @@ final class WatchEvidenceTest {
     TestCli.assertContains(dismiss(), "had sent only 1", "add --yes");
     TestCli.assertContains(dismiss("--yes", "--proof=other.json"), "not the file of a standing");
     Path file = standing(folder).getFirst().file();
-    TestCli.assertContains(dismiss("--yes"), "Dismissed " + file);
+    dismiss("--yes");
+    assertEquals(1, standing(folder).size());
+    TestCli.assertContains(dismiss("--yes", "--proof=" + file), "Dismissed " + file);
     assertFalse(poll().containsKey("forgery"));
     assertTrue(Files.exists(file));
     TestCli.assertContains(dismiss(), "No proof stands");

@@ -53,14 +53,18 @@ final class WatcherSample {
   /** Starts a watcher of all chains whose files are in the folder. */
   static WatcherProcess start(Path folder, String... options) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
-      Stream<String> chains =
-          files
-              .map(file -> file.getFileName().toString())
-              .filter(name -> name.matches("[0-9]+[.]toml"))
-              .sorted();
+      List<String> arguments =
+          Stream.concat(
+                  files
+                      .map(file -> file.getFileName().toString())
+                      .filter(name -> name.matches("[0-9]+[.]toml"))
+                      .sorted(),
+                  Stream.of(options))
+              .toList();
       return WatcherProcess.start(
           folder,
-          Stream.concat(chains, Stream.of(options)).toList(),
+          arguments.stream().filter(word -> word.endsWith(".toml")).map(folder::resolve).toList(),
+          arguments,
           command -> ChildProcess.start("watcher", command, folder, folder.resolve("log")));
     }
   }

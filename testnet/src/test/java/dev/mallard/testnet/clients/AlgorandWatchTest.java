@@ -56,6 +56,9 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
     watcher =
         WatcherProcess.start(
             temp,
+            all.stream().anyMatch(option -> option.startsWith("--rpc="))
+                ? List.of()
+                : List.of(temp.resolve("algorand.toml"), temp.resolve("evm.toml")),
             all,
             command -> ChildProcess.start("watcher", command, temp, temp.resolve("watcher.log")));
   }
@@ -80,10 +83,14 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
     bridge.evm.chain().chain().node().order("anvil_mine", 3);
   }
 
-  private JsonNode evidence() throws IOException {
+  private Path evidenceFile() throws IOException {
     try (var files = Files.newDirectoryStream(temp.resolve("data"), "evidence-*.json")) {
-      return JsonMapper.shared().readTree(Files.readString(files.iterator().next()));
+      return files.iterator().next();
     }
+  }
+
+  private JsonNode evidence() throws IOException {
+    return JsonMapper.shared().readTree(Files.readString(evidenceFile()));
   }
 
   private OutboxEntry sendToEvm() throws IOException {
@@ -155,7 +162,7 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
       bridge.advanceTime(Duration.ofDays(1));
       pollLater(stepped);
       assertTrue(pause(proxied(), ManualBridge.EVM).isActive(), stepped.alerts()::toString);
-      cli.expect(0, "recover dismiss --yes --evidence " + temp.resolve("data"));
+      cli.expect(0, "recover dismiss --yes --evidence " + temp.resolve("data") + " --proof " + evidenceFile());
       pollLater(stepped);
       assertFalse(stepped.alerts().containsKey("forgery"));
     }

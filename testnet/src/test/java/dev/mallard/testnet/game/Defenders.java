@@ -1,5 +1,7 @@
 package dev.mallard.testnet.game;
 
+import dev.mallard.stake.StreamId;
+import dev.mallard.watch.evidence.DataFolder;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -122,7 +124,9 @@ final class Defenders {
         printed.replace("URL", nodes.url()) + (step.action().equals("SLASH") ? " --accept reorg" : "");
     GameChain chain = network.chain(step.chain());
     if (step.actor().equals("OPERATOR")) {
-      commands.run(line + " --yes");
+      StreamId stream = new StreamId(network.source.file.id(), network.destination.file.id());
+      String proof = new DataFolder(evidence).evidence(stream).getLast().name();
+      commands.run(line + " --yes --proof " + proof + ".json");
     } else if (line.startsWith("council propose")) {
       List<BridgeKey> voters = voters(chain);
       commands.run(line, voters.getFirst());

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.orchestration;
 
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import static dev.mallard.testnet.mirror.Operator.mallard;
 
 import dev.mallard.config.SecretFile;
@@ -79,7 +80,8 @@ final class AnvilBridge implements AutoCloseable {
     SecretFile.writePassword(watcher.resolve("api.token"), random);
     Files.writeString(
         watcher.resolve("watch.args"),
-        "a.toml b.toml\n--key admin.json --pause-unchecked never\n--grace 10\n");
+        "a.toml b.toml\n--key admin.json --pause-unchecked never\n--grace 10\n"
+            + String.join("\n", WatcherProcess.rpcOptions(List.of(file(1), file(2)))));
     return watcher;
   }
 

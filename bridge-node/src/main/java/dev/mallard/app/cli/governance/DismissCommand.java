@@ -55,7 +55,7 @@ public final class DismissCommand extends BaseCommand {
 
   @Option(
       names = "--yes",
-      description = "Do not ask for confirmation. If several proofs stand, it needs --proof.")
+      description = "Do not ask for confirmation. It needs --proof.")
   private boolean yes;
 
   private record Found(DataFolder folder, StreamId stream, Evidence evidence) {
@@ -76,10 +76,8 @@ public final class DismissCommand extends BaseCommand {
     println(
         "Dismiss a proof only if an RPC or a clock was faulty, or the signers can do no more harm.",
         "Validators who sign entries before they are sent can also sign a theft.");
-    // A proof that is newer than the operator's decision must not be dismissed with the others.
-    require(
-        !yes || proofs.stream().map(one -> one.evidence().name()).distinct().count() == 1,
-        "several proofs stand: name one with --proof");
+    // A script must not dismiss a proof that its operator has never seen.
+    require(!yes || proof != null, "--yes dismisses only a proof that you name with --proof");
     int code = ExitCode.OK;
     for (Found one : proofs) {
       if (yes || confirms(one)) {
@@ -142,7 +140,7 @@ public final class DismissCommand extends BaseCommand {
   private boolean confirms(Found one) {
     return terminal
         .ask("Dismiss " + one.file() + "? [y/N] ")
-        .orElseThrow(() -> usageError("there is no terminal to confirm on: add --yes"))
+        .orElseThrow(() -> usageError("there is no terminal to confirm on: add --yes and --proof"))
         .strip()
         .toLowerCase(Locale.ROOT)
         .startsWith("y");

@@ -50,7 +50,7 @@ public final class RecoverCommand extends CommandGroup {
       name = "status",
       description = {
         "Compare each Inbox with the Outbox that sends to it, and list the next steps.",
-        "Exits with 1 while a recovery is unfinished, or a validator set has expired."
+        "Exits with 1 while a recovery is unfinished, a token route may still pay forgers, or a validator set has expired."
       },
       mixinStandardHelpOptions = true)
   int status(@Mixin StreamOptions streams, @Mixin EvidenceOptions evidence, @Mixin JsonOption json)
@@ -75,6 +75,7 @@ public final class RecoverCommand extends CommandGroup {
     if (!isHealthy) {
       json.printText("`mallard recover run --key FILE` takes the steps that a key may take.");
     }
+    isHealthy &= tokenRoutes.stream().allMatch(RouteAttention::isSafe);
     json.print(
         new StreamStatus.Report(
             isHealthy,

@@ -132,7 +132,6 @@ public final class WatchCommand extends BaseCommand {
     if (isTest) {
       return sendTest(receiver.orElseThrow(() -> usageError("--test-alert needs --webhook URL")));
     }
-    WatchSettings timing = times.settings(rpcs.quorum());
     NodeConfig.Api api =
         new NodeConfig.Api(host, port, Optional.ofNullable(tokenFile))
             .withTrustedProxies(trustedProxies());
@@ -142,6 +141,7 @@ public final class WatchCommand extends BaseCommand {
         api.isLoopback() || tokenFile != null,
         "--api-host " + host + " is not a loopback address: add --api-token-file");
     List<ChainDescriptor> chains = chains();
+    WatchSettings timing = times.settings(rpcs.quorum(chains));
     if (guardian.isChosen() && chains.stream().noneMatch(WatchCommand::listsRoutes)) {
       times.requirePausePolicy(); // The key cannot be a verifier's.
     }

@@ -1,5 +1,6 @@
 package dev.mallard.app.cli.watch;
 
+import org.jspecify.annotations.Nullable;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -17,18 +18,46 @@ final class WatchRpcs extends CommandSupport {
       names = "--rpc",
       paramLabel = "NAME=URL",
       description =
-          "An RPC endpoint of the chain with this name or number, in place of the one in its file. Repeat it for more endpoints.")
+          "An RPC endpoint that you trust, of the chain with this name or number. Each chain needs one. Repeat it for more endpoints.")
   private List<String> urls = List.of();
 
   @Option(
       names = "--rpc-quorum",
       paramLabel = "N",
-      description = "How many endpoints of each chain must agree (default: ${DEFAULT-VALUE}).")
-  private int quorum = 1;
+      description =
+          "How many endpoints of each chain must agree (default: a majority; required if a chain has"
+              + " two endpoints, or if the chains' majorities differ).")
+  private @Nullable Integer quorum;
 
-  int quorum() {
-    require(quorum >= 1, "--rpc-quorum must be at least 1");
-    return quorum;
+  /** Returns the quorum for these chains, and fails unless each has enough endpoints. */
+  int quorum(List<ChainDescriptor> chains) {
+    require(quorum == null || quorum >= 1, "--rpc-quorum must be at least 1");
+    List<Integer> counts = chains.stream().map(chain -> endpoints(chain, chains).size()).toList();
+    for (int i = 0; i < chains.size(); i++) {
+      ChainDescriptor chain = chains.get(i);
+      require(
+          counts.get(i) > 0,
+          ("give --rpc " + chain.id() + "=URL, an endpoint of " + chain.label() + " that you trust:")
+              + " a false one can hide a forgery, cause a pause, or have a forged payout confirmed");
+      require(
+          quorum == null || counts.get(i) >= quorum,
+          ("--rpc-quorum " + quorum + " needs as many --rpc endpoints of " + chain.label())
+              + (", which has " + counts.get(i)));
+    }
+    return quorum != null ? quorum : majority(counts);
+  }
+
+  private int majority(List<Integer> counts) {
+    require(
+        !counts.contains(2),
+        "two --rpc endpoints have no majority, so choose: with --rpc-quorum 2 the watcher is blind while"
+            + " either is down, and with --rpc-quorum 1 either can deceive it. Or give a third endpoint");
+    List<Integer> majorities = counts.stream().map(count -> count / 2 + 1).distinct().toList();
+    require(
+        majorities.size() == 1,
+        "one quorum applies to all chains, but their --rpc endpoints have different majorities: give"
+            + " each chain as many endpoints, or choose with --rpc-quorum");
+    return majorities.getFirst();
   }
 
   /** Returns a chain's file once for each of its endpoints. */
@@ -56,16 +85,6 @@ final class WatchRpcs extends CommandSupport {
     require(
         own.size() <= QuorumSetting.URLS_MAX,
         "--rpc lists more than " + QuorumSetting.URLS_MAX + " endpoints of " + chain.label());
-    List<ChainDescriptor> files =
-        own.isEmpty() ? List.of(chain) : own.stream().map(chain::withRpc).toList();
-    require(
-        files.size() >= quorum(),
-        "--rpc-quorum "
-            + quorum
-            + " needs as many --rpc endpoints of "
-            + chain.label()
-            + ", which has "
-            + files.size());
-    return files;
+    return own.stream().map(chain::withRpc).toList();
   }
 }

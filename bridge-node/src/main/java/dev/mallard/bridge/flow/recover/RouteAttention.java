@@ -18,21 +18,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A listed route whose issuer must act after a forgery. The bridge's recovery neither includes nor
- * waits for that.
+ * A listed route whose issuer must act after a forgery. The bridge's own steps neither include nor
+ * wait for that.
  *
  * @param route its address on the stream's destination
  * @param forgedPayouts the ids of its waiting payouts whose entries were not found on the source
+ * @param isSafe whether the route can pay no forger, and only awaits its resumption
  */
 public record RouteAttention(
-    RsmId source, RsmId destination, BridgeAddress route, List<Long> forgedPayouts, String text) {
+    RsmId source, RsmId destination, BridgeAddress route, List<Long> forgedPayouts, boolean isSafe, String text) {
 
   /** The default of the watcher's {@code --clock-margin}. */
   private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 
   /**
    * Returns the routes on a stream's destination that need their issuer. A route that cannot be
-   * read is named too, and fails nothing.
+   * read is named too.
    *
    * @param isForged whether the stream has a forgery that no rewind has undone
    */
@@ -42,6 +43,7 @@ public record RouteAttention(
     for (RoutePort route : destination.routes()) {
       String name = "Route " + route.address().toHex() + " on " + destination.label();
       List<Long> forged = List.of();
+      boolean isSafe = false;
       List<String> steps;
       try {
         Optional<RouteLink> link =
@@ -52,6 +54,7 @@ public record RouteAttention(
         }
         forged = forgedPayouts(route, source, destination.id(), isForged);
         steps = steps(link.get().isPaused(), forged, isForged, source.label());
+        isSafe = !isForged && forged.isEmpty();
       } catch (IOException unreadable) {
         steps = List.of("check it, because it could not be read (" + unreadable.getMessage() + ")");
       }
@@ -62,6 +65,7 @@ public record RouteAttention(
                 destination.id(),
                 route.address(),
                 forged,
+                isSafe,
                 name + " needs its issuer: " + String.join("; ", steps)));
       }
     }

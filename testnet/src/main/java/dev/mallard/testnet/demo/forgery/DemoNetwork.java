@@ -27,6 +27,10 @@ record DemoNetwork(LocalNetwork network) {
     return EvmDeployment.in(chains, ChainFile.read(network.folder().chainFile(id(side))));
   }
 
+  List<Path> chainFiles() {
+    return network.state().sides().stream().map(side -> network.folder().chainFile(side.chainId())).toList();
+  }
+
   long id(int side) {
     return network.state().sides().get(side).chainId();
   }

@@ -99,6 +99,7 @@ public final class ForgeryDemo {
     ValidatorKeys.ofTestAccount(0).save(Files.createDirectories(watcherFolder), new SecureRandom());
     return WatcherProcess.start(
         watcherFolder,
+        demo.chainFiles(),
         List.of(
             "--dir=" + network.folder().root(),
             "--key=" + watcherFolder.resolve(ValidatorKeys.KEYSTORE),

@@ -129,6 +129,7 @@ public final class RouteDemo {
     view.onStep("starting `mallard watch` with the verifier's key");
     return WatcherProcess.start(
         network.folder().node("verifier"),
+        demo.chainFiles(),
         List.of(
             "--dir=" + network.folder().root(),
             "--key=" + keyFile("verifier", ValidatorKeys.ofTestAccount(VERIFIER)),

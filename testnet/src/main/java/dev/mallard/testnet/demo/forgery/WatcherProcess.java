@@ -1,5 +1,8 @@
 package dev.mallard.testnet.demo.forgery;
 
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import java.util.ArrayList;
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.testnet.localnet.node.JavaCommand;
@@ -17,9 +20,11 @@ import tools.jackson.databind.node.MissingNode;
 public record WatcherProcess(ChildProcess process, NodeApi api) implements AutoCloseable {
   /**
    * Starts a watcher with its data below {@code folder}, through a launcher that takes the command.
+   *
+   * @param ownChains the files of the local chains whose RPC URLs the watcher is to use
    */
   public static WatcherProcess start(
-      Path folder, List<String> options, IoFunction<List<String>, ChildProcess> launcher)
+      Path folder, List<Path> ownChains, List<String> options, IoFunction<List<String>, ChildProcess> launcher)
       throws IOException {
     int port = FreePorts.pick(1).getFirst();
     List<String> command = JavaCommand.shippedJvm(Files.createDirectories(folder));
@@ -30,8 +35,19 @@ public record WatcherProcess(ChildProcess process, NodeApi api) implements AutoC
             "watch",
             "--api-port=" + port,
             "--data-dir=" + folder.resolve("data")));
+    command.addAll(rpcOptions(ownChains));
     command.addAll(options);
     return new WatcherProcess(launcher.apply(command), new NodeApi("http://127.0.0.1:" + port));
+  }
+
+  /** Returns the options that make a watcher use the RPC in each of some local chains' files. */
+  public static List<String> rpcOptions(List<Path> chainFiles) throws IOException {
+    List<String> options = new ArrayList<>();
+    for (Path file : chainFiles) {
+      ChainDescriptor chain = Families.read(file);
+      options.add("--rpc=" + chain.id() + "=" + chain.rpc());
+    }
+    return options;
   }
 
   /** Returns the status, or a missing node while the watcher does not respond. */
