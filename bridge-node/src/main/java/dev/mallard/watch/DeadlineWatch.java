@@ -1,9 +1,5 @@
 package dev.mallard.watch;
 
-import dev.mallard.watch.key.Administrator;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
@@ -13,6 +9,7 @@ import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.bridge.flow.recover.Runbook;
 import dev.mallard.bridge.flow.recover.StepText;
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.key.Administrator;
 import dev.mallard.watch.view.ChainView;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,12 +20,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Alerts before the deadlines of a stream's recovery, and prolongs its pauses if the key may. The end of the
- * destination's pause comes from the Inbox's state alone, so that also works with Algorand, and while the source is unreachable. The
- * rest comes from the steps that {@code mallard recover} lists. Used by one thread.
+ * Alerts before the deadlines of a stream's recovery, and prolongs its pauses if the key may. The
+ * end of the destination's pause comes from the Inbox's state alone, so that also works with
+ * Algorand, and while the source is unreachable. The rest comes from the steps that {@code mallard
+ * recover} lists. Used by one thread.
  */
 final class DeadlineWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DeadlineWatch.class);
@@ -132,7 +133,9 @@ final class DeadlineWatch {
       Optional<String> error = attempts.error();
       if (error.isPresent() && !error.equals(loggedError)) {
         LOG.error(
-            "Prolonging the pause on {} failed, and will be retried: {}", chainLabel(chain), error.get());
+            "Prolonging the pause on {} failed, and will be retried: {}",
+            chainLabel(chain),
+            error.get());
       }
       loggedError = error;
     }

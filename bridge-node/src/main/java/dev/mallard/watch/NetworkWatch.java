@@ -298,8 +298,10 @@ final class NetworkWatch {
     WatchedEndpoints first = one.chain;
     WatchedEndpoints second = other.chain;
     WatchContext own = context.within(scope(one, other));
-    StreamWatch toSecond = new StreamWatch(own, first.streamTo(second, other.shared(), one.key, own));
-    StreamWatch toFirst = new StreamWatch(own, second.streamTo(first, one.shared(), other.key, own));
+    StreamWatch toSecond =
+        new StreamWatch(own, first.streamTo(second, other.shared(), one.key, own));
+    StreamWatch toFirst =
+        new StreamWatch(own, second.streamTo(first, one.shared(), other.key, own));
     audits.add(
         new AuditWatch(
             own,

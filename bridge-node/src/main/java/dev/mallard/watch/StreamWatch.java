@@ -189,7 +189,9 @@ final class StreamWatch {
     // Algorand's hold also takes the place of a pause that a cooldown refuses.
     deadlines.prolong(
         (needsPause && pauses.isCoolingDown())
-            || neededPauseEnd.filter(end -> Runbook.isProlongationDue(end, inbox.time())).isPresent());
+            || neededPauseEnd
+                .filter(end -> Runbook.isProlongationDue(end, inbox.time()))
+                .isPresent());
   }
 
   /** A route's link has the TokenBridge's reasons for a pause, but payouts of its own. */

@@ -1,8 +1,5 @@
 package dev.mallard.watch;
 
-import dev.mallard.watch.key.Administrator;
-import java.util.HashMap;
-import java.util.Map;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.flow.audit.SourceCheck;
@@ -12,6 +9,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.watch.key.Administrator;
 import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.KeyGuardian;
 import dev.mallard.watch.key.KeyRoles;
@@ -29,7 +27,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -89,7 +89,8 @@ public record WatchedEndpoints(
    *
    * @param own the key on this chain
    */
-  WatchedStream streamTo(WatchedEndpoints destination, Shared shared, Optional<ChainKey> own, WatchContext context) {
+  WatchedStream streamTo(
+      WatchedEndpoints destination, Shared shared, Optional<ChainKey> own, WatchContext context) {
     Map<RsmId, Administrator> administrators = new HashMap<>();
     own.ifPresent(key -> administrators.put(id(), key.asAdministrator(destination.id())));
     shared.key().ifPresent(key -> administrators.put(destination.id(), key.asAdministrator(id())));

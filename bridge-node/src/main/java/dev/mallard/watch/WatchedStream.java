@@ -1,13 +1,13 @@
 package dev.mallard.watch;
 
-import dev.mallard.watch.key.Administrator;
 import dev.mallard.stake.RsmId;
-import java.util.Map;
 import dev.mallard.stake.StreamId;
+import dev.mallard.watch.key.Administrator;
 import dev.mallard.watch.key.Guardian;
 import dev.mallard.watch.route.ListedRoutes;
 import dev.mallard.watch.view.ChainView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**

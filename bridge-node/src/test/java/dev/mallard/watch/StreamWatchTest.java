@@ -1,6 +1,5 @@
 package dev.mallard.watch;
 
-import java.util.Map;
 import static dev.mallard.watch.AlertKind.ENDPOINT;
 import static dev.mallard.watch.AlertKind.FORGERY;
 import static dev.mallard.watch.AlertKind.GUARDIAN;
@@ -26,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;

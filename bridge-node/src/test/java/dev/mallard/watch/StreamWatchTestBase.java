@@ -1,7 +1,5 @@
 package dev.mallard.watch;
 
-import java.util.HashSet;
-import java.util.Map;
 import static dev.mallard.watch.FakeView.forged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,7 +17,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;

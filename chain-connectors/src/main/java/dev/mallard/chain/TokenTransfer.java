@@ -1,7 +1,7 @@
 package dev.mallard.chain;
 
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;

@@ -32,7 +32,9 @@ record ReportedMessage(JsonNode json) {
     String claim = json.at("/transfer/claim").asString("");
     return new MessageFacts(stages, outcome, delay(isExecutedAtDestination), Set.of())
         .with(Flag.TRANSFER, json.has("transfer"))
-        .with(Flag.PAYOUT_UNSEEN, (json.path("transfer").has("route") || isUnlisted) && gap().isPresent())
+        .with(
+            Flag.PAYOUT_UNSEEN,
+            (json.path("transfer").has("route") || isUnlisted) && gap().isPresent())
         .with(Flag.EXPECTS_RECEIPT, json.path("wantsReceipt").asBoolean(false))
         .with(Flag.KEPT, json.path("isRetryable").asBoolean(false))
         .with(

@@ -87,7 +87,9 @@ final class DirectCallsTest {
       forger.deliver(List.of(forger.validatorSet(2, table)), 2);
       Forger relay = new Forger(origin, source, List.of(a.validator));
       relay.deliver(relay.pending(), 2);
-      assertTrue(run("recover report --accept reorg").contains("done: slash " + b.validator.address().toHex()));
+      assertTrue(
+          run("recover report --accept reorg")
+              .contains("done: slash " + b.validator.address().toHex()));
       assertTrue(run("recover report").contains("Chain 96 to chain 95: no signer to slash"));
     }
   }

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.app;
 
-import java.util.stream.Stream;
 import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.fixture.Waiter;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.fixture.StubHttpServer;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
 import static dev.mallard.testnet.app.HolderChains.tokens;
@@ -21,6 +20,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;

@@ -110,7 +110,8 @@ final class RecoveryTest {
 
   private void stopTheForgery() throws Exception {
     assertNext("mallard pause --at " + origin.id);
-    assertContains(recover(" --confirm slash --accept reorg --key " + guardian), "done: pause", "done: slash");
+    assertContains(
+        recover(" --confirm slash --accept reorg --key " + guardian), "done: pause", "done: slash");
     assertTrue(source.registry.isSlashed(source.key(0).address().toHex()).send());
     assertNext("propose TokenBridge.cancel 1");
     // The validator's node runs meanwhile, with the same key.

@@ -1,9 +1,5 @@
 package dev.mallard.testnet.app;
 
-import java.time.Instant;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
-import dev.mallard.watch.evidence.DataFolder;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.tokens;
 import static dev.mallard.testnet.app.TestCli.assertContains;
@@ -15,12 +11,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.watch.evidence.DataFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -99,7 +99,8 @@ final class ResumeGuardTest {
     bridge.transfer("--from 72 --amount 2 --token " + bridge.b.wrapped(bridge.a, NATIVE));
     chains.b.asAdmin(source.bridge, source.bridge.setPaused(origin.id, true));
     String[] resumeSource =
-        ("resume --at 72 --accept no-evidence --yes --key " + guardian + " " + files()).split(" ", -1);
+        ("resume --at 72 --accept no-evidence --yes --key " + guardian + " " + files())
+            .split(" ", -1);
     Inbox.Entry copy = forger.pending().getFirst();
     Inbox.Entry expired =
         new Inbox.Entry(
@@ -170,7 +171,8 @@ final class ResumeGuardTest {
       String files = "--chain " + bridge.a.file() + other;
       assertRefused(command(files), "--accept stream-unchecked", "--accept no-evidence");
       assertRefused(command(files + " --despite-forgery --accept no-evidence"), UNCHECKED);
-      assertRefused(command(files + " --accept stream-unchecked --evidence " + folder), "a watcher's proof");
+      assertRefused(
+          command(files + " --accept stream-unchecked --evidence " + folder), "a watcher's proof");
       TestCli.run(command(files + " --accept stream-unchecked,no-evidence --dry-run"));
     }
   }
@@ -184,7 +186,8 @@ final class ResumeGuardTest {
     writeProof(folder);
     assertRefused(resume("--accept no-evidence --evidence " + folder), "a watcher's proof stands");
     DataFolder data = new DataFolder(folder);
-    data.dismiss(data.evidence(new StreamId(new RsmId(72), new RsmId(71))).getFirst(), Instant.EPOCH);
+    data.dismiss(
+        data.evidence(new StreamId(new RsmId(72), new RsmId(71))).getFirst(), Instant.EPOCH);
     TestCli.run(resume("--evidence " + folder));
     assertFalse(origin.bridge.isPaused(source.id).send());
   }
@@ -200,7 +203,10 @@ final class ResumeGuardTest {
   @Test
   void aDirectCallMakesTheSameCheck() throws Exception {
     String call =
-        "council call TokenBridge.setPaused 72 false --at 71 --yes --key " + guardian + " " + files();
+        "council call TokenBridge.setPaused 72 false --at 71 --yes --key "
+            + guardian
+            + " "
+            + files();
     assertRefused(call.split(" ", -1), "--accept no-evidence");
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
     assertRefused((call + " --accept no-evidence").split(" ", -1), "did not send");

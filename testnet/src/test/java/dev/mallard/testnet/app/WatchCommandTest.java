@@ -1,6 +1,5 @@
 package dev.mallard.testnet.app;
 
-import java.util.ArrayList;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

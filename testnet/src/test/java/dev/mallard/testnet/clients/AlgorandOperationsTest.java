@@ -57,7 +57,11 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
         assertThrows(IOException.class, () -> tokens.sendToEvm(user, 0, 1, VALIDATOR));
     assertTrue(refused.toString().contains("paused"), refused::toString);
     cli.expect(1, "resume" + cli.keyOptions(1), "Not resumed for chain " + EVM);
-    cli.expect(0, "resume --accept no-evidence" + bridge.asAdmin, "is not paused.", "is not paused for chain 4160");
+    cli.expect(
+        0,
+        "resume --accept no-evidence" + bridge.asAdmin,
+        "is not paused.",
+        "is not paused for chain 4160");
     tokens.sendToEvm(user, 0, 1, VALIDATOR);
 
     String pause = "pause --at 4160" + bridge.asAdmin;

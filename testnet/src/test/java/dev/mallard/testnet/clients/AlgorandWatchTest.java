@@ -1,6 +1,5 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.bridge.family.model.pause.Pause;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +10,7 @@ import dev.mallard.bridge.algorand.message.EventSearch;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.pause.Pause;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.stake.RsmId;
@@ -162,7 +162,12 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
       bridge.advanceTime(Duration.ofDays(1));
       pollLater(stepped);
       assertTrue(pause(proxied(), ManualBridge.EVM).isActive(), stepped.alerts()::toString);
-      cli.expect(0, "recover dismiss --yes --evidence " + temp.resolve("data") + " --proof " + evidenceFile());
+      cli.expect(
+          0,
+          "recover dismiss --yes --evidence "
+              + temp.resolve("data")
+              + " --proof "
+              + evidenceFile());
       pollLater(stepped);
       assertFalse(stepped.alerts().containsKey("forgery"));
     }

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.stake.StreamId;
-import dev.mallard.watch.evidence.DataFolder;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.stake.StreamId;
+import dev.mallard.watch.evidence.DataFolder;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,7 +94,8 @@ final class Defenders {
 
   private void run(Advice.Step step, Interlude others) throws Exception {
     String line =
-        ("recover run --confirm slash,cancel,resume,reanchor --accept reorg --from " + network.source.id)
+        ("recover run --confirm slash,cancel,resume,reanchor --accept reorg --from "
+                + network.source.id)
             + (" --node " + nodes.url() + " --evidence " + evidence);
     if (!style.hasCouncil() || !step.actor().equals("ADMINISTRATOR")) {
       recordSteps(commands.run(line, keyOf(step)));
@@ -121,7 +122,8 @@ final class Defenders {
   private void type(Advice.Step step, String printed, Interlude others) throws Exception {
     // The game has no node of the source that could rule out a reorg.
     String line =
-        printed.replace("URL", nodes.url()) + (step.action().equals("SLASH") ? " --accept reorg" : "");
+        printed.replace("URL", nodes.url())
+            + (step.action().equals("SLASH") ? " --accept reorg" : "");
     GameChain chain = network.chain(step.chain());
     if (step.actor().equals("OPERATOR")) {
       StreamId stream = new StreamId(network.source.file.id(), network.destination.file.id());

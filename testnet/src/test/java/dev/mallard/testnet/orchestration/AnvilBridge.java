@@ -1,9 +1,9 @@
 package dev.mallard.testnet.orchestration;
 
-import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import static dev.mallard.testnet.mirror.Operator.mallard;
 
 import dev.mallard.config.SecretFile;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.ChildProcess;

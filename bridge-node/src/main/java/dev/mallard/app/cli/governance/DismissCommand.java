@@ -53,9 +53,7 @@ public final class DismissCommand extends BaseCommand {
       description = "Only the proof in the evidence file of this name (default: all).")
   private @Nullable Path proof;
 
-  @Option(
-      names = "--yes",
-      description = "Do not ask for confirmation. It needs --proof.")
+  @Option(names = "--yes", description = "Do not ask for confirmation. It needs --proof.")
   private boolean yes;
 
   private record Found(DataFolder folder, StreamId stream, Evidence evidence) {

@@ -19,7 +19,6 @@ import dev.mallard.bridge.flow.send.Exported;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;

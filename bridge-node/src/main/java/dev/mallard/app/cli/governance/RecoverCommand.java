@@ -93,7 +93,9 @@ public final class RecoverCommand extends CommandGroup {
         "It first asks a node of that chain for a reorg, which leaves the same evidence."
       },
       mixinStandardHelpOptions = true)
-  int report(@Mixin StreamOptions streams, @Mixin SlashGuard guard, @Mixin TransactionOptions options) throws IOException {
+  int report(
+      @Mixin StreamOptions streams, @Mixin SlashGuard guard, @Mixin TransactionOptions options)
+      throws IOException {
     AccountKey key = options.open();
     return execute(
         streams,
@@ -101,8 +103,9 @@ public final class RecoverCommand extends CommandGroup {
         "no signer to slash",
         (route, source, destination) -> {
           Wallet wallet = source.as(key).chain().wallet();
-          Plan plan = FalseCertificates.read(Divergence.read(source.chain(), destination.chain()))
-              .planReport(wallet);
+          Plan plan =
+              FalseCertificates.read(Divergence.read(source.chain(), destination.chain()))
+                  .planReport(wallet);
           if (!plan.steps().isEmpty()) {
             guard.check(route, streams.folder());
           }

@@ -1,15 +1,14 @@
 package dev.mallard.app.cli.governance;
 
-import java.nio.file.Path;
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
-import dev.mallard.app.cli.NodeUrlOptions;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.governance.StreamOptions.Route;
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +70,12 @@ public final class RecoverRunCommand extends BaseCommand {
     AccountKey key = options.open();
     RecoveryRound.Permissions permissions =
         new RecoveryRound.Permissions(
-            key, nodes, evidence, route -> slashGuard.check(route, folder), waits, isGiven("--yes") ? consents : Set.of(Consent.values()));
+            key,
+            nodes,
+            evidence,
+            route -> slashGuard.check(route, folder),
+            waits,
+            isGiven("--yes") ? consents : Set.of(Consent.values()));
     if (waits) {
       return protect(routes, permissions);
     }

@@ -1,24 +1,24 @@
 package dev.mallard.app.cli.route;
 
-import dev.mallard.bridge.evm.issuer.RouteEnd;
-import dev.mallard.bridge.evm.issuer.LinkedRoute;
-import java.util.stream.Collectors;
-import java.util.List;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.admin.NomineeCheck;
 import dev.mallard.bridge.evm.admin.EvmRoles;
 import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.issuer.LinkedRoute;
+import dev.mallard.bridge.evm.issuer.RouteEnd;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.role.Nominee;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Checks the accounts that are about to get a role in a route or a gas pool. */
 final class RoleChecks {
@@ -38,7 +38,9 @@ final class RoleChecks {
   /** Returns the commands without which a guardian's or verifier's watcher ignores a route. */
   static List<String> watcherSteps(LinkedRoute route) {
     String rpcs =
-        route.ends().stream().map(end -> " --rpc " + end.id() + "=URL").collect(Collectors.joining());
+        route.ends().stream()
+            .map(end -> " --rpc " + end.id() + "=URL")
+            .collect(Collectors.joining());
     return List.of(
         "A watcher guards and verifies only listed routes. In the folder with each watcher's chain files, run:",
         "  " + listCommand(route),

@@ -1,12 +1,12 @@
 package dev.mallard.app.cli.route;
 
-import dev.mallard.app.cli.governance.ResumeGuard;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandGroup;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.admin.ArrivalGasOptions;
+import dev.mallard.app.cli.governance.ResumeGuard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.issuer.KnownChains;
 import dev.mallard.bridge.evm.issuer.LinkedRoute;
@@ -161,7 +161,10 @@ public final class RouteCommand extends CommandGroup {
 
   @Command(
       name = "resume",
-      description = {"End a route's pause, as its issuer.", "It refuses unless it can rule out a forgery that no rewind has undone."},
+      description = {
+        "End a route's pause, as its issuer.",
+        "It refuses unless it can rule out a forgery that no rewind has undone."
+      },
       mixinStandardHelpOptions = true)
   int resume(
       @Option(

@@ -1,9 +1,9 @@
 package dev.mallard.app.cli.route;
 
-import dev.mallard.app.cli.ExitCode;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.admin.NomineeCheck;
 import dev.mallard.bridge.evm.issuer.LinkedRoute;
 import dev.mallard.bridge.evm.issuer.RouteEnd;

@@ -1,6 +1,5 @@
 package dev.mallard.app.cli.watch;
 
-import org.jspecify.annotations.Nullable;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -9,6 +8,7 @@ import dev.mallard.config.input.Urls;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that select the watcher's RPC endpoints. */
@@ -37,7 +37,11 @@ final class WatchRpcs extends CommandSupport {
       ChainDescriptor chain = chains.get(i);
       require(
           counts.get(i) > 0,
-          ("give --rpc " + chain.id() + "=URL, an endpoint of " + chain.label() + " that you trust:")
+          ("give --rpc "
+                  + chain.id()
+                  + "=URL, an endpoint of "
+                  + chain.label()
+                  + " that you trust:")
               + " a false one can hide a forgery, cause a pause, or have a forged payout confirmed");
       require(
           quorum == null || counts.get(i) >= quorum,

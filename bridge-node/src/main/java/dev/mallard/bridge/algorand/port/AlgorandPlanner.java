@@ -1,9 +1,5 @@
 package dev.mallard.bridge.algorand.port;
 
-import java.util.stream.Stream;
-import java.time.Instant;
-import dev.mallard.bridge.flow.recover.Runbook;
-import dev.mallard.bridge.family.model.pause.Pause;
 import dev.mallard.bridge.algorand.client.AlgorandTexts;
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.algorand.connect.Admission;
@@ -20,15 +16,19 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.connect.Candidates;
 import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.pause.Pause;
 import dev.mallard.bridge.family.model.role.Role;
 import dev.mallard.bridge.family.model.validator.Authorization;
+import dev.mallard.bridge.flow.recover.Runbook;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Plans the transactions of one wallet on an Algorand network. */
 public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)

@@ -1,6 +1,5 @@
 package dev.mallard.bridge.evm.port;
 
-import dev.mallard.bridge.evm.runbook.StepPlanner;
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.admin.EvmPauseSwitch;
 import dev.mallard.bridge.evm.admin.EvmRoles;
@@ -8,6 +7,7 @@ import dev.mallard.bridge.evm.admin.FirstEpoch;
 import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.gateway.GatewayLink;
 import dev.mallard.bridge.evm.route.RouteGuard;
+import dev.mallard.bridge.evm.runbook.StepPlanner;
 import dev.mallard.bridge.evm.validator.AuthorizedOperator;
 import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.bridge.family.InboxPlanner;

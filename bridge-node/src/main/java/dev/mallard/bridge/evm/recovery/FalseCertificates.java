@@ -17,7 +17,6 @@ import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.recovery.AcceptedHistory.Delivery;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
-import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;

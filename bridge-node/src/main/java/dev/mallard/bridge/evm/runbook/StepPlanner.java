@@ -1,6 +1,5 @@
 package dev.mallard.bridge.evm.runbook;
 
-import dev.mallard.stake.RsmId;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.admin.AdminCalls;
@@ -27,6 +26,7 @@ import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.picsou.internal.bundle.BundleSource;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -121,7 +121,8 @@ public record StepPlanner(WritableChain chain) {
     if (holder.equalsIgnoreCase(wallet().address())) {
       return Optional.of(planOwnCall(step, encoder));
     }
-    // The chain has shown that the step is open. An equal proposal of an earlier run must not count.
+    // The chain has shown that the step is open. An equal proposal of an earlier run must not
+    // count.
     Runner.forget(wallet(), "propose ");
     Optional<CouncilClient> council = CouncilClient.at(chain, holder);
     if (council.isEmpty()) {

@@ -1,6 +1,5 @@
 package dev.mallard.bridge.flow.audit;
 
-import java.util.stream.Stream;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.Deployment;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the reasons why a stream's payouts must stay paused. A forgery is contained once the
@@ -43,7 +43,8 @@ public record Containment(
    * @throws IOException if the destination cannot be read
    */
   public List<String> reasonsToStayPaused(List<String> proofs) throws IOException {
-    List<String> signs = destination.inbox().stream(remote).isConnected() ? signs(proofs) : List.of();
+    List<String> signs =
+        destination.inbox().stream(remote).isConnected() ? signs(proofs) : List.of();
     List<String> risks = signs.isEmpty() ? List.of() : risks();
     return risks.isEmpty() ? List.of() : Stream.concat(signs.stream(), risks.stream()).toList();
   }

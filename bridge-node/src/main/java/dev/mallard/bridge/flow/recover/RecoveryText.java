@@ -2,7 +2,6 @@ package dev.mallard.bridge.flow.recover;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.KeptRefund;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;

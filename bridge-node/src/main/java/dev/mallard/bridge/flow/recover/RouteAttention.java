@@ -26,7 +26,12 @@ import java.util.TreeMap;
  * @param isSafe whether the route can pay no forger, and only awaits its resumption
  */
 public record RouteAttention(
-    RsmId source, RsmId destination, BridgeAddress route, List<Long> forgedPayouts, boolean isSafe, String text) {
+    RsmId source,
+    RsmId destination,
+    BridgeAddress route,
+    List<Long> forgedPayouts,
+    boolean isSafe,
+    String text) {
 
   /** The default of the watcher's {@code --clock-margin}. */
   private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);

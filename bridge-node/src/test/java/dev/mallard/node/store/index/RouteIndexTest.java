@@ -1,6 +1,5 @@
 package dev.mallard.node.store.index;
 
-import org.apache.tuweni.bytes.Bytes32;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.hash;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
+import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

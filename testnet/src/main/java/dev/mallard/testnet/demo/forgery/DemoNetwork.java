@@ -28,7 +28,9 @@ record DemoNetwork(LocalNetwork network) {
   }
 
   List<Path> chainFiles() {
-    return network.state().sides().stream().map(side -> network.folder().chainFile(side.chainId())).toList();
+    return network.state().sides().stream()
+        .map(side -> network.folder().chainFile(side.chainId()))
+        .toList();
   }
 
   long id(int side) {

@@ -1,9 +1,8 @@
 package dev.mallard.testnet.demo.forgery;
 
+import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import java.util.ArrayList;
-import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.ChildProcess;
@@ -11,6 +10,7 @@ import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -24,7 +24,10 @@ public record WatcherProcess(ChildProcess process, NodeApi api) implements AutoC
    * @param ownChains the files of the local chains whose RPC URLs the watcher is to use
    */
   public static WatcherProcess start(
-      Path folder, List<Path> ownChains, List<String> options, IoFunction<List<String>, ChildProcess> launcher)
+      Path folder,
+      List<Path> ownChains,
+      List<String> options,
+      IoFunction<List<String>, ChildProcess> launcher)
       throws IOException {
     int port = FreePorts.pick(1).getFirst();
     List<String> command = JavaCommand.shippedJvm(Files.createDirectories(folder));
