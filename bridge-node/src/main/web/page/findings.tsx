@@ -7,19 +7,19 @@ import { withChainNames } from './format.js';
 import { Notice } from './parts.js';
 
 /** A quote's warning, or the page's own about something that the node cannot know. */
-export type Finding = Omit<QuoteWarning, 'code'> & { code: string };
+export type Finding<Code extends string = string> = Omit<QuoteWarning, 'code'> & { code: Code };
 
-interface Props {
-  findings: Finding[];
-  accepted: string[];
+interface Props<Code extends string> {
+  findings: Finding<Code>[];
+  accepted: Code[];
   isDisabled: boolean;
-  onChange: (accepted: string[]) => void;
+  onChange: (accepted: Code[]) => void;
 }
 
 /** Findings with the same code share one choice, which follows the last of them. */
-export function Findings({ findings, accepted, isDisabled, onChange }: Props): JSX.Element {
+export function Findings<Code extends string>({ findings, accepted, isDisabled, onChange }: Props<Code>): JSX.Element {
   const { deployment } = useCell(bridge);
-  const choose = (code: string, isChosen: boolean) =>
+  const choose = (code: Code, isChosen: boolean) =>
     onChange(isChosen ? [...accepted, code] : accepted.filter((other) => other !== code));
   return (
     <>

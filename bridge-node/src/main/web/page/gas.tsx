@@ -1,12 +1,13 @@
 // Warns of a recipient without gas, and offers a gas pool's purchase: in the transfer form, and on the transfer's page.
 import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Address, type Hex, isHash } from 'viem';
-import type { GasOffer, MallardError, Message, PurchaseRequest, Quote, SendStep } from '../client/index.js';
+import type { GasOffer, MallardError, Message, PurchaseRequest, Quote, QuoteWarning, SendStep } from '../client/index.js';
 import { isSame, nativeTokenOf } from '../client/index.js';
 import { isPurchase, needsRejection, sellsGas } from '../client/routes.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
+import { Findings } from './findings.js';
 import { FollowUpNotice } from './follow-up-notice.js';
 import { forgetUnconfirmed, noteFollowUp, type TransferName, useFollowUp } from './follow-ups.js';
 import { coinsOf, endsOf, nameOf, shorten, smallestLike, withChainNames } from './format.js';
@@ -30,7 +31,11 @@ export function reserveFor({ value, total, price, fee }: GasOffer): bigint {
 }
 
 /** Buys gas with the connected wallet. The transfer's page shows the progress and any error. */
-export async function buyGasFor(transfer: TransferName, request: PurchaseRequest): Promise<void> {
+export async function buyGasFor(
+  transfer: TransferName,
+  request: PurchaseRequest,
+  accept: QuoteWarning['code'][],
+): Promise<void> {
   const report = (state: 'confirm' | 'sent' | MallardError) => {
     attempt.value = { transferId: transfer.id, recipient: request.recipient, state };
   };
@@ -45,7 +50,7 @@ export async function buyGasFor(transfer: TransferName, request: PurchaseRequest
   noteFollowUp('purchase', transfer, { id: '', transaction: '0x' });
   try {
     const mallard = bridge.value.withWallet(connected.value?.wallet.provider);
-    noteFollowUp('purchase', transfer, await mallard.buyGas(request, { onStep }));
+    noteFollowUp('purchase', transfer, await mallard.buyGas(request, { onStep, accept }));
     if (attempt.value?.transferId === transfer.id) attempt.value = undefined;
   } catch (thrown) {
     const error = toError(thrown);
@@ -127,6 +132,9 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   const purchase = useFollowUp('purchase', message);
   const lastId = useRef(purchase.id);
   const own = latest?.transferId === message.id ? latest : undefined;
+  const refusal = typeof own?.state === 'object' ? own.state.warning : undefined;
+  const [accepted, setAccepted] = useState<QuoteWarning['code'][]>([]);
+  useEffect(() => setAccepted([]), [account]);
   const [from, to] = endsOf(message);
   // A shortfall follows a successful simulation, so it outweighs a wait in the status.
   const canRelease = shortfall ? isReleasable(message, now) : isWorthGas(message, now);
@@ -168,6 +176,7 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
   return (
     <div class="gas">
       {own ? <Attempt state={own.state} /> : <FollowUpNotice name="Gas purchase" followUp={purchase} />}
+      {refusal && <Findings findings={[refusal]} accepted={accepted} isDisabled={false} onChange={setAccepted} />}
       {purchase.unconfirmed && !isAttempting && <Unconfirmed transfer={message} transaction={purchase.unconfirmed} />}
       {lacksGas && recipient && (
         <Notice mood="waits" title={`${whose} has too little gas on ${nameOf(mallard.deployment, to)}.`}>
@@ -176,7 +185,7 @@ export function GasOnArrival({ message, isRefundRequested, shortfall, onFunded, 
               offer={quote.gas}
               from={from}
               to={to}
-              onBuy={(offer) => void buyGasFor(message, { from, to, offer, recipient })}
+              onBuy={(offer) => void buyGasFor(message, { from, to, offer, recipient }, accepted)}
             />
           ) : (
             `No gas pool sells enough now. Fund the account there${mustAct ? ', or ask any account with gas to open this page' : ''}.`
@@ -213,10 +222,10 @@ function Attempt({ state }: { state: 'confirm' | 'sent' | MallardError }): JSX.E
   if (state === 'confirm') return <Notice mood="waits" title="Confirm the gas purchase in your wallet." />;
   if (state === 'sent') return <Notice mood="waits" title="The gas purchase is waiting for confirmation." />;
   const isUnknown = ['unknown', 'replaced', 'unexpected'].includes(state.kind);
+  const reason = state.kind === 'rejected' ? 'The purchase was rejected in the wallet.' : `${state.message} ${state.remedy}`;
   return (
     <Notice mood="bad" title={isUnknown ? 'The outcome of the gas purchase is unknown.' : 'No gas was bought.'}>
-      {state.kind === 'rejected' ? 'The purchase was rejected in the wallet.' : `${state.message} ${state.remedy}`} The
-      transfer is not affected.
+      {!state.warning && reason} The transfer is not affected.
     </Notice>
   );
 }

@@ -165,7 +165,7 @@ function Form({ deployment }: { deployment: Deployment }) {
       const { id, transaction = '' } = message;
       noteSent(account, id, transaction);
       const purchase = offer && { from, to, offer, recipient: (payee ?? account) as Address };
-      if (purchase) void buyGasFor({ id, sourceTransaction: transaction }, purchase);
+      if (purchase) void buyGasFor({ id, sourceTransaction: transaction }, purchase, accept);
       if (route.value.view === 'message' && route.value.name === sentAs)
         replaceRoute(`#/message/${id}?tx=${transaction}`);
     } catch (thrown) {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, afterEach, before, beforeEach, test } from 'node:test';
 import { numberToHex, parseEther, zeroAddress } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
-import { closePage, fill } from './algorand-wallets.mjs';
+import { closePage, fill, press } from './algorand-wallets.mjs';
 import { importClient, openPage, startBrowser } from './browser.mjs';
 import { checked } from './checked-wallet.mjs';
 import { startFakeNode } from './fake-node.mjs';
@@ -169,6 +169,19 @@ test('the form returns a wrapped token while its origin chain is unreachable and
   await choice(page, 'stream-halted').check();
   await sendButton(page, false).click();
   await page.waitForURL(/#\/message\/\d+-\d+-\d+/);
+  await closePage(page);
+});
+
+test('a transfer’s page buys gas only once the purchase’s risk is accepted', async () => {
+  Object.assign(node.settings, { lacksGas: true, warnings: [risk('stream-halted')] });
+  const { id } = node.routes.sendEarlier(13, ME);
+  const page = await openForm({});
+  await page.goto(`${node.url}/#/message/${id}`);
+  await press(page, 'Buy gas');
+  await choice(page, 'stream-halted').check();
+  assert.deepEqual(await countSent(), [0, 0]);
+  await press(page, 'Buy gas');
+  await page.getByText('Gas purchase: Arrived').waitFor();
   await closePage(page);
 });
 
