@@ -12,10 +12,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,17 +42,6 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
   private static final Pattern CHAIN = Pattern.compile("(?m)^[ \\t]*(bridge|outbox-app)[ \\t]*=");
 
   private static final Pattern TABLE = Pattern.compile("(?m)^[ \\t]*\\[");
-
-  /**
-   * Matches the commands that, given two chain files with different contracts on the same chain,
-   * use the first file and warn instead of failing. Scripts written for release 0.1.0 may rely on
-   * this.
-   */
-  private static final Pattern COMMANDS_USING_FIRST_DEPLOYMENT =
-      Pattern.compile(
-          "mallard (status|message|transfer|validator status|council (show|propose|approve))");
-
-  private final Set<Path> ignored = new HashSet<>();
 
   @Option(
       names = "--chain",
@@ -172,8 +159,7 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
    * Reads the chain files given with {@code --chain}, or else those in the folder; the result may
    * be empty. A second file for the same deployment is skipped, because {@code mallard init} copies
    * chain files; but if its URL has an API token, it replaces a public URL. A second file with
-   * different contracts on the same chain is an error, or a warning for {@link
-   * #COMMANDS_USING_FIRST_DEPLOYMENT}.
+   * different contracts on the same chain is an error.
    */
   @Override
   public List<ChainDescriptor> findDescriptors() throws IOException {
@@ -184,7 +170,9 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
       if (earlier.isEmpty()) {
         chains.add(chain);
       } else if (!earlier.get().outbox().equals(chain.outbox())) {
-        ignoreOrRefuse(file, chain);
+        throw new IOException(
+            (file + " describes a second deployment on chain " + chain.id())
+                + ": name one file for each chain with --chain");
       } else if (lacksTokenOf(earlier.get(), chain)) {
         chains.set(chains.indexOf(earlier.get()), earlier.get().withPrivateRpc(chain.rpc()));
       }
@@ -219,20 +207,6 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
   /** Returns the EVM chains among {@link #findDescriptors}. */
   public List<ChainFile> findChains() throws IOException {
     return ChainFile.among(findDescriptors());
-  }
-
-  private void ignoreOrRefuse(Path file, ChainDescriptor second) throws IOException {
-    String problem = file + " describes a second deployment on chain " + second.id();
-    String remedy = ": name one file for each chain with --chain";
-
-    if (!COMMANDS_USING_FIRST_DEPLOYMENT
-        .matcher(command().getCommandSpec().qualifiedName())
-        .matches()) {
-      throw new IOException(problem + remedy);
-    }
-    if (ignored.add(file)) {
-      warn(problem + ", and is ignored" + remedy);
-    }
   }
 
   /**

@@ -251,7 +251,7 @@ final class RemedyCommandsTest extends HolderTestBase {
         v2.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     List<String> ids = new ArrayList<>();
     for (String amount : amounts) {
-      ids.add(v2.transfer("--amount " + amount));
+      ids.add(v2.transfer("--accept destination-stalled --amount " + amount));
       v2.deliver(ids.getLast()).expect(0);
     }
     chains.b.rpc.order("anvil_setCode", token, code);
@@ -350,17 +350,14 @@ final class RemedyCommandsTest extends HolderTestBase {
   }
 
   @Test
-  void releasedCommandsTakeTheFirstOfTwoDeployments() throws Exception {
+  void noCommandChoosesBetweenTwoDeployments() throws Exception {
     String both = " --chain " + v2.a.file() + " --chain " + v1.a.file() + " --chain " + v2.b.file();
-    String warning = v1.a.file() + " describes a second deployment on chain 71, and is ignored";
-    execute(
-            ("transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN) + both)
-                .split(" ", -1))
-        .expect(0, warning, "sent 71-72-1");
-    assertHas(JsonReport.of(0, arguments(v2, "status")), "/streams/0/sent=1");
-    for (String line : List.of("status", "validator status", "council show", "message 71-72-1")) {
-      TestCli.assertContains(TestCli.output((line + both).split(" ", -1)), warning);
+    String transfer = "transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN);
+    for (String line :
+        List.of(transfer, "status", "validator status", "council show", "message 71-72-1")) {
+      execute((line + both).split(" ", -1)).expect(1, "a second deployment on chain 71");
     }
+    assertHas(JsonReport.of(0, arguments(v2, "status")), "/streams/0/sent=0");
   }
 
   @Test

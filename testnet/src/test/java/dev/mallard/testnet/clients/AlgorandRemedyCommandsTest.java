@@ -175,6 +175,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
         () -> cli.expect(0, "claim " + toAlgorand + asHolder, "may be forged"),
         () -> cli.expect(0, "claim " + toEvm + asHolder, "may be forged"));
     cli.expect(1, "release " + toEvm + asHolder, "cannot be confirmed");
+    cli.expect(1, "release " + toAlgorand + asHolder, "--accept stream-diverged");
     cli.expect(0, "release --list", "Payout " + toAlgorand, "Payout 1 on chain 31337");
 
     tokens.cancelLastOnEvm();
