@@ -132,7 +132,7 @@ final class AlgorandTokenCommandTest {
     assertContains(run("token list"), "PB: ", "its manager has destroyed it");
     assertContains(
         run("token limit PB --from 31461 --none" + admin),
-        "releasable at once, including forged ones",
+        "releasable at once",
         "done: remove the limit");
   }
 
@@ -147,7 +147,7 @@ final class AlgorandTokenCommandTest {
         "the name is cut",
         "the symbol is cut from \"LONGSYMBOL\"");
     assertEquals(16, tokens.token(new Origin(EVM, token)).orElseThrow().droppedDecimals());
-    run("token limit longsymb --none" + admin);
+    run("token limit longsymb --to 4160 --none" + admin);
     assertContains(run(add), "as its administrator chose");
     assertEquals(BigInteger.ZERO, capacity(token));
     run(add + " --limit 1e13");
@@ -170,11 +170,12 @@ final class AlgorandTokenCommandTest {
 
   @Test
   void aLimitIsCheckedInTheUnitOfItsDestination() throws IOException {
-    run("token limit " + bridge.wrappedAsset(bridge.erc20) + " --capacity 2.5" + admin);
+    run("token limit " + bridge.wrappedAsset(bridge.erc20) + " --to 4160 --capacity 2.5" + admin);
     assertEquals(BigInteger.valueOf(250_000_000), capacity(bridge.erc20));
-    assertRefused(2, "token limit DUCK --capacity 1.000000001", "only 8 decimals");
-    assertRefused(2, "token limit DUCK --capacity 2.31e10", "exceed the maximum rate limit");
-    assertContains(run("token limit DUCK --capacity 2.3e10" + admin), "The limit is set");
+    assertRefused(2, "token limit DUCK --to 4160 --capacity 1.000000001", "only 8 decimals");
+    assertRefused(
+        2, "token limit DUCK --to 4160 --capacity 2.31e10", "exceed the maximum rate limit");
+    assertContains(run("token limit DUCK --to 4160 --capacity 2.3e10" + admin), "The limit is set");
     assertContains(
         run("token limit DUCK --from 4160 --capacity 1.000000001" + admin), "1.000000001 DUCK");
   }

@@ -107,7 +107,7 @@ public final class EvmStory {
         contract.mint(address(HOLDER), HolderChains.tokens(10)));
     old.registerToken(token);
     run(bridge, "token add " + token + " --from 71 --limit 100" + admin);
-    run(bridge, "token limit " + token + " --capacity 200 --per-day 200" + admin);
+    run(bridge, "token limit " + token + " --from 71 --capacity 200 --per-day 200" + admin);
     run(bridge, "token arrival-gas 160000 --to 72" + admin);
     // The whole balance, so that a repeat cannot pass the checks of a new transfer.
     run(old, "transfer --amount 10 --deadline 86400 --token " + token + holder);

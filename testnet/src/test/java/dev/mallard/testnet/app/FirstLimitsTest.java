@@ -191,7 +191,7 @@ final class FirstLimitsTest {
   void aRepeatedCommandChangesNoLimitAndSetsOnlyOneThatIsGiven() throws Exception {
     connect(LIMITS);
     run("token limit LISTED --capacity 5 --from 72", a.key);
-    run("token limit LISTED --none", b.key);
+    run("token limit LISTED --none --to 72", b.key);
     for (SetupChain turn : List.of(a, b)) {
       assertSendsNothing(connectCommand(turn.key, ""));
       assertContains(

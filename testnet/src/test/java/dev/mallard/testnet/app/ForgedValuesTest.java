@@ -18,6 +18,7 @@ import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
@@ -31,6 +32,7 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.RpcLimits;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -181,6 +183,55 @@ final class ForgedValuesTest {
   }
 
   @Test
+  void theExecutionOfAForgedCopyIsNoSuccess() throws Exception {
+    forge(List.of(dust(), dust()));
+    bridge.run("retry 72-71-2").expect(1, "is unknown");
+    bridge.deliver("72-71-2").expect(1, "is unknown");
+  }
+
+  @Test
+  void onlyItsRecipientReleasesAPayoutThatMayBeForged() throws Exception {
+    forger.deliver(List.of(forger.payout(1, RecoveryChain.COIN)), 1);
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+    List<String> alone = List.of("--chain", bridge.a.file().toString());
+
+    bridge.run("release").expect(1, "--accept stream-diverged");
+    bridge.run("release 1 --at 71 --accept stream-unchecked").expect(1, "--accept stream-diverged");
+    chains.run("release", alone).expect(1, "--accept stream-unchecked");
+    assertEquals(ZERO, origin.client.balance(Forger.ACCOUNT));
+
+    bridge.run("release --accept stream-diverged").expect(0);
+    assertEquals(RecoveryChain.COIN, origin.client.balance(Forger.ACCOUNT));
+  }
+
+  @Test
+  void aHolderReleasesItsOwnPayoutWithoutTheSource() throws Exception {
+    forger.deliver(forger.pending().subList(0, 2), 1);
+    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+    chains.run("release", List.of("--chain", bridge.a.file().toString())).expect(0, "payout 1");
+  }
+
+  @Test
+  void duringAForgeryALimitCanOnlyBeTightened() throws Exception {
+    String limit = "token limit " + bridge.b.wrapped(bridge.a, NATIVE) + " --from 72 ";
+    String raw = "council call --at 71 TokenBridge.setLimit native 72 ";
+    forge(List.of(dust()));
+    run(limit + "--capacity 5" + guardian);
+    run(limit + "--capacity 4" + guardian);
+    for (String line : List.of(limit + "--none", limit + "--capacity 6", raw + "0 0")) {
+      assertContains(TestCli.runFailing(command(line + guardian)), "--accept stream-diverged");
+    }
+    assertEquals(RecoveryChain.coins(4), limitOfNative().orElseThrow().capacity());
+    run(raw + "1 1" + guardian);
+    run(limit + "--none --accept stream-diverged" + guardian);
+    assertEquals(Optional.empty(), limitOfNative());
+  }
+
+  private Optional<RateLimit> limitOfNative() throws IOException {
+    return open(bridge.a).tokenBridge().limit(BridgeAddress.ZERO, FORGED.source());
+  }
+
+  @Test
   void aHolderLearnsThatAnUnreadableSourceWasNotChecked(@TempDir Path folder) throws Exception {
     ChainFile unreachable =
         ChainFile.read(bridge.a.file())
@@ -277,10 +328,12 @@ final class ForgedValuesTest {
     assertEquals(1, kept);
     assertFalse(bridge.run("claim").expect(0).text().contains("The refund of"));
     String warning = "that chain 72 executed did not match what chain 71 sent";
-    bridge.deliver(id).expect(0, warning, "was already delivered: expired");
+    bridge.deliver(id).expect(1, warning, "is unknown");
     bridge.run("claim " + id).expect(0, warning);
     bridge.run("retry " + id).expect(1, warning);
-    assertContains(TestCli.run(command("message " + id)), warning);
+    JsonReport.assertHas(
+        JsonReport.of(1, command("message " + id)), "/known=false", "/unknown/reason='remote'");
+    assertContains(run("message --accept stream-diverged " + id), warning, "expired");
     bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
   }
 

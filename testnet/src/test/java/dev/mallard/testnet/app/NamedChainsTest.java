@@ -72,7 +72,7 @@ final class NamedChainsTest {
         connect ALPHA BETA --coin-value 1 --limit 1000 ADMIT KEY
         price ALPHA BETA --coin-value 1
         price ALPHA BETA --coin-value 2 --set KEY --dry-run
-        token limit BBB --capacity 1 DIR KEY
+        token limit BBB --from Beta --capacity 1 DIR KEY
         token list DIR
         transfer --from Alpha --amount 1 DIR KEY
         transfer --from Beta --amount 2 DIR KEY --dry-run

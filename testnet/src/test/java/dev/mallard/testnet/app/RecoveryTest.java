@@ -68,7 +68,7 @@ final class RecoveryTest {
     ChildProcess originNode = network.process(ORIGIN, 0);
     int limit = propose(limit(5));
     run("transfer --amount 10 --wait --from " + origin.id);
-    executeProposal(limit);
+    executeProposal(limit, "");
     await(
         "the receipt reaches the origin chain",
         () -> accepted().signum() > 0 && accepted().equals(sent()));
@@ -151,7 +151,8 @@ final class RecoveryTest {
     await(
         "the new epoch is final",
         () -> TestCli.execute(words(reanchor + " --dry-run" + dir())) == 0);
-    executeProposal(propose(limit(10)));
+    String despite = " --accept stream-diverged";
+    executeProposal(propose(limit(10) + despite), despite);
     await(
         "the council re-anchors, and the Inbox is rewound",
         () -> recover(" --confirm reanchor --key " + origin.keystore(0)).contains("done: unwind"));
@@ -181,9 +182,9 @@ final class RecoveryTest {
     return Integer.parseInt(output.replaceFirst("(?s).*recorded it as proposal ([0-9]+).*", "$1"));
   }
 
-  private void executeProposal(int proposal) {
+  private void executeProposal(int proposal, String options) {
     await("proposal " + proposal, () -> run("council show " + proposal).contains("ready:"));
-    run("council approve " + proposal + " --yes --key " + thirdParty);
+    run("council approve " + proposal + options + " --yes --key " + thirdParty);
   }
 
   private String asValidator() {

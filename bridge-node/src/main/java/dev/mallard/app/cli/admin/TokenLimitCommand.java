@@ -5,6 +5,8 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.app.cli.holder.AcceptOption;
+import dev.mallard.app.cli.holder.ForgeryCheck;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.token.Rate;
@@ -71,17 +73,17 @@ final class TokenLimitCommand extends BaseCommand {
       names = "--from",
       paramLabel = "CHAIN",
       converter = ChainName.class,
-      description = "The name or ID of the source chain (default: the origin chain).")
+      description = "The name or ID of the source chain. Give this, --to or both.")
   private @Nullable Long from;
 
   @Option(
       names = "--to",
       paramLabel = "CHAIN",
       converter = ChainName.class,
-      description =
-          "The name or ID of the chain that enforces the limit (default: the only other one).")
+      description = "The name or ID of the chain that enforces the limit.")
   private @Nullable Long to;
 
+  @Mixin private AcceptOption accept = new AcceptOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private AdminChanges changes = new AdminChanges();
 
@@ -117,6 +119,13 @@ final class TokenLimitCommand extends BaseCommand {
         end.deployment().family().traits().capabilities().tokenRules().canStore(rate),
         "--capacity and --per-day together exceed the maximum rate limit on "
             + direction.destination().label());
+    new ForgeryCheck(openChains(), files)
+        .requireSafeLimit(
+            end.deployment(),
+            entry.at(end.id()).orElseThrow().address(),
+            direction.source().id(),
+            rate,
+            accept::accepts);
     return changes.execute(
         List.of(TokenSetup.setLimit(entry, direction.source(), end, rate)),
         isRemoved ? "There is no limit." : "The limit is set.");
@@ -148,6 +157,9 @@ final class TokenLimitCommand extends BaseCommand {
    * token's origin chain, because a token moves only between that chain and another.
    */
   private Direction direction(Entry entry) {
+    require(
+        from != null || to != null,
+        "each direction has its own limit: name its source with --from, or its destination with --to");
     boolean isReturn =
         isNamed(entry.origin().file(), to)
             || (from != null && !isNamed(entry.origin().file(), from));

@@ -56,7 +56,7 @@ public final class ClaimCommand extends BaseCommand {
     ClaimChains chains =
         new ClaimChains(
             openChains(), files, Optional.of(options.openAccount(bridge.testUserKeystore())));
-    ForgeryWarnings.among(openChains(), files).forEach(this::warn);
+    new ForgeryCheck(openChains(), files).all().forEach(doubt -> warn(doubt.text()));
     Claimables search = new Claimables(chains);
     List<Claimable> found = id.isPresent() ? search.of(id.get()) : search.all();
     if (found.isEmpty()) {

@@ -53,7 +53,8 @@ public final class DeliverCommand extends BaseCommand {
     SelfDelivery delivery = new SelfDelivery(id, nodes);
     Optional<ChainDescriptor> source =
         ChainDescriptor.find(bridge.findDescriptors(), id.stream().source());
-    ForgeryWarnings.about(id, openChains(), bridge.findDescriptors()).forEach(this::warn);
+    var doubts = new ForgeryCheck(openChains(), bridge.findDescriptors()).about(id);
+    doubts.forEach(doubt -> warn(doubt.text()));
     boolean wasDone = chain.inbox().isSettledUpTo(id);
     if (!wasDone) {
       if (source.isPresent() && isUnsent(id, source.get())) {
@@ -69,6 +70,7 @@ public final class DeliverCommand extends BaseCommand {
       }
     }
     delivery.leftPending().forEach(this::warn);
+    ForgeryCheck.requireKnownOutcome(id, doubts);
     String outcome = source.map(_ -> outcome(id, chain)).orElse("");
     println("message " + id + (wasDone ? " was already delivered" : " is delivered") + outcome);
     delivery

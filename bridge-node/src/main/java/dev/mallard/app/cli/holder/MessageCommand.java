@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     name = "message",
     description = {
       "Show a message's status, from a node or, in less detail, from both chains.",
-      "Exits with 1 if the message is not found."
+      "Exits with 1 if the message is not found, or if its stream has diverged."
     })
 public final class MessageCommand extends BaseCommand {
   /** Keeps a node from flooding the terminal. */
@@ -45,6 +45,7 @@ public final class MessageCommand extends BaseCommand {
 
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
+  @Mixin private AcceptOption accept = new AcceptOption();
   @Mixin private JsonOption json = new JsonOption();
 
   /**
@@ -75,7 +76,14 @@ public final class MessageCommand extends BaseCommand {
             + " explorer or /v1/messages?tx=; for a transfer, also `mallard transfer --follow`");
     MessageId id = messageId(text);
     Map<String, NodeApi> apis = nodes.nodesByName(bridge.folder());
-    warnOfForgeries(id);
+    for (ForgeryCheck.Doubt doubt : warnOfForgeries(id)) {
+      if (doubt.hidesOutcomeOf(id) && !accept.accepts(doubt.code())) {
+        return showMissing(
+            id,
+            Optional.of(new Unknown(Unknown.REMOTE_SILENT.reason(), doubt.text())),
+            ": unknown. To see what may be a forged copy, add --accept " + doubt.code());
+      }
+    }
     Optional<MessageLifecycle> reported = MessageLifecycle.read(apis, id.toString());
     if (reported.isPresent()) {
       if (isUnrecognizedTransfer(id, reported.get())) {
@@ -105,16 +113,8 @@ public final class MessageCommand extends BaseCommand {
             : gap.map(why ->
                     "it may exist, but " + why.detail() + "; select other nodes or the chains")
                 .orElse("check the ID, or select the nodes or chains to query");
-    printLine(
-        "message " + id + " was not found: " + advice + " with --node, --config, --chain or --dir");
-    json.print(
-        new Report(
-            id.toString(),
-            false,
-            new Missing(gap),
-            GatewayOutcome.NONE.toJson(id),
-            Settlement.NONE));
-    return ExitCode.FAILED;
+    return showMissing(
+        id, gap, " was not found: " + advice + " with --node, --config, --chain or --dir");
   }
 
   /** Returns whether this is a transfer of a route that the chain file lists, but no node does. */
@@ -132,12 +132,27 @@ public final class MessageCommand extends BaseCommand {
   }
 
   /** An unusable chain file must not hide the nodes' report. */
-  private void warnOfForgeries(MessageId id) {
+  private List<ForgeryCheck.Doubt> warnOfForgeries(MessageId id) {
     try {
-      ForgeryWarnings.about(id, openChains(), bridge.findDescriptors()).forEach(this::warn);
+      var doubts = new ForgeryCheck(openChains(), bridge.findDescriptors()).about(id);
+      doubts.forEach(doubt -> warn(doubt.text()));
+      return doubts;
     } catch (IOException unusable) {
       warn("the chains were not checked for a forgery: " + unusable.getMessage());
+      return List.of();
     }
+  }
+
+  private int showMissing(MessageId id, Optional<Unknown> gap, String line) {
+    printLine("message " + id + line);
+    json.print(
+        new Report(
+            id.toString(),
+            false,
+            new Missing(gap),
+            GatewayOutcome.NONE.toJson(id),
+            Settlement.NONE));
+    return ExitCode.FAILED;
   }
 
   /** Returns the nodes' responses, and warns of each node that cannot be asked. */

@@ -22,6 +22,7 @@ import dev.mallard.config.input.PastedText;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -31,6 +32,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -46,9 +48,12 @@ import picocli.CommandLine.Parameters;
       "On Algorand, a refund also waits while its account cannot receive it.",
       "Tokens go only to each payout's recipient. Any other account may pay the gas, but on an EVM"
           + " chain it must have no code: no Safe, and no EIP-7702 delegation.",
-      "A payout that is ready can still be forged: `mallard audit` checks for forgeries."
+      "Another account's payout is released only if its source chain shows no forgery."
     },
-    footer = {"", "Exits with 1 if the named payout cannot be released, or if a chain fails."})
+    footer = {
+      "",
+      "Exits with 1 if the named payout cannot be released, if one may be forged, or if a chain fails."
+    })
 public final class ReleaseCommand extends BaseCommand {
   private static final String TO_USAGE =
       "--to needs a payout's number, and no --list; on Algorand it needs the transfer's ID";
@@ -87,6 +92,7 @@ public final class ReleaseCommand extends BaseCommand {
               + " and its recipient's --key.")
   private @Nullable AccountAddress to;
 
+  @Mixin private AcceptOption accept = new AcceptOption();
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -162,7 +168,7 @@ public final class ReleaseCommand extends BaseCommand {
                   + ".");
         }
       } else {
-        release(payer.get(), payouts);
+        release(chains, payer.get(), payouts);
       }
     } catch (Step.SkippedException skip) {
       warn(String.valueOf(skip.getMessage()));
@@ -252,7 +258,7 @@ public final class ReleaseCommand extends BaseCommand {
         .toList();
   }
 
-  private void release(Planner payer, List<Payout> payouts) throws IOException {
+  private void release(ClaimChains chains, Planner payer, List<Payout> payouts) throws IOException {
     Deployment chain = payer.deployment();
     Optional<String> alternateRecipient = Optional.ofNullable(to).map(AccountAddress::text);
     List<Payout> ready = new ArrayList<>();
@@ -271,6 +277,7 @@ public final class ReleaseCommand extends BaseCommand {
         json.printText(payout.describeObstacle(chain.label(), obstacle.get()));
       }
     }
+    ready.removeAll(Set.copyOf(unconfirmed(chains, chain, ready)));
     if (!ready.isEmpty()) {
       Plan plan =
           text == null
@@ -280,6 +287,30 @@ public final class ReleaseCommand extends BaseCommand {
           text == null || isRefused ? options.execute(plan) : options.executeLast(plan);
       isRefused |= end == TransactionOptions.Result.REFUSED;
     }
+  }
+
+  /**
+   * Reports and returns the payouts that may be forged. The payer's own are never among them, and
+   * neither is one that was found by comparing it with the named transfer.
+   */
+  private List<Payout> unconfirmed(ClaimChains chains, Deployment chain, List<Payout> payouts)
+      throws IOException {
+    if (transfer.isPresent() && numbersPayouts(chain.file())) {
+      return List.of();
+    }
+    List<Payout> others = payouts.stream().filter(payout -> !chains.isOwn(payout)).toList();
+    List<Payout> refused = new ArrayList<>();
+    ForgeryCheck check = new ForgeryCheck(openChains(), bridge.findDescriptors());
+    for (long remote : others.stream().map(Payout::remote).distinct().toList()) {
+      var doubt = check.of(new StreamId(new RsmId(remote), chain.id()));
+      if (doubt.isPresent() && !accept.accepts(doubt.get().code())) {
+        others.stream().filter(payout -> payout.remote() == remote).forEach(refused::add);
+        reportError(
+            ("other accounts' payouts from " + chains.label(remote) + " on " + chain.label())
+                + (" were not released, because " + doubt.get().refusal()));
+      }
+    }
+    return refused;
   }
 
   private void list(ClaimChains chains, Deployment chain, List<Payout> payouts) throws IOException {

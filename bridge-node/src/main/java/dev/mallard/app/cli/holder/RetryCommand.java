@@ -46,10 +46,12 @@ public final class RetryCommand extends BaseCommand {
             openChains(),
             bridge.ends(id),
             Optional.of(options.openAccount(bridge.testUserKeystore())));
-    ForgeryWarnings.among(openChains(), bridge.ends(id)).forEach(this::warn);
+    var doubts = new ForgeryCheck(openChains(), bridge.ends(id)).all();
+    doubts.forEach(doubt -> warn(doubt.text()));
     MessageRetry retry = new MessageRetry(chains, id);
     Optional<Plan> plan = retry.plan();
     if (plan.isEmpty()) {
+      ForgeryCheck.requireKnownOutcome(id, doubts);
       println(retry.describeNoRetry());
       return ExitCode.OK;
     }

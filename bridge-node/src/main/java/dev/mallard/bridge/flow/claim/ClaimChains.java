@@ -267,6 +267,13 @@ public final class ClaimChains {
     return payer.flatMap(Families.of(file(id))::accountOf);
   }
 
+  /** Returns whether a payout goes to the payer. */
+  public boolean isOwn(Payout payout) {
+    return account(payout.chain())
+        .filter(own -> own.text().equalsIgnoreCase(payout.owner()))
+        .isPresent();
+  }
+
   /** Returns the name of a chain for reports, also if its file is not known. */
   public String label(long id) {
     return files.stream()

@@ -1,7 +1,6 @@
 package dev.mallard.bridge.flow.claim;
 
 import dev.mallard.bridge.family.Planner;
-import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.claim.ClaimStreams;
 import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
@@ -144,8 +143,7 @@ public record Claimables(ClaimChains chains) {
 
   /** Plans the payer's own payouts on a stream's source that its destination has caused. */
   private void addOwnReleases(StreamId outgoing, List<Claimable> found) throws IOException {
-    Optional<AccountAddress> payer = chains.account(outgoing.source());
-    if (payer.isEmpty()) {
+    if (chains.account(outgoing.source()).isEmpty()) {
       return;
     }
     List<Payout> payouts =
@@ -154,7 +152,7 @@ public record Claimables(ClaimChains chains) {
             Payout.Selection.from(outgoing.destination()),
             why -> found.add(new Claimable.Unknown(why)));
     for (Payout payout : payouts) {
-      if (payout.owner().equalsIgnoreCase(payer.get().text())) {
+      if (chains.isOwn(payout)) {
         found.add(chains.releaseUnselected(payout));
       }
     }

@@ -14,7 +14,7 @@ public final class PermanentEffects {
   public static final String DEPOSITS = "a registered token cannot be removed from the bridge";
   public static final String SLOTS = "the payment for slots is never refunded";
   public static final String LIMIT_REMOVAL =
-      "any payouts that the limit has delayed become releasable at once, including forged ones, and a released payout cannot be cancelled; run `mallard audit` first";
+      "any payouts that the limit has delayed become releasable at once, and a released payout cannot be cancelled";
 
   private PermanentEffects() {}
 }

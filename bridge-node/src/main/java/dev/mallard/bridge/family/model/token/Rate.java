@@ -14,6 +14,17 @@ public record Rate(BigInteger capacity, BigInteger perSecond) {
     return capacity.signum() == 0;
   }
 
+  /**
+   * Returns whether replacing a limit by this one lets more be paid. A new limit starts with its
+   * whole capacity free, so even a lower one can. The smallest limit never counts.
+   */
+  public boolean loosens(RateLimit limit) {
+    return isNone()
+        || perSecond.compareTo(limit.perSecond().max(BigInteger.ONE)) > 0
+        || (capacity.compareTo(limit.room()) > 0
+            && !capacity.max(perSecond).equals(BigInteger.ONE));
+  }
+
   /** Returns whether a chain's limit has these values. */
   public boolean matches(Optional<RateLimit> limit) {
     return limit

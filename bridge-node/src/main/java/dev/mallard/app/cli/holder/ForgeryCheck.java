@@ -1,0 +1,123 @@
+package dev.mallard.app.cli.holder;
+
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.audit.StreamFault;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.token.Rate;
+import dev.mallard.bridge.flow.audit.StreamCheck;
+import dev.mallard.chain.MessageId;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Compares the entries that an Inbox has executed with those that their source has sent. If they
+ * differ, that Inbox's outcomes and payouts may belong to forged entries.
+ */
+public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
+  private static final String DIVERGED = "stream-diverged";
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+  public ForgeryCheck {
+    files = List.copyOf(files);
+  }
+
+  /** Why a stream is not known to be genuine, with the code by which a user accepts that. */
+  record Doubt(StreamId stream, String code, String text) {
+    String refusal() {
+      return text + ". To go on and risk paying forgers, add --accept " + code;
+    }
+
+    boolean hidesOutcomeOf(MessageId id) {
+      return code.equals(DIVERGED) && stream.equals(id.stream());
+    }
+  }
+
+  /** Fails if what the destination shows of a message may be the outcome of a forged copy. */
+  static void requireKnownOutcome(MessageId id, List<Doubt> doubts) throws IOException {
+    if (doubts.stream().anyMatch(doubt -> doubt.hidesOutcomeOf(id))) {
+      throw new IOException(
+          "the outcome of " + id + " is unknown, because its stream has diverged");
+    }
+  }
+
+  /**
+   * Fails if a new rate limit could let forgers take more than the present one.
+   *
+   * @param isAccepted tells by its code whether the user accepts a risk
+   */
+  public void requireSafeLimit(
+      Deployment chain, BridgeAddress token, RsmId from, Rate rate, Predicate<String> isAccepted)
+      throws IOException {
+    if (chain.tokenBridge().limit(token, from).filter(rate::loosens).isPresent()) {
+      Optional<Doubt> doubt =
+          of(new StreamId(from, chain.id())).filter(one -> !isAccepted.test(one.code()));
+      if (doubt.isPresent()) {
+        throw new IOException("the limit was not changed, because " + doubt.get().refusal());
+      }
+    }
+  }
+
+  Optional<Doubt> of(StreamId stream) throws InterruptedIOException {
+    return of(List.of(stream)).stream().findFirst();
+  }
+
+  /** Checks both streams between a message's chains, if their files are known. */
+  List<Doubt> about(MessageId id) throws InterruptedIOException {
+    StreamId stream = id.stream();
+    boolean isKnown =
+        ChainDescriptor.find(files, stream.source()).isPresent()
+            && ChainDescriptor.find(files, stream.destination()).isPresent();
+    return isKnown ? of(List.of(stream, stream.reverse())) : List.of();
+  }
+
+  /** Checks all streams between the known chains. */
+  List<Doubt> all() throws InterruptedIOException {
+    List<StreamId> streams = new ArrayList<>();
+    for (ChainDescriptor from : files) {
+      for (ChainDescriptor to : files) {
+        if (!from.id().equals(to.id())) {
+          streams.add(new StreamId(from.id(), to.id()));
+        }
+      }
+    }
+    return of(streams);
+  }
+
+  private List<Doubt> of(List<StreamId> streams) throws InterruptedIOException {
+    record Started(TimedChecks checks, TimedChecks.Running<StreamFault> check) {}
+    List<Doubt> doubts = new ArrayList<>();
+    List<Started> started = new ArrayList<>();
+    for (StreamId stream : streams) {
+      var checks =
+          new TimedChecks(
+              TIMEOUT, why -> doubts.add(new Doubt(stream, Warning.STREAM_UNCHECKED, why)));
+      started.add(new Started(checks, checks.start(stream, "forged entries", () -> read(stream))));
+    }
+    for (Started one : started) {
+      one.checks()
+          .await(one.check())
+          .ifPresent(fault -> doubts.add(new Doubt(fault.stream(), DIVERGED, fault.text())));
+    }
+    return doubts;
+  }
+
+  private Optional<StreamFault> read(StreamId stream) throws IOException {
+    return StreamCheck.compareEntries(open(stream.source()), open(stream.destination()));
+  }
+
+  private Deployment open(RsmId id) throws IOException {
+    return chains.open(
+        ChainDescriptor.find(files, id)
+            .orElseThrow(() -> new IOException("give the file of chain " + id + " with --chain")));
+  }
+}
