@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Plans one key's calls of the Inbox, and sends nothing. */
 public interface InboxPlanner {
@@ -34,10 +33,10 @@ public interface InboxPlanner {
    * remote chain. Fails with the reason if that is unsafe, or the chain would refuse it.
    *
    * @param proofs the watchers' standing proofs about the stream from the remote chain
-   * @param warnings receives the checks that could not be made
+   * @param acceptsUnchecked whether a stream may pass that cannot be compared with its source
    */
   Plan replaceSet(
-      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, boolean acceptsUnchecked)
       throws IOException;
 
   /**

@@ -65,7 +65,7 @@ final class CouncilBesideNodeTest {
     Council council = connect(state.sides().getLast());
     BigInteger id = callView(council.count()).add(BigInteger.ONE);
 
-    runAndLoseNonce("propose Inbox.setGuardian 0x" + "11".repeat(20));
+    runAndLoseNonce("propose StakeRegistry.admit 0x" + "11".repeat(20) + " true");
     assertEquals(id, callView(council.count()));
 
     runAndReplaceDelivery("approve --not " + id);

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
  * its contracts.
  */
 final class CouncilCommandsTest {
-  private static final String GUARDIAN = "0x00000000000000000000000000000000000000aa";
+  private static final String GUARDIAN = "0x0000000000000000000000000000000000000011";
+  private static final String UNVERIFIED = "--allow-unverified";
 
   @TempDir private Path temp = Path.of("");
 
@@ -31,8 +32,10 @@ final class CouncilCommandsTest {
       assertTrue(badAddress.contains("'0xaa' is not an address"), badAddress);
       String unknown = runFailing(network, 0, "propose", "Inbox.steal", GUARDIAN);
       assertTrue(unknown.contains("Inbox.renewTable"), unknown);
-      council(network, 0, "propose", "Inbox.setGuardian", GUARDIAN);
-      council(network, 1, "approve", "1");
+      runFailing(network, 0, "propose", "Inbox.setGuardian", GUARDIAN);
+      council(network, 0, "propose", "Inbox.setGuardian", GUARDIAN, UNVERIFIED);
+      runFailing(network, 1, "approve", "1");
+      council(network, 1, "approve", "1", UNVERIFIED);
       assertTrue(council(network, 0, "show").contains("too few approvals"));
       assertTrue(council(network, 0, "show", "1").contains("  25 %"));
       assertHas(
@@ -44,9 +47,9 @@ final class CouncilCommandsTest {
           "/number=1",
           "/approvers/1/percent=25.0");
       assertTrue(runFailing(network, 0, "approve", "9").contains("there is no proposal 9"));
-      council(network, 2, "approve", "1");
+      council(network, 2, "approve", "1", UNVERIFIED);
       assertTrue(council(network, 0, "show").contains("waits until"));
-      String repeated = council(network, 2, "approve", "1");
+      String repeated = council(network, 2, "approve", "1", UNVERIFIED);
       assertTrue(repeated.contains("Nothing was sent: this key has already approved"), repeated);
       assertTrue(repeated.contains("State of proposal 1: waits until"), repeated);
       String absent = council(network, 3, "approve", "1", "--not");
@@ -55,7 +58,8 @@ final class CouncilCommandsTest {
       network.advanceTime(0, Duration.ofSeconds(11));
       String ready = council(network, 0, "show");
       assertTrue(ready.contains("Inbox.setGuardian " + GUARDIAN) && ready.contains("ready"), ready);
-      assertTrue(council(network, 3, "approve", "1").contains("execute Inbox.setGuardian"));
+      assertTrue(
+          council(network, 3, "approve", "1", UNVERIFIED).contains("execute Inbox.setGuardian"));
       assertTrue(council(network, 0, "show").contains("done"));
       assertTrue(runFailing(network, 3, "approve", "1").contains("was already executed"));
       String early = council(network, 3, "propose", "Inbox.renewTable", "92");

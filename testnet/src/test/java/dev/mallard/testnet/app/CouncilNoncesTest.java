@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(90)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CouncilNoncesTest {
-  private static final String PROPOSE = "propose Inbox.setGuardian 0x" + "11".repeat(20);
+  private static final String PROPOSE =
+      "propose StakeRegistry.admit 0x" + "11".repeat(20) + " true";
 
   @AutoClose private NodelessNetwork network;
   @AutoClose private ChainClient chain;

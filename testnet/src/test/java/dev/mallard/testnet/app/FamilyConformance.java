@@ -486,7 +486,7 @@ abstract class FamilyConformance {
       assertEquals(announces, a.chain.inbox().trust(b.id()).isAnnounced());
       assertThrows(
           IOException.class,
-          () -> a.admin().inbox().replaceSet(chains, b.chain.file(), List.of(), _ -> {}));
+          () -> a.admin().inbox().replaceSet(chains, b.chain.file(), List.of(), false));
     }
     assertEquals(Optional.of(BigInteger.ZERO), a.chain.inbox().setHistory(b.id()).replacements());
   }

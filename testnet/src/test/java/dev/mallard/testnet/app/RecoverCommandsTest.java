@@ -149,7 +149,9 @@ final class RecoverCommandsTest {
     }
 
     run("council call Outbox.announceReplacement 94" + admin);
-    run("council call TokenBridge.setPaused 94 false --despite-forgery" + admin);
+    String resume = "council call TokenBridge.setPaused 94 false --accept no-evidence";
+    assertContains(runFailing(resume + admin), "is not contained");
+    run(resume + " --despite-forgery" + admin);
     origin.advanceTime(DAY.multipliedBy(29));
     source.advanceTime(DAY.multipliedBy(29));
     BridgeKey successor = newEpoch(5);
@@ -195,8 +197,7 @@ final class RecoverCommandsTest {
         runFailing("council propose Inbox.renewTable 94" + validator(0)), "use Inbox.reanchor");
     assertContains(
         runFailing("council propose Inbox.reanchor 94" + validator(0)), "signed a forgery");
-    assertContains(
-        run(REPORT + holder), "done: prove to the StakeRegistry that 94-93-2 was sent");
+    assertContains(run(REPORT + holder), "done: prove to the StakeRegistry that 94-93-2 was sent");
     BridgeKey successor = newEpoch(5);
     byte[] forgers = source.registry.tableUpdate(BigInteger.ONE).send();
     byte[] genuine = source.registry.tableUpdate(BigInteger.TWO).send();
@@ -220,6 +221,36 @@ final class RecoverCommandsTest {
     newEpoch(2);
     assertTrue(source.registry.isActive(successor.address().toHex()).send());
     assertContains(run("council approve 6" + validator(1)), "done: approve Inbox.reanchor 94 1 1");
+  }
+
+  @Test
+  void aProposalIsCheckedAgainBeforeItExecutes() throws Exception {
+    run("council propose Inbox.renewTable 94" + validator(0));
+    run("council approve 1" + validator(1));
+    origin.advanceTime(DAY);
+    forger.deliver(List.of(forger.noOpMessage(2)), 2);
+    assertContains(runFailing("council approve 1" + holder), "use Inbox.reanchor");
+  }
+
+  @Test
+  void aCouncilThatIsTheGuardianResumesOnlyWithoutAForgery() throws Exception {
+    run("pause --at 93" + admin);
+    run("council propose TokenBridge.setGuardian " + origin.outbox.admin().send() + validator(0));
+    run("council approve 1" + validator(1));
+    origin.advanceTime(DAY);
+    run("council approve 1" + holder);
+    String propose = "council propose TokenBridge.setPaused 94 false --accept no-evidence";
+    String approve = "council approve 2 --accept no-evidence";
+    run(propose + validator(0));
+    run(approve + validator(1));
+    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+
+    assertContains(runFailing(propose + validator(1)), "is not contained");
+    assertContains(runFailing(approve + validator(1)), "is not contained");
+    origin.advanceTime(DAY);
+    assertContains(runFailing(approve + holder), "is not contained");
+    assertTrue(origin.bridge.isPaused(source.id).send());
+    run("council approve 2 --not" + validator(1));
   }
 
   @Test
@@ -282,9 +313,7 @@ final class RecoverCommandsTest {
         prolong,
         "Change no rate limit",
         "Later: deliver the next validator set of chain 93");
-    assertContains(
-        run(resume + admin),
-        "1 delayed payout from chain 94 waits on chain 93");
+    assertContains(run(resume + admin), "1 delayed payout from chain 94 waits on chain 93");
 
     run(REPORT + holder);
     assertContains(

@@ -183,14 +183,13 @@ final class RoleCommandsTest {
   }
 
   @Test
-  void aRawCallWarnsAndGoesOnAsInEarlierReleases() throws Exception {
+  void aRawCallVerifiesTheAddressToo() throws Exception {
     chain.deploy(2);
     String call = "council call --yes --chain " + chain.path + " --key " + chain.key + " Inbox.";
     for (String function : List.of("setGuardian ", "setAdmin ")) {
-      assertContains(
-          TestCli.output((call + function + CHECKSUMMED).split(" ", -1)),
-          "has sent no transaction",
-          "mallard role set");
+      String line = call + function + CHECKSUMMED;
+      assertEquals(1, TestCli.execute(line.split(" ", -1)));
+      TestCli.run((line + " --allow-unverified").split(" ", -1));
     }
     assertEquals(UNUSED.toHex(), chain.inbox().guardian().send());
     assertEquals(UNUSED.toHex(), chain.inbox().admin().send());

@@ -53,7 +53,7 @@ import org.web3j.utils.Numeric;
 @SuppressWarnings("NullAway.Init")
 final class TokenCommandTest {
   private static final String TETHER = "name \"Tether USD\", symbol \"USDT\", 6 decimals";
-  private static final String RELEASES = "releasable at once, including forged ones";
+  private static final String RELEASES = "releasable at once";
   private static final List<Integer> VALIDATORS = List.of(3, 4);
 
   private Path folder;
@@ -290,7 +290,7 @@ final class TokenCommandTest {
     assertContains(run(add, b.key), "execute proposal 1", "The token is registered");
     assertWrapped(usdt, "Tether USD", "USDT", 6);
 
-    String limit = "token limit USDT --capacity 864";
+    String limit = "token limit USDT --from 61 --capacity 864";
     run(limit, first);
     run(limit, second);
     b.advanceTime(Duration.ofDays(1));
@@ -330,12 +330,13 @@ final class TokenCommandTest {
   }
 
   @Test
-  void theCouncilIsWarnedWithoutTheOriginsFile() throws Exception {
+  void theCouncilNeedsTheOriginsFile() throws Exception {
     handOver();
     String call = "council propose TokenBridge.registerWrapped 61 " + usdt + " Tether USDT 6";
-    assertContains(
-        TestCli.run((call + " --yes --chain " + b.path + " --key " + first).split(" ", -1)),
-        "warning: this call is permanent, and was not verified");
+    String alone = " --yes --chain " + b.path + " --key ";
+    assertEquals(1, TestCli.execute((call + alone + first).split(" ", -1)));
+    run(call + " --at 62", first);
+    assertEquals(1, TestCli.execute(("council approve 1" + alone + second).split(" ", -1)));
   }
 
   @Test
@@ -371,7 +372,7 @@ final class TokenCommandTest {
   void aLimitIsGivenInWholeTokensForOneDirection() throws Exception {
     addUsdt();
     assertContains(
-        run("token limit usdt --capacity 1000.5 --per-day 100", b.key),
+        run("token limit usdt --to 62 --capacity 1000.5 --per-day 100", b.key),
         "from Pond (chain 61) to 1000.5 USDT at once, refilled by 99.9648 USDT a day",
         "setting a limit restores its full capacity");
     run("token limit " + wrapped(usdt) + " --from 62 --capacity 8.64", a.key);
@@ -383,19 +384,21 @@ final class TokenCommandTest {
     assertEquals("1000500000", wrappedEntry.getJsonObject("limit").getString("capacity"));
     assertEquals("100", wrappedEntry.getJsonObject("returnLimit").getString("perSecond"));
 
+    assertRefused(2, "token limit USDT --capacity 9", b.key, "--from");
     assertRefused(2, "token limit USDT", b.key, "give either --capacity");
     assertRefused(2, "token limit USDT --none --per-day 1", b.key, "give either --capacity");
-    assertRefused(2, "token limit USDT --capacity 0", b.key, "--none removes a limit");
-    assertRefused(2, "token limit USDT --capacity 1.0000001", b.key, "only 6 decimals");
-    assertRefused(2, "token limit USDT --capacity 0.05", b.key, "at least 0.0864 USDT");
-    assertRefused(2, "token limit USDT --capacity 1e40", b.key, "exceeds the maximum rate limit");
+    assertRefused(2, "token limit USDT --from 61 --capacity 0", b.key, "--none removes a limit");
+    assertRefused(2, "token limit USDT --from 61 --capacity 1.0000001", b.key, "only 6 decimals");
+    assertRefused(2, "token limit USDT --from 61 --capacity 0.05", b.key, "at least 0.0864 USDT");
+    assertRefused(
+        2, "token limit USDT --from 61 --capacity 1e40", b.key, "exceeds the maximum rate limit");
     assertRefused(2, "token limit USDT --none --from 61 --to 61", b.key, "is not bridged");
     assertRefused(2, "token limit USDC --none", b.key, "is not a token of this bridge");
-    assertFalse(run("token limit USDT --capacity 9 --dry-run", b.key).contains(RELEASES));
-    assertContains(run("token limit USDT --none --dry-run", b.key), RELEASES);
+    assertFalse(run("token limit USDT --from 61 --capacity 9 --dry-run", b.key).contains(RELEASES));
+    assertContains(run("token limit USDT --from 61 --none --dry-run", b.key), RELEASES);
     String call = "council call TokenBridge.setLimit " + usdt + " 62 0 0 --dry-run";
     assertContains(run(call, a.key), RELEASES);
-    run("token limit " + usdt + " --none", b.key);
+    run("token limit " + usdt + " --from 61 --none", b.key);
     assertLimit(b, wrapped(usdt), a, 0, 0);
   }
 
@@ -430,7 +433,7 @@ final class TokenCommandTest {
   @Test
   void aKeyWithoutAnEvmAccountLeavesAReadyProposalToOthers() throws Exception {
     handOver();
-    String limit = "token limit MKR --none";
+    String limit = "token limit MKR --from 61 --none";
     assertContains(run(limit, first), RELEASES);
     assertContains(run(limit, second), RELEASES);
     b.advanceTime(Duration.ofDays(1));

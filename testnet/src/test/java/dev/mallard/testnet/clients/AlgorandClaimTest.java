@@ -109,7 +109,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
             .group();
     cli.expect(ExitCode.EXPORTED, export + " --discard " + tooLate, "Wrote ");
     cli.expect(
-        0,
+        1,
         "council call TokenBridge.cancel " + refund + " --at 4160 --dry-run" + bridge.asAdmin,
         "its sender can lose the tokens");
 

@@ -62,7 +62,9 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
         new RpcView(chains, bridge.algorand.file(), EVM)
             .payouts().waiting().stream().anyMatch(payout -> payout.name().equals("4160-31337-1")),
         "the watcher lists the unfunded refund");
-    asAdmin(0, "council call TokenBridge.cancel 4160-31337-1 --at 4160");
+    String cancel = "council call TokenBridge.cancel 4160-31337-1 --at 4160";
+    asAdmin(1, cancel, "--accept refund-lost");
+    asAdmin(0, cancel + " --accept refund-lost");
     asAdmin(0, resume, "done: end the administrator's hold", "1 delayed payout");
   }
 

@@ -71,6 +71,18 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
   }
 
   @Test
+  void aStreamThatCannotBeComparedIsRenewedOnlyAtTheAdministratorsRisk() throws IOException {
+    bridge.beginEpochs();
+    bridge.deliverToEvm();
+    bridge.pruneBlocks();
+    asAdmin(0, ANNOUNCE + ON_EVM);
+    bridge.advanceTime(Duration.ofDays(2));
+    bridge.beginEpochs();
+    asAdmin(1, RENEW + ON_EVM, "--accept stream-unchecked");
+    asAdmin(0, RENEW + ON_EVM + " --accept stream-unchecked");
+  }
+
+  @Test
   void aWatchersProofPreventsTheReplacementOnBothChains(@TempDir Path evidence) throws IOException {
     bridge.advanceTime(Duration.ofDays(32));
     asAdmin(0, ANNOUNCE + ON_ALGORAND);

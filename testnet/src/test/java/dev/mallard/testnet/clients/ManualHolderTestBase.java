@@ -74,7 +74,10 @@ abstract class ManualHolderTestBase extends ManualBridgeTestBase {
   void cancelOnAlgorand(MessageId id) {
     cli.expect(
         0,
-        "council call TokenBridge.cancel " + id + " --at 4160" + bridge.asAdmin,
+        "council call TokenBridge.cancel "
+            + id
+            + " --at 4160 --accept refund-lost"
+            + bridge.asAdmin,
         "done: cancel payout " + id);
   }
 

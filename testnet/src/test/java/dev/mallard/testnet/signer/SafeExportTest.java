@@ -135,9 +135,9 @@ final class SafeExportTest extends OneChain {
         .expect(0);
     safe = new TestSafe(chain, Wallet.testCredentials(0).getAddress());
     String call =
-        "council call TokenBridge.setGuardian "
-            + RECIPIENT
-            + " --chain ./a.toml --yes"
+        "council call TokenBridge.setGuardian 0x"
+            + "11".repeat(20)
+            + " --allow-unverified --chain ./a.toml --yes"
             + ExportLoop.options(safe.address);
     Path slow = ExportLoop.file(cli.run(call));
     passTwoDays();

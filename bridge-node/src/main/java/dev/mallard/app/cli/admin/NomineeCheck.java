@@ -27,7 +27,7 @@ public final class NomineeCheck extends CommandSupport {
    *
    * @param address a valid address, as the user has typed it
    */
-  Optional<String> verify(ChainDescriptor file, Role role, String address, Nominee nominee)
+  public Optional<String> verify(ChainDescriptor file, Role role, String address, Nominee nominee)
       throws IOException {
     return nominee.isVerifiedFor(role)
         ? Optional.empty()

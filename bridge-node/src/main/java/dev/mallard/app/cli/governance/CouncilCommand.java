@@ -1,7 +1,5 @@
 package dev.mallard.app.cli.governance;
 
-import org.web3j.utils.Numeric;
-import java.math.BigInteger;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BridgeOptions;
@@ -15,7 +13,6 @@ import dev.mallard.bridge.evm.admin.CouncilCall;
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.admin.CouncilClient.Proposal;
 import dev.mallard.bridge.evm.admin.CouncilClient.Share;
-import dev.mallard.bridge.evm.admin.EvmRoles;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -26,9 +23,7 @@ import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.TokenPlanner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
-import dev.mallard.bridge.family.model.pause.Part;
-import dev.mallard.bridge.family.model.role.Nominee;
-import dev.mallard.bridge.family.model.role.Role;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -42,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,6 +61,9 @@ import picocli.CommandLine.Parameters;
       "during the delay can stop it."
     })
 public final class CouncilCommand extends CommandGroup {
+  private static final String REFUND_LOST = "refund-lost";
+  private static final String UNVERIFIED = "proposal-unverified";
+
   /** The calls that chains of every family have. */
   private static final List<String> REPLACEMENT_CALLS =
       List.of(
@@ -206,7 +203,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.renewTable 1002")
           List<String> words,
       @Mixin ChainSelection at,
-      @Mixin ResumeGuard guard,
+      @Mixin CallGuards guards,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -216,10 +213,8 @@ public final class CouncilCommand extends CommandGroup {
         options,
         OptionalLong.empty(),
         (chain, council, wallet) -> {
-          AdminCalls calls = calls(chain, at, guard.evidence());
-          String data = calls.encode(call, arguments(what), true);
-          warnOfNominee(chain, call, what.getLast());
-          checkResumption(CouncilCall.read(call.contract(), Numeric.hexStringToByteArray(data)), at, guard);
+          String data = calls(chain.chain(), at, guards).encode(call, arguments(what), true);
+          guards.check(chain, call, arguments(what), at.bridge.findDescriptors());
           return council.planProposal(wallet, call, data);
         });
   }
@@ -245,7 +240,7 @@ public final class CouncilCommand extends CommandGroup {
                       + " Inbox.reanchor 1002")
           List<String> words,
       @Mixin ChainSelection at,
-      @Mixin ResumeGuard guard,
+      @Mixin CallGuards guards,
       @Mixin TransactionOptions options)
       throws IOException {
     List<String> what = withChainId(words, at);
@@ -254,11 +249,11 @@ public final class CouncilCommand extends CommandGroup {
       var _ = openChains().open(at.descriptor()).as(options.openAccount());
     }
     if (what.getFirst().equalsIgnoreCase(CouncilCall.CANCEL)) {
-      return cancelPayout(what, at, options);
+      return cancelPayout(what, at, guards, options);
     }
     CouncilCall call = named(what);
     if (REPLACEMENT_CALLS.contains(call.name())) {
-      return callReplacement(call.name(), what.getLast(), at, guard.evidence(), options);
+      return callReplacement(call.name(), what.getLast(), at, guards, options);
     }
     ChainDescriptor file = at.descriptor();
     if (call.name().equals(CouncilCall.HOLD)
@@ -269,55 +264,24 @@ public final class CouncilCommand extends CommandGroup {
       return execute(chain.as(key).tokenBridge().holdPayouts(remote), chain, what, options);
     }
     EvmDeployment deployment = at.open();
-    DeployedChain chain = deployment.chain();
-    AdminCalls calls = calls(chain, at, guard.evidence());
+    AdminCalls calls = calls(deployment.chain(), at, guards);
     String data = calls.encode(call, arguments(what), false);
-    warnOfNominee(chain, call, what.getLast());
-    checkResumption(CouncilCall.read(call.contract(), Numeric.hexStringToByteArray(data)), at, guard);
     Wallet wallet = deployment.as(options.open()).chain().wallet();
+    guards.check(deployment, call, arguments(what), at.bridge.findDescriptors());
     return execute(calls.planCall(wallet, call, data), deployment, what, options);
   }
 
-  private AdminCalls calls(DeployedChain chain, ChainSelection at, EvidenceOptions evidence) {
+  private AdminCalls calls(DeployedChain chain, ChainSelection at, CallGuards guards) {
     return new AdminCalls(chain, openChains(), at::other, this::warn)
-        .withProofs(remote ->
-            evidence.standing(
-                remote.file(), openChains().open(chain.file()), at.bridge.findDescriptors()));
-  }
-
-  /** Makes the check of {@code mallard resume}, if a call ends a pause. */
-  private static void checkResumption(
-      Optional<CouncilCall.Invocation> invocation, ChainSelection at, ResumeGuard guard)
-      throws IOException {
-    if (invocation.isEmpty() || !invocation.get().call().function().equals("setPaused")) {
-      return;
-    }
-    List<String> arguments = invocation.get().arguments();
-    if (!Boolean.parseBoolean(arguments.getLast())) {
-      guard.check(
-          at.open(),
-          new BigInteger(arguments.getFirst()),
-          partsOf(invocation.get().call()),
-          at.bridge.findDescriptors());
-    }
-  }
-
-  private static List<Part> partsOf(CouncilCall call) {
-    return Stream.of(Part.values()).filter(part -> part.toString().equals(call.contract())).toList();
-  }
-
-  /** Unlike {@code role set}, this only warns, because released scripts may make these calls. */
-  private void warnOfNominee(DeployedChain chain, CouncilCall call, String address)
-      throws IOException {
-    boolean isAdmin = call.function().equals("setAdmin");
-    if (!isAdmin && !call.function().equals("setGuardian")) {
-      return;
-    }
-    Nominee nominee = new EvmRoles(chain).inspect(Families.parseAccount(address));
-    if (!nominee.isVerifiedFor(isAdmin ? Role.ADMIN : Role.GUARDIAN)) {
-      warn(nominee.describe(address, chain.file().label()));
-    }
-    warn("this call changes only the " + call.contract() + ": see `mallard role set`");
+        .withProofs(
+            remote ->
+                guards
+                    .evidence()
+                    .standing(
+                        remote.file(),
+                        openChains().open(chain.file()),
+                        at.bridge.findDescriptors()),
+            guards.accepts(Warning.STREAM_UNCHECKED));
   }
 
   private int execute(Plan plan, Deployment chain, List<String> what, TransactionOptions options)
@@ -335,7 +299,7 @@ public final class CouncilCommand extends CommandGroup {
       return;
     }
     try {
-      for (PauseSwitch pauseSwitch : PauseSwitch.all(chain, partsOf(call))) {
+      for (PauseSwitch pauseSwitch : PauseSwitch.all(chain, CallGuards.partsOf(call))) {
         if (pauseSwitch.remote().longValue() == Long.parseUnsignedLong(arguments.getFirst())) {
           println(pauseSwitch.state());
         }
@@ -357,7 +321,8 @@ public final class CouncilCommand extends CommandGroup {
     }
   }
 
-  private int cancelPayout(List<String> what, ChainSelection at, TransactionOptions options)
+  private int cancelPayout(
+      List<String> what, ChainSelection at, CallGuards guards, TransactionOptions options)
       throws IOException {
     boolean isTransfer = what.size() == 2 && MessageId.parse(what.getLast()).isPresent();
     if (!isTransfer) {
@@ -370,6 +335,14 @@ public final class CouncilCommand extends CommandGroup {
               + " names a payout by "
               + (isTransfer ? "its number" : "its transfer's ID")
               + ": see `mallard release --list`, and name the paying chain with --at");
+    }
+    if (MessageId.parse(what.getLast())
+            .filter(id -> id.stream().source().equals(file.id()))
+            .isPresent()
+        && !guards.accepts(REFUND_LOST)) {
+      throw new IOException(
+          "this payout is a refund, so its sender can lose the tokens unless the transfer was paid"
+              + (" on the other chain. To cancel it, add --accept " + REFUND_LOST));
     }
     AccountKey key = options.openAccount();
     var _ = Families.of(file).requireAccountOf(key);
@@ -388,11 +361,7 @@ public final class CouncilCommand extends CommandGroup {
   }
 
   private int callReplacement(
-      String call,
-      String remote,
-      ChainSelection at,
-      EvidenceOptions evidence,
-      TransactionOptions options)
+      String call, String remote, ChainSelection at, CallGuards guards, TransactionOptions options)
       throws IOException {
     ChainDescriptor file = at.descriptor();
     RsmId id = remoteId(remote, file);
@@ -409,8 +378,10 @@ public final class CouncilCommand extends CommandGroup {
           default -> {
             ChainDescriptor source = at.other(id.toString());
             List<StandingProof> proofs =
-                evidence.standing(source, local, at.bridge.findDescriptors());
-            yield caller.inbox().replaceSet(openChains(), source, proofs, this::warn);
+                guards.evidence().standing(source, local, at.bridge.findDescriptors());
+            yield caller
+                .inbox()
+                .replaceSet(openChains(), source, proofs, guards.accepts(Warning.STREAM_UNCHECKED));
           }
         };
     return options.executeLast(plan).exitCode();
@@ -471,7 +442,7 @@ public final class CouncilCommand extends CommandGroup {
       @Option(names = "--not", description = "Withdraw an earlier approval of the proposal.")
           boolean isRefused,
       @Mixin ChainSelection at,
-      @Mixin ResumeGuard guard,
+      @Mixin CallGuards guards,
       @Mixin TransactionOptions options)
       throws IOException {
     return runAction(
@@ -484,14 +455,13 @@ public final class CouncilCommand extends CommandGroup {
             throw new IOException(proposal.text() + " was already executed");
           }
           if (!isRefused) {
-            checkResumption(council.call(id), at, guard);
-          }
-          if (proposal.isReady() && !isRefused) {
-            council.verifyTokenProposal(id, calls(chain, at, guard.evidence()));
-            return council.planExecution(wallet, id);
-          }
-          if (!isRefused) {
-            council.verifyProposal(id, calls(chain, at, guard.evidence()));
+            verify(council, proposal, calls(chain.chain(), at, guards), guards);
+            if (proposal.invocation().isPresent()) {
+              guards.check(chain, proposal.invocation().get(), at.bridge.findDescriptors());
+            }
+            if (proposal.isReady()) {
+              return council.planExecution(wallet, id);
+            }
           }
           Plan vote = council.planApproval(wallet, id, !isRefused);
           if (vote.remaining().descriptions().isEmpty()) {
@@ -507,10 +477,31 @@ public final class CouncilCommand extends CommandGroup {
         });
   }
 
+  /**
+   * The chains can change during a proposal's delay, so its execution is verified like a vote. Only
+   * the execution has an override, so that forgers cannot block a rewind by halting their chain.
+   */
+  private static void verify(
+      CouncilClient council, Proposal proposal, AdminCalls calls, CallGuards guards)
+      throws IOException {
+    try {
+      council.verifyProposal(proposal.id(), calls);
+    } catch (IOException failure) {
+      if (!proposal.isReady()) {
+        throw failure;
+      }
+      if (!guards.accepts(UNVERIFIED)) {
+        throw new IOException(
+            failure.getMessage() + ". To rely on the votes alone, add --accept " + UNVERIFIED,
+            failure);
+      }
+    }
+  }
+
   /** Plans the transactions of one validator's action in the council. */
   @FunctionalInterface
   private interface CouncilAction {
-    Plan plan(DeployedChain chain, CouncilClient council, Wallet wallet) throws IOException;
+    Plan plan(EvmDeployment chain, CouncilClient council, Wallet wallet) throws IOException;
   }
 
   /** Runs an action; {@code proposal} is the number of the proposal that it may execute. */
@@ -518,10 +509,9 @@ public final class CouncilCommand extends CommandGroup {
       ChainSelection at, TransactionOptions options, OptionalLong proposal, CouncilAction action)
       throws IOException {
     EvmDeployment deployment = at.open();
-    DeployedChain chain = deployment.chain();
-    CouncilClient council = CouncilClient.open(chain);
+    CouncilClient council = CouncilClient.open(deployment.chain());
     Wallet wallet = deployment.as(options.open()).chain().wallet();
-    Plan plan = action.plan(chain, council, wallet);
+    Plan plan = action.plan(deployment, council, wallet);
     TransactionOptions.Result end = options.executeLast(plan);
     if (end.isDone()) {
       proposal.ifPresent(id -> printOutcome(deployment, council, id));

@@ -3,10 +3,12 @@ package dev.mallard.app.cli.governance;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.flow.audit.Containment;
 import dev.mallard.stake.RsmId;
@@ -15,9 +17,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
  */
 public final class ResumeGuard extends CommandSupport {
   private static final String OVERRIDE = "--despite-forgery";
+  private static final String NO_EVIDENCE = "no-evidence";
 
   @Option(
       names = OVERRIDE,
@@ -35,33 +36,18 @@ public final class ResumeGuard extends CommandSupport {
           "Resume although a forgery was found, and is not contained. The forgers may then take all tokens.")
   private boolean acceptsForgery;
 
-  @Option(
-      names = "--accept",
-      paramLabel = "CODE",
-      split = ",",
-      description =
-          "Resume although a forgery cannot be ruled out: `stream-unchecked` if the chains cannot be"
-              + " compared, or `no-evidence` without a watcher's data folder.")
-  private Set<Doubt> accepted = Set.of();
-
+  @Mixin private AcceptOption accept = new AcceptOption();
   @Mixin private EvidenceOptions evidence = new EvidenceOptions();
-
-  /** The ways in which the check can miss a forgery. */
-  enum Doubt {
-    STREAM_UNCHECKED,
-    NO_EVIDENCE;
-
-    @Override
-    public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-  }
 
   /** The contract whose pause would end. */
   private enum Target {
     TOKEN_BRIDGE,
     INBOX,
     APPLICATION
+  }
+
+  boolean accepts(String code) {
+    return accept.accepts(code);
   }
 
   EvidenceOptions evidence() {
@@ -209,15 +195,18 @@ public final class ResumeGuard extends CommandSupport {
 
     private void requireAcceptedDoubts(boolean lacksEvidence) throws Refusal {
       List<String> lines = new ArrayList<>();
-      if (!unchecked.isEmpty() && !accepted.contains(Doubt.STREAM_UNCHECKED)) {
+      if (!unchecked.isEmpty() && !accepts(Warning.STREAM_UNCHECKED)) {
         lines.addAll(unchecked);
-        lines.add("Fix that, or add --accept " + Doubt.STREAM_UNCHECKED + " to resume without that check.");
+        lines.add(
+            "Fix that, or add --accept "
+                + Warning.STREAM_UNCHECKED
+                + " to resume without that check.");
       }
-      if (lacksEvidence && !accepted.contains(Doubt.NO_EVIDENCE)) {
+      if (lacksEvidence && !accepts(NO_EVIDENCE)) {
         lines.add(
             "Only a watcher sees entries that were delivered before they were sent. Give the data"
                 + (" folder of a watcher of " + stream() + " with --evidence, or add --accept ")
-                + (Doubt.NO_EVIDENCE + " to resume without it."));
+                + (NO_EVIDENCE + " to resume without it."));
       }
       if (!lines.isEmpty()) {
         throw new Refusal(

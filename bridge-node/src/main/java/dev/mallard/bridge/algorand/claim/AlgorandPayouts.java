@@ -91,12 +91,7 @@ public record AlgorandPayouts(Claimant claimant) {
             payout,
             receiver(payout, Optional.empty()),
             () -> claimant.execute(List.of(call)));
-    boolean isRefund = payout.transfer().orElseThrow().stream().source().equals(chain);
-    String effect =
-        "a cancelled payout cannot be released"
-            + (isRefund
-                ? "; this is a refund, so its sender can lose the tokens unless the transfer was paid on the other chain"
-                : "");
+    String effect = "a cancelled payout cannot be released";
     if (claimant.wallet().isExported()) {
       // The file of a permanent step cannot be discarded, so an unusable one could outlast the
       // hold.

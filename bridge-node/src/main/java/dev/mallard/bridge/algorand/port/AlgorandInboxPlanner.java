@@ -30,7 +30,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an Algorand network. */
 record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
@@ -74,10 +73,10 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   @Override
   public Plan replaceSet(
-      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, boolean acceptsUnchecked)
       throws IOException {
     return new AlgorandReplacement(deployment, deployment.chain(), wallet)
-        .planRenewal(chains, remote, proofs, warnings);
+        .planRenewal(chains, remote, proofs, acceptsUnchecked);
   }
 
   @Override

@@ -20,7 +20,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Plans one account's calls that replace a remote validator set after notice. */
 public record AlgorandReplacement(Deployment local, AlgorandChain chain, AlgorandWallet wallet) {
@@ -58,12 +57,12 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
 
   /** Plans the renewal, or fails with the reason why the chain would refuse it. */
   public Plan planRenewal(
-      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, boolean acceptsUnchecked)
       throws IOException {
     OutboxNotice.read(chain, remote.id()).requirePassed();
     Deployment source = chains.openUnchecked(remote);
     BigInteger epoch = BigInteger.valueOf(source.registry().finalSet().epoch().number());
-    NamedTable set = new ReplacementCheck(local, source, warnings).verify(epoch, proofs);
+    NamedTable set = new ReplacementCheck(local, source, acceptsUnchecked).verify(epoch, proofs);
     if (set.table().size() > StoredTable.VALIDATORS_MAX) {
       throw new IOException(
           (chainLabel(remote.id()) + " has " + set.table().size() + " validators,")

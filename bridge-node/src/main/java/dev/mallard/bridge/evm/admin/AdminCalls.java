@@ -53,7 +53,7 @@ public final class AdminCalls {
   private static final String ADD_SOURCE = "Inbox.addSource";
   private static final String REANCHOR = "Inbox.reanchor";
   private static final String BIND_PEER = "TokenBridge.bindPeer";
-  static final String REGISTER_WRAPPED = "TokenBridge.registerWrapped";
+  private static final String REGISTER_WRAPPED = "TokenBridge.registerWrapped";
   private static final long CALL_GAS = 1_500_000;
 
   private final DeployedChain local;
@@ -61,6 +61,7 @@ public final class AdminCalls {
   private final IoFunction<String, ChainDescriptor> files;
   private final Consumer<String> warnings;
   private final IoFunction<Deployment, List<StandingProof>> proofs;
+  private final boolean acceptsUnchecked;
 
   /**
    * Creates an instance for calls on the given chain.
@@ -73,7 +74,7 @@ public final class AdminCalls {
       Chains chains,
       IoFunction<String, ChainDescriptor> files,
       Consumer<String> warnings) {
-    this(local, chains, files, warnings, _ -> List.of());
+    this(local, chains, files, warnings, _ -> List.of(), /* acceptsUnchecked= */ false);
   }
 
   private AdminCalls(
@@ -81,7 +82,9 @@ public final class AdminCalls {
       Chains chains,
       IoFunction<String, ChainDescriptor> files,
       Consumer<String> warnings,
-      IoFunction<Deployment, List<StandingProof>> proofs) {
+      IoFunction<Deployment, List<StandingProof>> proofs,
+      boolean acceptsUnchecked) {
+    this.acceptsUnchecked = acceptsUnchecked;
     this.proofs = proofs;
     this.warnings = warnings;
     this.local = local;
@@ -93,9 +96,11 @@ public final class AdminCalls {
    * Returns an instance that also knows of forgeries which the chains no longer show.
    *
    * @param standing returns the watchers' standing proofs about the stream from a chain
+   * @param acceptsUnchecked see {@link ReplacementCheck}
    */
-  public AdminCalls withProofs(IoFunction<Deployment, List<StandingProof>> standing) {
-    return new AdminCalls(local, chains, files, warnings, standing);
+  public AdminCalls withProofs(
+      IoFunction<Deployment, List<StandingProof>> standing, boolean acceptsUnchecked) {
+    return new AdminCalls(local, chains, files, warnings, standing, acceptsUnchecked);
   }
 
   /**
@@ -207,7 +212,7 @@ public final class AdminCalls {
           subject + " names a TokenBridge that differs from the one in the chain file");
     }
     if (call.name().equals(BIND_PEER) || call.name().equals(REGISTER_WRAPPED)) {
-      verifyBinding(invocation, subject, isByCouncil);
+      verifyBinding(invocation, subject);
     }
     if (call.name().equals(CouncilCall.CANCEL_RANGE)) {
       Cancellation.read(local, invocation)
@@ -236,23 +241,10 @@ public final class AdminCalls {
 
   /**
    * Verifies a call that registers a remote TokenBridge or a wrapped token; neither can be
-   * corrected later. If the remote chain's file cannot be read, a council's call passes unverified
-   * with a warning, because the validators' scripts may run without that file. Any other call is
-   * then refused.
+   * corrected later.
    */
-  private void verifyBinding(Invocation invocation, String subject, boolean isByCouncil)
-      throws IOException {
-    ChainDescriptor descriptor;
-    try {
-      descriptor = files.apply(invocation.arguments().getFirst());
-    } catch (IOException missing) {
-      if (!isByCouncil) {
-        throw missing;
-      }
-      warnings.accept(subject + " is permanent, and was not verified: " + missing.getMessage());
-      return;
-    }
-
+  private void verifyBinding(Invocation invocation, String subject) throws IOException {
+    ChainDescriptor descriptor = files.apply(invocation.arguments().getFirst());
     if (invocation.call().name().equals(REGISTER_WRAPPED)) {
       requireOriginal(invocation, chains.open(descriptor), subject);
       return;
@@ -367,7 +359,7 @@ public final class AdminCalls {
       verifyAgainstHistory(invocation, remote, subject);
     } else {
       var _ =
-          new ReplacementCheck(ports(), remote, warnings)
+          new ReplacementCheck(ports(), remote, acceptsUnchecked)
               .verify(invocation.epoch(), proofs.apply(remote));
     }
   }

@@ -396,20 +396,6 @@ public final class CouncilClient {
   }
 
   /**
-   * Runs {@link #verifyProposal} if the proposal creates a wrapped token, and does nothing
-   * otherwise. Use it before executing a proposal, because the validators may have approved the
-   * proposal without that check.
-   */
-  public void verifyTokenProposal(long id, AdminCalls calls) throws IOException {
-    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-    if (CouncilCall.bySelector(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
-        .filter(call -> call.name().equals(AdminCalls.REGISTER_WRAPPED))
-        .isPresent()) {
-      verifyProposal(id, calls);
-    }
-  }
-
-  /**
    * Plans a proposal, which also counts as the proposer's approval. The step's description warns if
    * the call would revert now.
    */
@@ -502,16 +488,9 @@ public final class CouncilClient {
   /** Returns a proposal's call, if it is a known one and has been executed. */
   public Optional<CouncilCall.Invocation> executedCall(long id) throws IOException {
     Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-    return callOf(stored).filter(_ -> stored.isMade);
-  }
-
-  /** Returns a proposal's call, unless this release does not know it. */
-  public Optional<CouncilCall.Invocation> call(long id) throws IOException {
-    return callOf(callView(council.proposal(BigInteger.valueOf(id))));
-  }
-
-  private Optional<CouncilCall.Invocation> callOf(Council.Proposal stored) {
-    return CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data);
+    return stored.isMade
+        ? CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
+        : Optional.empty();
   }
 
   /** Returns whether the wallet has the bridge key of a current validator. */

@@ -29,7 +29,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Plans calls of the Inbox of an EVM chain. */
 record EvmInboxPlanner(WritableChain chain) implements InboxPlanner {
@@ -50,10 +49,12 @@ record EvmInboxPlanner(WritableChain chain) implements InboxPlanner {
 
   @Override
   public Plan replaceSet(
-      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, Consumer<String> warnings)
+      Chains chains, ChainDescriptor remote, List<StandingProof> proofs, boolean acceptsUnchecked)
       throws IOException {
     CouncilCall call = CouncilCall.named(CouncilCall.RENEW_TABLE).orElseThrow();
-    AdminCalls calls = new AdminCalls(chain, chains, _ -> remote, warnings).withProofs(_ -> proofs);
+    AdminCalls calls =
+        new AdminCalls(chain, chains, _ -> remote, _ -> {})
+            .withProofs(_ -> proofs, acceptsUnchecked);
     return calls.planCall(
         chain.wallet(),
         call,

@@ -100,7 +100,8 @@ public record FactsReader(
 
   /** Returns the checks of the destination's administrative calls, which know of the proofs. */
   AdminCalls calls() {
-    return new AdminCalls(to.chain(), chains, _ -> from.file(), _ -> {}).withProofs(_ -> proofs);
+    return new AdminCalls(to.chain(), chains, _ -> from.file(), _ -> {})
+        .withProofs(_ -> proofs, /* acceptsUnchecked= */ false);
   }
 
   private RecoveryFacts.History history(Divergence divergence, List<AcceptedEntry> forged)

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.bridge.family.model.trust.TrustedSet;
 import dev.mallard.chain.ledger.NamedTable;
@@ -11,13 +12,14 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Verifies a validator set against its own chain before it replaces the one in another chain's
  * Inbox. No contract can do that.
+ *
+ * @param acceptsUnchecked whether a stream may pass that cannot be compared with its source
  */
-public record ReplacementCheck(Deployment local, Deployment remote, Consumer<String> warnings) {
+public record ReplacementCheck(Deployment local, Deployment remote, boolean acceptsUnchecked) {
   /**
    * Returns the remote set of an epoch, and fails unless it is safe and repairs the stream.
    *
@@ -83,8 +85,10 @@ public record ReplacementCheck(Deployment local, Deployment remote, Consumer<Str
         throw new IOException(
             finding.detail() + ", which a new set does not repair: " + finding.remedy());
       }
-      if (finding.severity() == Severity.WARNING) {
-        warnings.accept(finding.detail() + ", so an earlier forgery would go unnoticed");
+      if (finding.severity() == Severity.WARNING && !acceptsUnchecked) {
+        throw new IOException(
+            (finding.detail() + ". Use an RPC node that has kept it. To go on and risk making")
+                + (" forged messages payable again, add --accept " + Warning.STREAM_UNCHECKED));
       }
     }
   }
