@@ -57,6 +57,7 @@ public final class FakeGuide implements BridgeGuide {
           List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)));
   private final CountDownLatch quoteLatch = new CountDownLatch(1);
   private volatile boolean isSlow;
+  private volatile boolean isDeposit;
   private volatile long overdueSeconds;
 
   synchronized List<QuoteRequest> quoteRequests() {
@@ -174,7 +175,10 @@ public final class FakeGuide implements BridgeGuide {
         Optional.of(BigInteger.ZERO),
         600,
         warnings,
-        transferOf(request));
+        transferOf(request),
+        Optional.empty(),
+        Optional.empty(),
+        isDeposit);
   }
 
   /** Only a transfer to an account that is not written in hex has rounded amounts and a call. */
@@ -203,6 +207,10 @@ public final class FakeGuide implements BridgeGuide {
 
   @Override
   public void close() {}
+
+  void quoteDeposits() {
+    isDeposit = true;
+  }
 
   void addWarning(Quote.Warning warning) {
     warnings.add(warning);

@@ -69,6 +69,9 @@ final class QuoteRoutesTest {
       assertEquals("route-untracked", last.getString("code"));
       assertEquals("Use a node of chain 3 or chain 2.", last.getString("remedy"));
       assertFalse(last.getBoolean("isFatal"));
+      three.quoteDeposits();
+      JsonObject deposit = hub.json(NATIVE_QUOTE.replace("from=1", "from=3"));
+      assertTrue(deposit.getJsonArray("warnings").getJsonObject(1).getBoolean("isFatal"));
       assertEquals(1, hub.json("/v1/deployment").getLong("nodeChain"));
     }
   }

@@ -225,6 +225,17 @@ final class WarningRoutesTest {
   }
 
   @Test
+  void aReorgHaltRefusesADepositInTheOtherDirectionToo() throws Exception {
+    rest.view().haltForReorg("block 9 was replaced");
+    guide.quoteDeposits();
+
+    JsonObject quote = rest.json("/v1/quote?from=2&to=1" + NATIVE_AMOUNT);
+    assertEquals(List.of("limit", "stream-halted"), codes(quote));
+    JsonObject halt = quote.getJsonArray("warnings").getJsonObject(1);
+    assertTrue(halt.getBoolean("isFatal") && halt.getBoolean("isAcceptable"));
+  }
+
+  @Test
   void aReorgHaltIsFatalInItsDirectionAlthoughNothingIsPending() throws Exception {
     recordALatencySample();
     String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;

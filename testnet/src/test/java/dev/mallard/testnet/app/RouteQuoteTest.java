@@ -25,6 +25,7 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.ListedContracts.Pool;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -32,6 +33,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +43,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Function;
+import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.utils.Numeric;
 
 /** Quotes routes and gas on three chains without nodes, as a node does for third parties. */
@@ -172,6 +176,44 @@ final class RouteQuoteTest {
         "unknown-token",
         mint.contract().address().toHex());
     assertFatal(quote(mint, lock, DOLLAR), "escrow-short", "has locked only 0");
+  }
+
+  @Test
+  void aShortLockRefusesDepositsAndAnUnreachableOneNoReturn() throws IOException {
+    IssuerTokens.Token usdc = IssuerTokens.fiatToken(network.file(A));
+    TestRoute lock = listed.route(A, RouteMode.LOCK, usdc.address(), 0);
+    TestRoute mint = listed.route(B, RouteMode.ERC7802, NATIVE, 18);
+    link(lock, mint);
+    usdc.mint(HOLDER, DOLLAR);
+    String route = mint.contract().address().toHex();
+    network.rpc(B).order("anvil_impersonateAccount", route);
+    network.rpc(B).order("anvil_setBalance", route, "0x" + ETHER.toString(16));
+    String forged =
+        FunctionEncoder.encode(
+            new Function(
+                "crosschainMint",
+                List.of(new Address(HOLDER.toHex()), new Uint256(ETHER.shiftLeft(1))),
+                List.of()));
+    var call = Map.of("from", route, "to", mint.custody().token().toHex(), "data", forged);
+    mint.chain().chain().awaitReceipt(network.rpc(B).ask("eth_sendTransaction", call));
+
+    assertFatal(quote(lock, mint, DOLLAR), "escrow-short");
+    usdc.mint(lock.contract().address(), DOLLAR.shiftLeft(1));
+    assertEquals(List.of(), codes(quote(lock, mint, DOLLAR)));
+
+    URI closed = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    ChainFile offline = listed.file(A).withRpc(closed);
+    try (ChainGuide guide = ChainGuide.open(List.of(offline, listed.file(B)))) {
+      Quote exit = guide.quote(request(mint, lock, ETHER.add(ONE)));
+      assertEquals(List.of("amount-rounded", "destination-unchecked"), codes(exit));
+      assertFalse(exit.warnings().stream().anyMatch(Quote.Warning::isFatal));
+      assertEquals(ETHER, exit.transfer().orElseThrow().amount());
+    }
+    Path file = network.file(A).resolveSibling("offline.txt");
+    offline.write(file);
+    network.asAdmin(
+        "transfer", "--chain", network.file(B), "--chain", file, "--token", "RT", "--amount", 1);
+    assertEquals(ETHER, mint.chain().balance(mint.custody().token(), HOLDER));
   }
 
   @Test

@@ -16,7 +16,6 @@ import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.process.FreePorts;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -272,8 +272,7 @@ final class SendCheckTest extends HolderTestBase {
             .encodeFunctionCall();
     chains.b.client.awaitReceipt(
         chains.b.rpc.ask(
-            "eth_sendTransaction",
-            JsonObject.of("from", bridge, "to", wrapped().toHex(), "data", mint)));
+            "eth_sendTransaction", Map.of("from", bridge, "to", wrapped().toHex(), "data", mint)));
     assertEquals(amount, wrappedBalance(v2));
   }
 

@@ -18,6 +18,7 @@ import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.AlgodForwarding;
+import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -259,6 +260,23 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     bridge.deliverToEvm();
     cli.expect(0, "transfer --wait --follow " + find(TICKET, lost), "executed");
     cli.expect(1, "transfer --follow " + EVM_USER, "is at round " + lastRound());
+  }
+
+  @Test
+  void anUnreachableDestinationRefusesOnlyDeposits() throws IOException {
+    follow(0, asUser(0, IN + "--amount 1"));
+    follow(0, asUser(0, OUT + "--amount 1"));
+    URI closed = URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+    Path offline = Files.createDirectory(temp.resolve("offline"));
+    bridge.algorand.file().withRpc(closed).write(offline.resolve("algorand.toml"));
+    bridge.evm.chain().file().withRpc(closed).write(offline.resolve("evm.toml"));
+    String in = IN + "--chain ./evm.toml --chain ./offline/algorand.toml --amount 0.5";
+    String out = OUT + "--chain ./offline/evm.toml --chain ./algorand.toml --amount 0.5";
+
+    refused(in + " --recipient " + user.address(), "destination-unchecked");
+    refused(out, "destination-unchecked");
+    follow(0, asUser(0, in + " --token ALGO --recipient " + user.address()), "executed");
+    follow(0, asUser(0, out + " --token ETH"), "executed");
   }
 
   @Test
