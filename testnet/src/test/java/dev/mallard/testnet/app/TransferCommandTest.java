@@ -263,6 +263,7 @@ final class TransferCommandTest extends HolderTestBase {
           "the transfer to lock its amount or end",
           Duration.ofMinutes(2),
           () -> running.isDone() || isLocked(bridge));
+      assertFalse(running.isDone(), () -> running.resultNow().text());
       bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
       chains.finalizeBlocks();
       waited = running.get();
