@@ -504,10 +504,7 @@ final class RecoverCommandsTest {
     assertEquals(BigInteger.TWO, origin.inbox.stream(source.id).send().component3());
   }
 
-  /**
-   * Gives the administrator role back to test account 0 by impersonating the council, which only a
-   * test chain allows.
-   */
+  /** Gives the administrator role back to test account 0, by impersonating the council. */
   private void restoreAdminRole() throws Exception {
     String council = origin.outbox.admin().send();
     String data =
@@ -520,10 +517,7 @@ final class RecoverCommandsTest {
     }
   }
 
-  /**
-   * Bonds a test account as a new validator of the source chain, starts a new epoch, and returns
-   * the account's key.
-   */
+  /** Starts an epoch on the source with a test account as a new validator, and returns its key. */
   private BridgeKey newEpoch(int account) throws Exception {
     BridgeKey key = account(account);
     BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());

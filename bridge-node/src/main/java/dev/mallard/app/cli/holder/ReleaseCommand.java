@@ -277,7 +277,7 @@ public final class ReleaseCommand extends BaseCommand {
         json.printText(payout.describeObstacle(chain.label(), obstacle.get()));
       }
     }
-    ready.removeAll(Set.copyOf(unconfirmed(chains, chain, ready)));
+    ready.removeAll(unconfirmed(chains, chain, ready));
     if (!ready.isEmpty()) {
       Plan plan =
           text == null
@@ -293,10 +293,10 @@ public final class ReleaseCommand extends BaseCommand {
    * Reports and returns the payouts that may be forged. The payer's own are never among them, and
    * neither is one that was found by comparing it with the named transfer.
    */
-  private List<Payout> unconfirmed(ClaimChains chains, Deployment chain, List<Payout> payouts)
+  private Set<Payout> unconfirmed(ClaimChains chains, Deployment chain, List<Payout> payouts)
       throws IOException {
     if (transfer.isPresent() && numbersPayouts(chain.file())) {
-      return List.of();
+      return Set.of();
     }
     List<Payout> others = payouts.stream().filter(payout -> !chains.isOwn(payout)).toList();
     List<Payout> refused = new ArrayList<>();
@@ -310,7 +310,7 @@ public final class ReleaseCommand extends BaseCommand {
                 + (" were not released, because " + doubt.get().refusal()));
       }
     }
-    return refused;
+    return Set.copyOf(refused);
   }
 
   private void list(ClaimChains chains, Deployment chain, List<Payout> payouts) throws IOException {
