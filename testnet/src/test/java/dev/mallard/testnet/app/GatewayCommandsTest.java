@@ -190,6 +190,7 @@ final class GatewayCommandsTest {
         message(), "failed in the gateway", "can't be called", "gateway retry 31451-31452-1");
     JsonObject stored = new JsonObject(message("--json"));
     assertEquals("executed", stored.getString("state"));
+    assertEquals("failed", stored.getString("status"));
     assertEquals(
         "mallard gateway retry 31451-31452-1",
         stored.getJsonObject("gatewayFailure").getString("retry"));
@@ -203,6 +204,7 @@ final class GatewayCommandsTest {
     assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "it has run");
     assertContains(message(), "31451-31452-1: executed");
     assertFalse(message("--json").contains("gateway"));
+    assertEquals("delivered", new JsonObject(message("--json")).getString("status"));
   }
 
   @Test

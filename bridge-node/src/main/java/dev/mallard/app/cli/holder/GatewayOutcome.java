@@ -6,12 +6,15 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
+import dev.mallard.node.api.json.Json;
 import dev.mallard.node.status.MessageStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Whether a message that the Inbox has executed then failed in the ERC-7786 gateway. The gateway
@@ -100,6 +103,15 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
 
   Fields toJson(MessageId id) {
     return new Fields(failure.map(reason -> new Failure(reason, retry(id))), error);
+  }
+
+  /** Returns a {@code --json} report whose status is the application's, and not the Inbox's. */
+  Object withStatus(Object report) {
+    return failure.isEmpty()
+        ? report
+        : JsonMapper.shared()
+            .readValue(Json.write(report), ObjectNode.class)
+            .put("status", MessageStatus.FAILED.word());
   }
 
   private static String retry(MessageId id) {

@@ -180,7 +180,9 @@ public final class MessageCommand extends BaseCommand {
       GatewayOutcome gateway,
       Settlement settlement) {
     settlement.addTo(id, gateway.addTo(id, lines)).forEach(this::printLine);
-    json.print(new Report(id.toString(), true, message, gateway.toJson(id), settlement));
+    json.print(
+        gateway.withStatus(
+            new Report(id.toString(), true, message, gateway.toJson(id), settlement)));
   }
 
   /** A line can quote a node or a chain. */

@@ -13,8 +13,10 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,16 @@ final class GatewayOutcomeTest {
           Set.of("gatewayError"), new JsonObject(Json.write(unread.toJson(ID))).fieldNames());
       assertTrue(unread.addTo(ID, REPORT).getLast().contains("could not check"));
     }
+  }
+
+  @Test
+  void onlyAFailureChangesTheStatus() {
+    Map<String, Object> report = Map.of("status", "delivered", "fee", BigInteger.TEN);
+    GatewayOutcome failed = new GatewayOutcome(Optional.of("closed"), Optional.empty());
+    assertEquals(
+        JsonObject.of("status", "failed", "fee", "10"),
+        new JsonObject(Json.writePretty(failed.withStatus(report))));
+    assertEquals(report, GatewayOutcome.NONE.withStatus(report));
   }
 
   @Test
