@@ -155,9 +155,9 @@ record TransferPreparation(
 
   /** Returns what only nodes know. A node adds the same of itself to its quotes. */
   private List<Warning> nodeFindings(boolean isDeposit) {
-    StreamWarning stream = new StreamWarning(new StreamId(source.id(), destination.id()));
+    StreamId stream = new StreamId(source.id(), destination.id());
     List<Warning> findings = new ArrayList<>();
-    halts.faults().forEach(halt -> findings.add(stream.halted(halt, isDeposit)));
+    halts.faults().forEach(halt -> findings.add(halt.asHalt(stream, isDeposit)));
     boolean refuses = isDeposit && areNodesNamed;
     for (String failure : halts.failures()) {
       findings.add(

@@ -266,7 +266,7 @@ public final class SendCheck implements AutoCloseable {
     private Warning diverged(StreamFault fault, boolean isDeposit) {
       boolean refuses =
           isDeposit || (isCommand && fault.isReorg() && fault.stream().equals(stream));
-      return new StreamWarning(stream).diverged(fault, refuses);
+      return fault.asDivergence(stream, refuses);
     }
 
     private Optional<Warning> stalled(Duration stall) {

@@ -7,7 +7,6 @@ import dev.mallard.bridge.family.model.guide.EscrowCover;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
-import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.family.model.route.RouteHold;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.chain.EntryFact;
@@ -207,8 +206,7 @@ public final class ChainRoutes {
     Optional<Quote.Warning> noQuorum = noQuorum(stream, status.identity());
     noQuorum.ifPresent(warnings::add);
     if (isHalted) {
-      halts.forEach(
-          halt -> warnings.add(new StreamWarning(stream).halted(halt, quote.isDeposit())));
+      halts.forEach(halt -> warnings.add(halt.asHalt(stream, quote.isDeposit())));
     } else if (!view.unhealthy().isEmpty()) {
       warnings.add(NODE_UNHEALTHY);
     }

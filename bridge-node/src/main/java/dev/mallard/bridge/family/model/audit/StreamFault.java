@@ -1,5 +1,7 @@
 package dev.mallard.bridge.family.model.audit;
 
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.stake.StreamId;
 
 /**
@@ -43,5 +45,31 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
             + " names another block: a reorg of finalized blocks has halted the stream, or its"
             + (" validators signed a false header; see " + REORG_RUNBOOK),
         /* isReorg= */ true);
+  }
+
+  /** Returns the finding that the stream's ends disagree, for a transfer on it or its reverse. */
+  public Warning asDivergence(StreamId transfer, boolean refuses) {
+    String remedy = effect(transfer) + "`mallard audit` shows the details.";
+    return new Warning("stream-diverged", StreamWarning.sentence(text), remedy, refuses, refuses);
+  }
+
+  /**
+   * Returns the finding that a node has halted the stream, for a transfer on it or its reverse. A
+   * halt for another cause than a reorg may be that node's alone, and at most delays the transfer.
+   */
+  public Warning asHalt(StreamId transfer, boolean isDeposit) {
+    boolean refuses = isReorg && (isDeposit || stream.equals(transfer));
+    String remedy =
+        isReorg
+            ? effect(transfer) + "Ask the bridge's operators, or other nodes."
+            : "The stream waits only if other nodes have halted it too.";
+    return new Warning(
+        Warning.STREAM_HALTED, StreamWarning.sentence(text), remedy, refuses, refuses);
+  }
+
+  private String effect(StreamId transfer) {
+    return stream.equals(transfer)
+        ? "The tokens may never arrive. "
+        : "Tokens and refunds may never come back. ";
   }
 }

@@ -2,7 +2,6 @@ package dev.mallard.bridge.family.model.guide;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
 import java.time.Instant;
@@ -108,31 +107,6 @@ public record StreamWarning(StreamId stream) {
             + (", but not on " + chainLabel(stream.destination()))
             + ": tokens sent to it there may be lost.",
         "Choose an account that you control on " + chainLabel(stream.destination()) + ".");
-  }
-
-  /** Reports that the two ends of this stream, or of its reverse, disagree. */
-  public Warning diverged(StreamFault fault, boolean refuses) {
-    String remedy = effect(fault) + "`mallard audit` shows the details.";
-    return new Warning("stream-diverged", sentence(fault.text()), remedy, refuses, refuses);
-  }
-
-  /**
-   * Reports that a node has halted this stream, or its reverse. A halt for another cause than a
-   * reorg may be that node's alone, and at most delays a transfer.
-   */
-  public Warning halted(StreamFault halt, boolean isDeposit) {
-    boolean refuses = halt.isReorg() && (isDeposit || halt.stream().equals(stream));
-    String remedy =
-        halt.isReorg()
-            ? effect(halt) + "Ask the bridge's operators, or other nodes."
-            : "The stream waits only if other nodes have halted it too.";
-    return new Warning(Warning.STREAM_HALTED, sentence(halt.text()), remedy, refuses, refuses);
-  }
-
-  private String effect(StreamFault fault) {
-    return fault.stream().equals(stream)
-        ? "The tokens may never arrive. "
-        : "Tokens and refunds may never come back. ";
   }
 
   /** Turns a clause into a sentence. */
