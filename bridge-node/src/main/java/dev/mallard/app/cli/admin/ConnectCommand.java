@@ -7,6 +7,7 @@ import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
+import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.app.setup.LedgerFile;
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.family.Deployment;
@@ -128,12 +129,7 @@ public final class ConnectCommand extends BaseCommand {
       description = "How long --wait waits in total, at most a week (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 7_200;
 
-  @Option(
-      names = "--accept",
-      paramLabel = "CODE",
-      split = ",",
-      description = "Go on despite the one risk whose code a refusal has printed.")
-  private List<String> risks = List.of();
+  @Mixin private AcceptOption risks = new AcceptOption();
 
   @Mixin private LimitOptions limitOptions = new LimitOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -226,7 +222,7 @@ public final class ConnectCommand extends BaseCommand {
         new AdmittedKeys(admissions.stream().map(text -> admission(text, chains)).toList()),
         options.isDryRun() || !isGiven("--yes"),
         limitOptions,
-        risks::contains,
+        risks::accepts,
         isHandOverRequested);
   }
 
