@@ -14,6 +14,7 @@ import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,6 +118,32 @@ final class ThreeChainsTest {
 
   @Test
   @Order(2)
+  void aTokenForOneChainIsNotRegisteredWhileAnotherHasWrappedItWrongly(@TempDir Path temp)
+      throws Exception {
+    String usdt = TokenFixtures.deploy(temp, b.client, "Tether");
+    c.send(
+        c.bridge(),
+        c.bridge().registerWrapped(b.id, usdt, "Tether USD", "USDT", BigInteger.valueOf(18)));
+
+    String output =
+        TestCli.runFailing(
+            "token",
+            "add",
+            usdt,
+            "--from=" + b.id,
+            "--to=" + a.id,
+            "--limit=1",
+            "--chain=" + a.path,
+            "--chain=" + b.path,
+            "--chain=" + c.path,
+            "--key=" + b.key,
+            "--yes");
+    assertFalse(b.bridge().isHome(usdt).send(), output);
+    TestCli.assertContains(output, "chain " + c.id, "18 decimals");
+  }
+
+  @Test
+  @Order(3)
   void theFileOfAnotherDeploymentCausesNoPauseAndCanBeCorrected(@TempDir Path folder)
       throws Exception {
     cb.transfer(c, 500, AuditedBridge.HOLDER);
@@ -133,7 +160,7 @@ final class ThreeChainsTest {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void anUnreachableChainIsCriticalAndAKnownConnectionStaysWatched(@TempDir Path folder)
       throws Exception {
     try (StubHttpServer down = WatcherSample.unavailableServer()) {
@@ -156,7 +183,7 @@ final class ThreeChainsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void theCommandWatchesEveryConnectionOrIgnoresAChain(@TempDir Path folder) throws Exception {
     Files.copy(a.path, folder.resolve("31451.toml"));
     Files.copy(b.path, folder.resolve("31452.toml"));
@@ -175,7 +202,7 @@ final class ThreeChainsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void aTokenThatCannotTakeARouteNamesTheReason() throws Exception {
     ab.transfer(a, 500, AuditedBridge.HOLDER);
     ab.relay(a);
@@ -201,7 +228,7 @@ final class ThreeChainsTest {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void optionsApplyOnlyToTheChainsAndTheConnectionThatTheyName(@TempDir Path folder)
       throws Exception {
     Files.copy(a.path, folder.resolve("31451.toml"));
@@ -238,7 +265,7 @@ final class ThreeChainsTest {
   }
 
   @ParameterizedTest
-  @Order(4)
+  @Order(5)
   @CsvSource(
       delimiter = '|',
       textBlock =
@@ -258,7 +285,7 @@ final class ThreeChainsTest {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void aFolderOfTwoChainsGainsAThirdAndKeepsTwoForgeriesApart(@TempDir Path folder)
       throws Exception {
     ab.deliver(a, List.of(ab.forged(a, ab.sent(a).size() + 1, 9_000)));
