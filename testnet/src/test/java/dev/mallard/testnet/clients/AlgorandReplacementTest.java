@@ -72,6 +72,7 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
 
   @Test
   void aStreamThatCannotBeComparedIsRenewedOnlyAtTheAdministratorsRisk() throws IOException {
+    bridge.advanceTime(Duration.ofDays(2));
     bridge.beginEpochs();
     bridge.deliverToEvm();
     bridge.pruneBlocks();
