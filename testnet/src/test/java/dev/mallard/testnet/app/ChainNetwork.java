@@ -185,6 +185,10 @@ final class ChainNetwork implements AutoCloseable {
     return folder.resolve(chain + ".toml");
   }
 
+  URI url(long chain) {
+    return chains.get(chain).url();
+  }
+
   EvmNode rpc(long chain) {
     return chains.get(chain).rpc();
   }

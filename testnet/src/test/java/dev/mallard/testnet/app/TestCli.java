@@ -59,7 +59,7 @@ final class TestCli {
     return execute(new StringWriter(), arguments);
   }
 
-  private static int execute(StringWriter out, String... arguments) {
+  static int execute(StringWriter out, String... arguments) {
     CommandLine command = MallardTestnet.commandLineFor(arguments);
     command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
     int code = command.execute(arguments);

@@ -146,6 +146,12 @@ final class ArrivalWait {
   private Result reportArrival(
       List<ChainDescriptor> chains, MessageId id, Arrival arrival, boolean isRouted)
       throws IOException {
+    Optional<ForgeryCheck.Doubt> forgery =
+        new ForgeryCheck(opened, chains).of(id.stream()).filter(doubt -> doubt.hidesOutcomeOf(id));
+    if (forgery.isPresent()) {
+      printUnknown(forgery.get().text());
+      return Result.IN_FLIGHT;
+    }
     ChainDescriptor destination = chains.getLast();
     String transaction = arrival.mark().transaction();
     Optional<PayoutStatus> payout = Optional.empty();

@@ -1,0 +1,273 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.app.setup.NodeFolder;
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.DeployedChain;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.demo.forgery.ForgedDelivery;
+import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.localnet.process.ChildProcess;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Sets up a bridge with only the required options, and plays careless users and forgers against it.
+ * Every command has {@code --yes}, and no one reads its output.
+ */
+@Tag("system")
+final class CarelessUsersTest {
+  private static final Logger LOG = LoggerFactory.getLogger(CarelessUsersTest.class);
+  private static final long A = 31_951;
+  private static final long B = 31_952;
+  private static final int LIMIT = 10;
+  private static final int DEPOSIT = 8;
+  private static final int DEPOSITS = 5;
+  private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
+  private static final String SAFE = "0x" + "5a".repeat(20);
+
+  @TempDir private Path folder;
+  @AutoClose private ChainNetwork network;
+  @AutoClose private final Chains opened = new Chains(Access.COMMAND);
+  @AutoClose private WatcherProcess watcher;
+  private ChainNetwork.Node honest;
+  private ChainNetwork.Node forger;
+  private DialectProxy publicRpcOfB;
+  private DeployedChain a;
+  private DeployedChain b;
+  private String admin;
+  private String user;
+
+  @Test
+  void nothingIsLostBeyondTheLimitAndNoStatusIsFalse() throws Exception {
+    setUpTheBridge();
+    sendCarelessly();
+    startTheWatcher();
+
+    long forgedAt = now();
+    forgeAPayoutOfTheEscrow();
+    honest.await("the watcher's pause", this::isPaused);
+    long seconds = now() - forgedAt;
+    actCarelesslyAfterTheForgery();
+    letWeeksPass();
+
+    BigInteger refill =
+        units(LIMIT).multiply(BigInteger.valueOf(seconds)).divide(BigInteger.valueOf(86_400));
+    BigInteger loss = a.balance(NATIVE, ForgedDelivery.THIEF);
+    assertTrue(loss.compareTo(units(LIMIT).add(refill).shiftLeft(1)) <= 0, loss::toString);
+    assertEquals(units(DEPOSIT * DEPOSITS), a.balance(NATIVE, a.file().bridge()).add(loss));
+  }
+
+  private void setUpTheBridge() throws Exception {
+    network = new ChainNetwork(folder);
+    admin = folder.resolve("admin.json").toString();
+    user = TestCli.account(folder, "user", 1);
+    network.deploy(A, B);
+    honest = network.join(A, B);
+    forger = network.join(B, A);
+    ChainNetwork.Node stranger = network.init(B, A, url(B));
+    TestCli.run(
+        stranger.command("validator", "join", "--bond=200", "--fund=1", "--key", user, "--yes"));
+
+    String connect = "connect " + network.file(A) + " " + network.file(B);
+    List<String> choices =
+        List.of(
+            "--coin-value=1",
+            "--limit=" + LIMIT,
+            "--admit=" + honest.bridgeKey().toHex() + " --admit=" + forger.bridgeKey().toHex());
+    for (String omitted : choices) {
+      String others = String.join(" ", choices).replace(omitted, "").replace("  ", " ").strip();
+      assertNotEquals(0, execute(admin, connect + " " + others), omitted);
+    }
+    assertEquals(0, execute(admin, connect + " " + String.join(" ", choices)));
+    a = deployment(A).chain();
+    b = deployment(B).chain();
+    assertEquals(1, deployment(A).inbox().trustedSet(b.id()).orElseThrow().members().size());
+
+    publicRpcOfB = network.newRpc(B);
+    b.file().withRpc(URI.create(publicRpcOfB.url())).write(network.file(B));
+  }
+
+  private void sendCarelessly() throws Exception {
+    String deposit = "transfer --amount " + DEPOSIT;
+    network.rpc(A).order("anvil_setCode", SAFE, "0x00");
+    assertEquals(2, onBoth(user, "transfer"));
+    assertEquals(1, onBoth(user, deposit + " --recipient " + SAFE));
+    assertEquals(1, onBoth(user, deposit + " --recipient " + b.file().registry().toHex()));
+    assertEquals(1, whileBIsUnreachable(user, deposit));
+    assertEquals(ZERO, escrow());
+
+    for (int attempt = 0; attempt < 3; attempt++) {
+      assertEquals(1, onBoth(user, deposit + " --wait --timeout 1"), "no node runs");
+    }
+    honest.start();
+    forger.start();
+    for (int made = 1; made <= DEPOSITS; made++) {
+      assertEquals(0, onBoth(user, deposit + " --wait"));
+      assertEquals(units(DEPOSIT * made), escrow());
+      assertEquals(escrow(), b.balance(wrapped(), holder()));
+      network.advanceTime(Duration.ofDays(1));
+    }
+    honest.await("all receipts", () -> a.acceptedFrom(b) == DEPOSITS);
+  }
+
+  private void startTheWatcher() throws IOException {
+    watcher =
+        WatcherProcess.start(
+            folder.resolve("watcher"),
+            List.of(),
+            List.of(
+                network.file(A).toString(),
+                network.file(B).toString(),
+                "--rpc=" + A + "=" + url(A),
+                "--rpc=" + B + "=" + url(B),
+                "--key=" + admin,
+                "--pause-unchecked=never",
+                // These two only shorten the test.
+                "--clock-margin=2",
+                "--audit-interval=2"),
+            command -> ChildProcess.start("watcher", command, folder, folder.resolve("watch.log")));
+    honest.await("the watcher's first audit", watcher::isUpToDate);
+  }
+
+  /** The first payout is as large as the limit allows, so it is paid before any pause. */
+  private void forgeAPayoutOfTheEscrow() throws IOException {
+    forger.stop();
+    BridgeKey key =
+        new NodeFolder(forger.home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 4);
+    String call =
+        new ForgedDelivery(deployment(B), deployment(A), List.of(key))
+            .callData(List.of(units(LIMIT), escrow().subtract(units(LIMIT))));
+    a.chain().transact(Wallet.open(a.chain(), 1), a.file().inbox().toHex(), ZERO, call);
+    assertEquals(ZERO, escrow());
+  }
+
+  private void actCarelesslyAfterTheForgery() throws IOException {
+    String resume = "resume --at " + A + " --with " + B;
+    String evidence = " --evidence " + folder.resolve("watcher/data");
+    assertEquals(1, onBoth(admin, resume + evidence));
+    assertEquals(1, whileBIsUnreachable(admin, resume));
+    assertEquals(1, onBoth(admin, "council call TokenBridge.setPaused " + B + " false --at " + A));
+    assertTrue(isPaused());
+
+    assertEquals(1, onBoth(user, "transfer --amount 1"));
+    String quote = "/v1/quote?from=" + A + "&to=" + B + "&token=" + NATIVE.toHex() + "&amount=1";
+    honest.await("the quote's refusal", () -> refusals(quote).contains("stream-diverged"));
+    assertEquals(1, execute(null, "audit " + network.file(A) + " " + network.file(B)));
+
+    // This return gets the ID of the forged payout that was paid.
+    String id = B + "-" + A + "-" + (DEPOSITS + 1);
+    String exit = "transfer --amount 1 --from " + B + " --token " + wrapped().toHex();
+    BigInteger before = a.balance(NATIVE, holder());
+    assertEquals(1, onBoth(user, exit + " --accept escrow-short --wait --timeout 5"));
+    assertEquals(units(DEPOSIT * DEPOSITS - 1), b.balance(wrapped(), holder()), "it was sent");
+    assertEquals(before, a.balance(NATIVE, holder()));
+    assertEquals(1, onBoth(null, "message " + id));
+    // A node reports what its own chain has executed under that ID.
+    JsonNode status = honest.get("/v1/messages/" + id);
+    assertEquals(ForgedDelivery.THIEF.toHex(), status.at("/transfer/recipient").asString());
+  }
+
+  private void letWeeksPass() throws IOException {
+    String release = a.bridge().release(BigInteger.ONE).encodeFunctionCall();
+    for (int round = 0; round < 3; round++) {
+      Duration step = Duration.ofDays(6);
+      honest.await(
+          "a pause that outlasts the next days",
+          () -> callView(a.bridge().pausedUntil(b.number())).longValue() > now() + step.toSeconds());
+      network.advanceTime(step);
+      String thief = ForgedDelivery.THIEF.toHex();
+      assertTrue(a.chain().revertReason(thief, a.file().bridge().toHex(), release).isPresent());
+    }
+    int _ = onBoth(user, "release");
+  }
+
+  private List<String> refusals(String quote) throws IOException {
+    return honest
+        .get(quote)
+        .path("warnings")
+        .valueStream()
+        .filter(warning -> warning.path("isFatal").asBoolean())
+        .map(warning -> warning.path("code").asString())
+        .toList();
+  }
+
+  private int whileBIsUnreachable(String key, String line) {
+    publicRpcOfB.setRules(List.of(DialectRules.http(_ -> true, 503, "down")));
+    int code = onBoth(key, line);
+    publicRpcOfB.setRules(List.of());
+    return code;
+  }
+
+  private int onBoth(String key, String line) {
+    return execute(key, line + " --chain=" + network.file(A) + " --chain=" + network.file(B));
+  }
+
+  /** Runs a command whose words are separated by spaces. A reading command has no key. */
+  private static int execute(String key, String line) {
+    Stream<String> signing = key == null ? Stream.empty() : Stream.of("--key", key, "--yes");
+    String[] words = Stream.concat(Stream.of(line.split(" ", -1)), signing).toArray(String[]::new);
+    StringWriter out = new StringWriter();
+    int code = TestCli.execute(out, words);
+    LOG.info("{}: exit {}\n{}", line, code, out);
+    return code;
+  }
+
+  private EvmDeployment deployment(long chain) throws IOException {
+    return EvmDeployment.in(
+        opened, ChainFile.read(network.file(chain)).withRpc(URI.create(url(chain))));
+  }
+
+  private String url(long chain) {
+    return network.url(chain).toString();
+  }
+
+  private boolean isPaused() throws IOException {
+    return callView(a.bridge().isPaused(b.number()));
+  }
+
+  private long now() throws IOException {
+    return a.chain().blocks().latest().timestampSeconds();
+  }
+
+  private BigInteger escrow() throws IOException {
+    return callView(a.bridge().escrowed(NATIVE.toHex(), b.number()));
+  }
+
+  private BridgeAddress wrapped() throws IOException {
+    return b.wrapped(a.number(), NATIVE).orElseThrow();
+  }
+
+  private static BridgeAddress holder() {
+    return BridgeAddress.fromHex(HolderChains.address(1));
+  }
+
+  private static BigInteger units(int tokens) {
+    return HolderChains.tokens(tokens);
+  }
+}
