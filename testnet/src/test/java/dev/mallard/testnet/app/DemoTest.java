@@ -148,7 +148,7 @@ final class DemoTest {
     }
     for (String dir : dirs) {
       assertTrue(run(0, "status", "--dir", dir).contains("ready"));
-      String sent = run(0, "transfer", "--amount=0.001", "--amount", "7", "--wait", "--dir", dir);
+      String sent = run(0, "transfer", "--amount", "7", "--wait", "--dir", dir);
       Matcher id = Pattern.compile("sent (31337-31338-1)\\R").matcher(sent);
       assertTrue(id.find(), sent);
       String messageStatus = run(0, "message", id.group(1), "--dir", dir);
@@ -195,8 +195,7 @@ final class DemoTest {
         Duration.ofMinutes(1),
         () -> Instant.now().isAfter(passed));
     run(0, "testnet", "restart", "node-31337-0", "--dir", dir);
-    String late =
-        run(1, "transfer", "--amount=0.001", "--follow", hash.group(1), "--wait", "--dir", dir);
+    String late = run(1, "transfer", "--follow", hash.group(1), "--wait", "--dir", dir);
     assertTrue(late.contains("expired"), late);
   }
 

@@ -242,6 +242,11 @@ final class DialectBridge implements AutoCloseable {
     assertEquals(before + messages, count(A).sent());
   }
 
+  /** Returns how many entries from a side the other chain has executed. */
+  long arrivedFrom(int side) {
+    return count(side).arrived();
+  }
+
   /** Waits until every message and receipt has been executed. */
   void awaitSettled() {
     await(

@@ -30,6 +30,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -183,9 +184,19 @@ final class DialectTest {
     bridge.mine(B, 140);
     bridge.proxy().setRules(List.of(DialectRules.finalityStuckOnPrunedState(130)));
     bridge.start(B, Map.of());
-    TestCli.run(bridge.transfer(A, true));
-    bridge.await(() -> bridge.api(B).notReadyReason().contains("signs no new bundle"));
-    bridge.proxy().setRules(List.of());
+    long before = bridge.arrivedFrom(A);
+    // The node delivers at once, but --wait ends only after finality has resumed.
+    CompletableFuture<String> transfer =
+        CompletableFuture.supplyAsync(
+            () -> TestCli.run(bridge.transfer(A, true)), Thread::startVirtualThread);
+    try {
+      bridge.await(() -> transfer.isDone() || bridge.arrivedFrom(A) > before);
+      bridge.await(() -> bridge.api(B).notReadyReason().contains("signs no new bundle"));
+    } finally {
+      bridge.proxy().setRules(List.of());
+    }
+    bridge.await(transfer::isDone);
+    String _ = transfer.join();
   }
 
   private static void longDowntime(DialectBridge bridge) throws IOException {

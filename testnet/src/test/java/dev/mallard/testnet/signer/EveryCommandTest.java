@@ -62,6 +62,13 @@ final class EveryCommandTest {
       return cli.chains().stream().map(chain -> ((ObservedChain.Evm) chain).client()).toList();
     }
 
+    /** Lets a transfer or a migration go to a Safe, which is a contract. */
+    Command acceptingContract() {
+      return line.matches("(transfer|migrate) .*")
+          ? new Command(cli, folder, line + " --accept recipient-is-a-contract", keystore)
+          : this;
+    }
+
     void run(String options) throws Exception {
       cli.run(line + options).expect(0);
     }
@@ -225,8 +232,9 @@ final class EveryCommandTest {
                 batches.lines().filter(line -> line.startsWith("Wrote ")).count(),
                 "one run writes each chain's batch");
           }
+          Command bySafe = command.acceptingContract();
           boolean isDone =
-              command.export(
+              bySafe.export(
                   account,
                   refusals,
                   file -> {
