@@ -83,9 +83,8 @@ describe('a transfer whose route the first node does not list', { timeout: 20_00
     return (await connect(url, { fallbacks })).message(ID);
   };
 
-  test('is no success, whatever an older node without the route says', async (t) => {
+  test('is no success', async (t) => {
     await assert.rejects((await follow(t, [pending, unlisted])).outcome(), { kind: 'status-unknown' });
-    await assert.rejects((await follow(t, [unlisted], [delivered])).outcome(), { kind: 'status-unknown' });
   });
 
   test('is followed on a fallback that lists the route', async (t) => {

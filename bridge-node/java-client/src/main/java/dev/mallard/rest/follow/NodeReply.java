@@ -8,6 +8,7 @@ import dev.mallard.rest.model.MessageStatus;
 import dev.mallard.rest.model.Problem;
 import dev.mallard.rest.model.Unknown;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
@@ -18,6 +19,7 @@ record NodeReply(
     Optional<Unknown> unknown,
     boolean isNotServed) {
   private static final String NO_SUCH_STREAM = "urn:mallard:problem:no-such-stream";
+  private static final long ROUTE_TRANSFER_BYTES = 100;
   private static final int NOT_FOUND = 404;
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int SERVER_ERROR = 500;
@@ -97,10 +99,18 @@ record NodeReply(
         && unknown.filter(gap -> gap.getReason() != Unknown.ReasonEnum.NOT_READ).isPresent();
   }
 
-  /** A node that has missed the delivery may call the message pending forever. */
+  /**
+   * A node that has missed the delivery may call the message pending forever. One of release 0.5.0
+   * calls an unlisted route's transfer delivered, even while its payout waits.
+   */
   boolean isBehind(NodeReply other) {
-    return message.filter(found -> found.getStatus() == MessageStatus.PENDING).isPresent()
-        && other.message.map(Message::getOutcome).isPresent();
+    if (message.isEmpty() || other.message.map(Message::getOutcome).isEmpty()) {
+      return false;
+    }
+    Message own = message.get();
+    boolean mayBeRouted =
+        own.getTransfer() == null && Objects.equals(own.getPayloadBytes(), ROUTE_TRANSFER_BYTES);
+    return own.getStatus() == MessageStatus.PENDING || (mayBeRouted && other.known().isEmpty());
   }
 
   Rank rank() {

@@ -11,10 +11,10 @@ import dev.mallard.bridge.family.model.message.Arrival;
 import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.bridge.flow.route.RoutedTransfer;
+import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TimedWait;
-import dev.mallard.bridge.flow.send.Runner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -31,6 +31,7 @@ import java.util.Optional;
 final class ArrivalWait {
   private final Chains opened;
   private final int timeoutSeconds;
+  private final AcceptOption accepted;
   private final PrintWriter out;
   private final TimedWait waiting;
 
@@ -62,7 +63,8 @@ final class ArrivalWait {
     }
   }
 
-  ArrivalWait(Chains opened, int timeoutSeconds, PrintWriter out) {
+  ArrivalWait(Chains opened, int timeoutSeconds, AcceptOption accepted, PrintWriter out) {
+    this.accepted = accepted;
     this.opened = opened;
     this.timeoutSeconds = timeoutSeconds;
     this.out = out;
@@ -79,10 +81,10 @@ final class ArrivalWait {
   }
 
   /**
-   * Waits until a final block has delivered the transfer, or the timeout expires. It waits for a delayed payout
-   * only if a route's verifier decides on it, because other delays can take days. If a chain's RPC
-   * endpoint is unreachable, it retries until the timeout, because the bridge delivers the transfer
-   * regardless.
+   * Waits until a final block has delivered the transfer, or the timeout expires. It waits for a
+   * delayed payout only if a route's verifier decides on it, because other delays can take days. If
+   * a chain's RPC endpoint is unreachable, it retries until the timeout, because the bridge
+   * delivers the transfer regardless.
    *
    * @param chains the source and the destination, in that order
    */
@@ -146,11 +148,16 @@ final class ArrivalWait {
   private Result reportArrival(
       List<ChainDescriptor> chains, MessageId id, Arrival arrival, boolean isRouted)
       throws IOException {
-    Optional<ForgeryCheck.Doubt> forgery =
-        new ForgeryCheck(opened, chains).of(id.stream()).filter(doubt -> doubt.hidesOutcomeOf(id));
-    if (forgery.isPresent()) {
-      printUnknown(forgery.get().text());
+    Optional<ForgeryCheck.Doubt> doubt = new ForgeryCheck(opened, chains).of(id.stream());
+    if (doubt.isPresent() && doubt.get().hidesOutcomeOf(id)) {
+      printUnknown(doubt.get().text());
       return Result.IN_FLIGHT;
+    }
+    if (doubt.isPresent() && !accepted.accepts(doubt.get().code())) {
+      throw new IOException(
+          doubt.get().text()
+              + ". To see what may be a forged copy's outcome, add --accept "
+              + doubt.get().code());
     }
     ChainDescriptor destination = chains.getLast();
     String transaction = arrival.mark().transaction();

@@ -24,7 +24,6 @@ import java.util.function.Predicate;
  * differ, that Inbox's outcomes and payouts may belong to forged entries.
  */
 public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
-  private static final String DIVERGED = "stream-diverged";
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   public ForgeryCheck {
@@ -38,7 +37,7 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
     }
 
     boolean hidesOutcomeOf(MessageId id) {
-      return code.equals(DIVERGED) && stream.equals(id.stream());
+      return code.equals(Warning.STREAM_DIVERGED) && stream.equals(id.stream());
     }
   }
 
@@ -106,7 +105,8 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
     for (Started one : started) {
       one.checks()
           .await(one.check())
-          .ifPresent(fault -> doubts.add(new Doubt(fault.stream(), DIVERGED, fault.text())));
+          .ifPresent(fault ->
+              doubts.add(new Doubt(fault.stream(), Warning.STREAM_DIVERGED, fault.text())));
     }
     return doubts;
   }

@@ -260,7 +260,7 @@ public final class MigrateCommand extends BaseCommand {
   }
 
   private boolean hasArrived(MessageId firstLeg, BridgeSuccession bridges) throws IOException {
-    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, out());
+    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, accepted, out());
     ArrivalWait.Result first =
         waiting.await(List.of(bridges.holder().file(), bridges.origin().file()), firstLeg);
     if (!first.hasArrived()) {

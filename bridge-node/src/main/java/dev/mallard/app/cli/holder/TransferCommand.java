@@ -67,8 +67,7 @@ public final class TransferCommand extends BaseCommand {
   private static final List<String> TOKEN_OPTIONS =
       List.of("--amount", "--token", "--route", "--deadline", "--data", "--gas", BUY_GAS);
   private static final List<String> NEW_TRANSFER_OPTIONS =
-      Stream.concat(TOKEN_OPTIONS.stream(), Stream.of("--recipient", "--to", "--accept", ONLY_GAS))
-          .toList();
+      Stream.concat(TOKEN_OPTIONS.stream(), Stream.of("--recipient", "--to", ONLY_GAS)).toList();
 
   private static final long MILLIS_PER_SECOND = 1000;
 
@@ -387,7 +386,7 @@ public final class TransferCommand extends BaseCommand {
       List<ChainDescriptor> chains,
       TransferReport report)
       throws IOException {
-    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, report.out());
+    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, accepted, report.out());
     boolean isSuccess = true;
     for (SentTransfer purchase : purchases) {
       report.bought(source, purchase);

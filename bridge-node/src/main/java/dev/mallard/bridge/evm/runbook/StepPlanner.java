@@ -80,7 +80,7 @@ public record StepPlanner(WritableChain chain) {
     };
   }
 
-  /** Makes the check of {@code mallard resume}, which lists the payouts independently. */
+  /** Refuses to resume unless a second, independent listing of the payouts agrees. */
   private static Optional<Plan> requireContained(Optional<Plan> resumption, FactsReader stream)
       throws IOException {
     if (resumption.isPresent()) {

@@ -70,16 +70,26 @@ public record Promotion(
     QuietCheck check =
         new QuietCheck(copy, QuietCheck.TIMEOUT, primary.isPresent() ? _ -> {} : warnings);
     Optional<Sharing.State> idle = isCopy ? drain(check) : Optional.empty();
-    // From here on a failure leaves the fence in place, because a write that fails may still apply.
-    ChangeWriter.retrying(
-        copy,
-        space,
-        (state, writer) -> {
-          if (idle.isPresent()) {
-            check.requireNoChanges(idle.get(), state);
-          }
-          return makePrimary(state, writer);
-        });
+    try {
+      ChangeWriter.retrying(
+          copy,
+          space,
+          (state, writer) -> {
+            if (idle.isPresent()) {
+              check.requireNoChanges(idle.get(), state);
+            }
+            return makePrimary(state, writer);
+          });
+    } catch (IOException failure) {
+      if (primary.isEmpty() || !isCopy) {
+        throw failure;
+      }
+      // The fence stays in place, because a write that fails may still apply.
+      throw new IOException(
+          failure.getMessage()
+              + ". The primary may still be fenced: repeat this command, or undo that with `mallard mirror start`",
+          failure);
+    }
     if (isCopy) {
       // A new instance compacts at once, which frees the pages of a discarded resynchronisation.
       new CopySpaceReclaimer(copy.ledger()).makeRoomToFinish(FileGrowth.NONE);

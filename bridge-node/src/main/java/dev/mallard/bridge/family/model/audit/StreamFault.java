@@ -50,7 +50,8 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
   /** Returns the finding that the stream's ends disagree, for a transfer on it or its reverse. */
   public Warning asDivergence(StreamId transfer, boolean refuses) {
     String remedy = effect(transfer) + "`mallard audit` shows the details.";
-    return new Warning("stream-diverged", StreamWarning.sentence(text), remedy, refuses, refuses);
+    return new Warning(
+        Warning.STREAM_DIVERGED, StreamWarning.sentence(text), remedy, refuses, refuses);
   }
 
   /**

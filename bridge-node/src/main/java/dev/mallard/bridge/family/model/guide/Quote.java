@@ -240,6 +240,8 @@ public record Quote(
     public static final String DESTINATION_UNCHECKED = "destination-unchecked";
 
     /** The warning code for a stream whose two ends could not be compared. */
+    public static final String STREAM_DIVERGED = "stream-diverged";
+
     public static final String STREAM_UNCHECKED = "stream-unchecked";
 
     /** The warning code for a recipient that cannot be paid, or could never move the tokens. */
