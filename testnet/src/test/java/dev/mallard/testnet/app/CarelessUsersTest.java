@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.app.TestCli.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -38,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Sets up a bridge with only the required options, and plays careless users and forgers against it.
- * Every command has {@code --yes}, and no one reads its output.
+ * Every command has {@code --yes}, and no user reads its output.
  */
 @Tag("system")
 final class CarelessUsersTest {
@@ -63,23 +64,22 @@ final class CarelessUsersTest {
   private String admin;
   private String user;
 
+  /** What the last command has printed. */
+  private String output;
+
   @Test
   void nothingIsLostBeyondTheLimitAndNoStatusIsFalse() throws Exception {
     setUpTheBridge();
     sendCarelessly();
     startTheWatcher();
 
-    long forgedAt = now();
     forgeAPayoutOfTheEscrow();
     honest.await("the watcher's pause", this::isPaused);
-    long seconds = now() - forgedAt;
     actCarelesslyAfterTheForgery();
     letWeeksPass();
 
-    BigInteger refill =
-        units(LIMIT).multiply(BigInteger.valueOf(seconds)).divide(BigInteger.valueOf(86_400));
     BigInteger loss = a.balance(NATIVE, ForgedDelivery.THIEF);
-    assertTrue(loss.compareTo(units(LIMIT).add(refill).shiftLeft(1)) <= 0, loss::toString);
+    assertEquals(units(LIMIT), loss);
     assertEquals(units(DEPOSIT * DEPOSITS), a.balance(NATIVE, a.file().bridge()).add(loss));
   }
 
@@ -103,6 +103,7 @@ final class CarelessUsersTest {
     for (String omitted : choices) {
       String others = String.join(" ", choices).replace(omitted, "").replace("  ", " ").strip();
       assertNotEquals(0, execute(admin, connect + " " + others), omitted);
+      assertContains(output, omitted.substring(0, omitted.indexOf('=')));
     }
     assertEquals(0, execute(admin, connect + " " + String.join(" ", choices)));
     a = deployment(A).chain();
@@ -118,6 +119,7 @@ final class CarelessUsersTest {
     network.rpc(A).order("anvil_setCode", SAFE, "0x00");
     assertEquals(2, onBoth(user, "transfer"));
     assertEquals(1, onBoth(user, deposit + " --recipient " + SAFE));
+    assertContains(output, "--accept recipient-only-on-source");
     assertEquals(1, onBoth(user, deposit + " --recipient " + b.file().registry().toHex()));
     assertEquals(1, whileBIsUnreachable(user, deposit));
     assertEquals(ZERO, escrow());
@@ -171,11 +173,14 @@ final class CarelessUsersTest {
     String resume = "resume --at " + A + " --with " + B;
     String evidence = " --evidence " + folder.resolve("watcher/data");
     assertEquals(1, onBoth(admin, resume + evidence));
+    assertContains(output, "--despite-forgery");
     assertEquals(1, whileBIsUnreachable(admin, resume));
+    assertContains(output, "--accept");
     assertEquals(1, onBoth(admin, "council call TokenBridge.setPaused " + B + " false --at " + A));
     assertTrue(isPaused());
 
-    assertEquals(1, onBoth(user, "transfer --amount 1"));
+    assertEquals(1, onBoth(user, "transfer --amount 1 --json"));
+    assertContains(output, "stream-diverged", "escrow-short");
     String quote = "/v1/quote?from=" + A + "&to=" + B + "&token=" + NATIVE.toHex() + "&amount=1";
     honest.await("the quote's refusal", () -> refusals(quote).contains("stream-diverged"));
     assertEquals(1, execute(null, "audit " + network.file(A) + " " + network.file(B)));
@@ -185,6 +190,16 @@ final class CarelessUsersTest {
     String exit = "transfer --amount 1 --from " + B + " --token " + wrapped().toHex();
     BigInteger before = a.balance(NATIVE, holder());
     assertEquals(1, onBoth(user, exit + " --accept escrow-short --wait --timeout 5"));
+    publicRpcOfB.setRules(
+        List.of(
+            DialectRules.http(
+                call -> call.is("eth_call") && !call.json().encode().contains("latest"),
+                400,
+                "no state at a given block")));
+    String follow = "transfer --wait --timeout 1 --follow " + lastHash();
+    assertEquals(1, onBoth(null, follow));
+    assertContains(output, "sent " + id, "--accept stream-unchecked");
+    publicRpcOfB.setRules(List.of());
     assertEquals(units(DEPOSIT * DEPOSITS - 1), b.balance(wrapped(), holder()), "it was sent");
     assertEquals(before, a.balance(NATIVE, holder()));
     assertEquals(1, onBoth(null, "message " + id));
@@ -199,12 +214,16 @@ final class CarelessUsersTest {
       Duration step = Duration.ofDays(6);
       honest.await(
           "a pause that outlasts the next days",
-          () -> callView(a.bridge().pausedUntil(b.number())).longValue() > now() + step.toSeconds());
+          () ->
+              callView(a.bridge().pausedUntil(b.number())).longValue() > now() + step.toSeconds());
       network.advanceTime(step);
       String thief = ForgedDelivery.THIEF.toHex();
       assertTrue(a.chain().revertReason(thief, a.file().bridge().toHex(), release).isPresent());
     }
-    int _ = onBoth(user, "release");
+  }
+
+  private String lastHash() {
+    return new HolderChains.Result(0, output).find("transaction (0x\\w+)");
   }
 
   private List<String> refusals(String quote) throws IOException {
@@ -229,12 +248,13 @@ final class CarelessUsersTest {
   }
 
   /** Runs a command whose words are separated by spaces. A reading command has no key. */
-  private static int execute(String key, String line) {
+  private int execute(String key, String line) {
     Stream<String> signing = key == null ? Stream.empty() : Stream.of("--key", key, "--yes");
     String[] words = Stream.concat(Stream.of(line.split(" ", -1)), signing).toArray(String[]::new);
     StringWriter out = new StringWriter();
     int code = TestCli.execute(out, words);
-    LOG.info("{}: exit {}\n{}", line, code, out);
+    output = out.toString();
+    LOG.info("{}: exit {}\n{}", line, code, output);
     return code;
   }
 

@@ -86,17 +86,7 @@ final class RouteGrowthTest {
       String sale =
           ("gas-pool deploy --from " + B + " --to " + A)
               + " --rate 1 --purchase-max 1 --daily-max 2 --fund 3";
-      String withoutC = " --chain " + network.file(A) + " --chain " + network.file(B);
-      String key = " --dry-run --key " + folder.resolve("admin.json");
-      assertAll(
-          () -> assertEquals(1, TestCli.execute((sale + withoutC + key).split(" ", -1))),
-          () ->
-              assertEquals(
-                  1, TestCli.execute(("gas-pool arrival-gas" + withoutC + key).split(" ", -1))));
-      String caps = "gas-pool caps --at " + A + " --with " + C + withoutC;
-      run(network, caps + " --purchase-max 0 --daily-max 0");
-      TestCli.run((sale + withoutC + key).split(" ", -1));
-      run(network, caps + " --purchase-max 1 --daily-max 2");
+      assertASaleNeedsEachLinkedChain(network, folder, sale);
 
       String opposite = sale + " --dir " + folder;
       assertContains(
@@ -132,6 +122,21 @@ final class RouteGrowthTest {
       assertConstructorArguments(
           network.file(B), JsonMapper.shared().readTree(sources).get("sources"));
     }
+  }
+
+  private static void assertASaleNeedsEachLinkedChain(
+      ChainNetwork network, Path folder, String sale) {
+    String withoutC = " --chain " + network.file(A) + " --chain " + network.file(B);
+    String key = " --dry-run --key " + folder.resolve("admin.json");
+    assertAll(
+        () -> assertEquals(1, TestCli.execute((sale + withoutC + key).split(" ", -1))),
+        () ->
+            assertEquals(
+                1, TestCli.execute(("gas-pool arrival-gas" + withoutC + key).split(" ", -1))));
+    String caps = "gas-pool caps --at " + A + " --with " + C + withoutC;
+    run(network, caps + " --purchase-max 0 --daily-max 0");
+    TestCli.run((sale + withoutC + key).split(" ", -1));
+    run(network, caps + " --purchase-max 1 --daily-max 2");
   }
 
   @Test

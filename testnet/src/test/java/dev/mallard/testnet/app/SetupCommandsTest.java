@@ -124,6 +124,14 @@ final class SetupCommandsTest {
     }
     configs.forEach(SetupCommandsTest::awaitLiveCheck);
 
+    assertATransferArrives(files, owner);
+    assertTransferIsReported(files, configs.getFirst());
+    int apiPort = ports.get(2 + NODES);
+    new DocExamples(folder.resolve("my-dapp"), files, "http://127.0.0.1:" + apiPort).runAll();
+    assertRecoversFromSignerOutage(apiPort, files, owner);
+  }
+
+  private static void assertATransferArrives(List<String> files, String owner) {
     String sent =
         TestCli.run(
             "transfer",
@@ -138,10 +146,6 @@ final class SetupCommandsTest {
             "--yes",
             "--wait");
     assertTrue(sent.contains("executed"), sent);
-    assertTransferIsReported(files, configs.getFirst());
-    int apiPort = ports.get(2 + NODES);
-    new DocExamples(folder.resolve("my-dapp"), files, "http://127.0.0.1:" + apiPort).runAll();
-    assertRecoversFromSignerOutage(apiPort, files, owner);
   }
 
   private static void awaitLiveCheck(Path config) {

@@ -64,13 +64,12 @@ final class RepeatedCommandsTest {
   private static final String REFUSING =
       "connect|release|retry|council (call|approve)|gateway (withdraw|pay|retry)";
 
-  private static final Supplier<Point> CLEAN = () -> Point.NEVER;
-
   /** The effects of each story's clean run, by the commands that the story leaves out. */
   private static final Map<String, List<Effect>> CLEAN_RUNS = new HashMap<>();
 
   private final Map<String, CommandSpec> sending = new TreeMap<>();
   @TempDir private Path temp;
+  private boolean isCleanRun;
 
   /**
    * What a command has done.
@@ -157,7 +156,9 @@ final class RepeatedCommandsTest {
 
   private List<Effect> clean(Story story, String excluded) throws Exception {
     if (!CLEAN_RUNS.containsKey(excluded)) {
-      CLEAN_RUNS.put(excluded, tell(story, CLEAN));
+      isCleanRun = true;
+      CLEAN_RUNS.put(excluded, tell(story, () -> Point.NEVER));
+      isCleanRun = false;
     }
     List<Effect> effects = CLEAN_RUNS.get(excluded);
     Set<String> missing = new TreeSet<>(sending.keySet());
@@ -221,7 +222,7 @@ final class RepeatedCommandsTest {
             .orElseThrow();
     boolean isPayment = sending.get(command).findOption(TransactionOptions.Payment.KEY) != null;
     // The clean run shows that a key outlives its payment. Killed runs must do without one.
-    boolean hasKey = isPayment && points.equals(CLEAN);
+    boolean hasKey = isPayment && isCleanRun;
     String keyed = hasKey ? line + " " + TransactionOptions.Payment.KEY + " " + key : line;
     List<String> _ = interrupter.newTransactions();
     int kills = 0;

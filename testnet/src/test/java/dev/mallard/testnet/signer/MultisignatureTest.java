@@ -124,18 +124,7 @@ final class MultisignatureTest extends OneChain {
     String limit = "token limit " + token + " --capacity 7 --per-day 7" + FILES;
     byMultisig(limit + " --to 4160");
     bySafe(safe, limit + " --to 71");
-    for (String call : List.of("announceReplacement", "withdrawReplacement")) {
-      // The repeat comes after the file's last round.
-      String line = "council call Outbox." + call + " 71 --at 4160 --valid-rounds 1" + FILES;
-      complete(
-          line,
-          account,
-          file -> {
-            multisig.execute(file);
-            algod.makeBlock();
-          });
-      bySafe(safe, "council call Outbox." + call + " 4160 --at 71" + FILES);
-    }
+    announceAndWithdrawReplacements(safe);
 
     String slots = "token slots 90 --yes" + FILES + ExportLoop.options(account);
     expect(1, slots + " --discard " + ExportLoop.file(cli.run(slots)), "cannot be discarded");
@@ -155,6 +144,21 @@ final class MultisignatureTest extends OneChain {
             + FILES
             + ExportLoop.options(safe.address),
         "give --recipient");
+  }
+
+  private void announceAndWithdrawReplacements(TestSafe safe) throws Exception {
+    for (String call : List.of("announceReplacement", "withdrawReplacement")) {
+      // The repeat comes after the file's last round.
+      String line = "council call Outbox." + call + " 71 --at 4160 --valid-rounds 1" + FILES;
+      complete(
+          line,
+          account,
+          file -> {
+            multisig.execute(file);
+            algod.makeBlock();
+          });
+      bySafe(safe, "council call Outbox." + call + " 4160 --at 71" + FILES);
+    }
   }
 
   @Test

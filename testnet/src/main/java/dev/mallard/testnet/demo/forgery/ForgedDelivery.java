@@ -27,7 +27,8 @@ import org.apache.tuweni.bytes.Bytes32;
 /**
  * Signs transfers that a local network's chain has never sent, with some of its validators' keys.
  */
-public record ForgedDelivery(EvmDeployment source, EvmDeployment destination, List<BridgeKey> keys) {
+public record ForgedDelivery(
+    EvmDeployment source, EvmDeployment destination, List<BridgeKey> keys) {
   /** The recipient. It sends no transaction, so its balance is the bridge's loss. */
   public static final BridgeAddress THIEF =
       BridgeAddress.fromHex("0x00000000000000000000000000000000000f0e0d");
