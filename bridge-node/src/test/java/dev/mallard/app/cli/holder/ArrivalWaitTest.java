@@ -49,7 +49,7 @@ final class ArrivalWaitTest {
 
     assertEquals(ArrivalWait.State.SENT, await(0));
     assertTrue(out.toString().contains("its outcome is unknown"), out::toString);
-    assertFalse(out.toString().contains("not delivered"), out::toString);
+    assertFalse(out.toString().contains("no final result"), out::toString);
   }
 
   private ArrivalWait.State await(int seconds) throws IOException {
