@@ -9,6 +9,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.port.EvmNetwork;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.flow.send.Invocation;
 import dev.mallard.bridge.flow.send.Runner;
@@ -69,6 +70,7 @@ final class EvmRunnerTest {
     final String name;
     Optional<String> key = Optional.empty();
     String to = PAYEE;
+    boolean isPayment;
     boolean isDryRun;
     boolean agrees = true;
     UnaryOperator<Plan> shape = UnaryOperator.identity();
@@ -82,7 +84,7 @@ final class EvmRunnerTest {
 
     void run() throws IOException {
       Invocation invocation =
-          new Invocation(name, key.isPresent(), name.equals("pause"), key, isDryRun, this);
+          new Invocation(name, isPayment || key.isPresent(), name.equals("pause"), key, isDryRun, this);
       Runner runner =
           new Runner(folder.resolve("state"), invocation, () -> Instant.now().plus(elapsed));
       try (ChainClient client = ChainClient.connect(URI.create(proxy.url()), profile)) {
@@ -460,8 +462,14 @@ final class EvmRunnerTest {
   void aDuplicateIsRecognizedWhateverItsDescription(boolean isEqual) throws IOException {
     identified("Alpha", "1").kill();
     Command repeat = identified("Renamed", isEqual ? "1" : "2");
-    repeat.run();
-    assertEquals(isEqual ? 1 : 0, repeat.warnings.size());
+    repeat.key = Optional.empty();
+    repeat.isPayment = true;
+    if (isEqual) {
+      assertThrows(Refusal.class, repeat::run);
+    } else {
+      repeat.run();
+    }
+    assertPaid(isEqual ? 0 : 1);
   }
 
   private Command identified(String name, String identity) {
