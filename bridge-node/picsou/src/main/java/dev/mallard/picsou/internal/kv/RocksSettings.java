@@ -39,12 +39,13 @@ final class RocksSettings implements AutoCloseable {
    * Returns the database options. Recovery discards a torn record at the end of the write-ahead
    * log, which a crash leaves and which was never acknowledged. Any other damage makes opening
    * fail, whereas RocksDB's default would silently drop the acknowledged records after it ([G-3]).
-   * So does the loss of a closed log, which RocksDB records in its manifest.
+   * So does the loss of a closed log, because each log names its predecessor.
    */
   DBOptions database(boolean create) {
-    // The Java API has no setter for this option.
+    // The Java API has no setter for this option. Tracking the logs in the manifest instead would
+    // crash an older release, which opens the store read-only without that option.
     Properties tracking = new Properties();
-    tracking.setProperty("track_and_verify_wals_in_manifest", "true");
+    tracking.setProperty("track_and_verify_wals", "true");
     return own(Objects.requireNonNull(DBOptions.getDBOptionsFromProps(tracking)))
         .setCreateIfMissing(create)
         .setCreateMissingColumnFamilies(create)
