@@ -84,7 +84,8 @@ final class EvmRunnerTest {
 
     void run() throws IOException {
       Invocation invocation =
-          new Invocation(name, isPayment || key.isPresent(), name.equals("pause"), key, isDryRun, this);
+          new Invocation(
+              name, isPayment || key.isPresent(), name.equals("pause"), key, isDryRun, this);
       Runner runner =
           new Runner(folder.resolve("state"), invocation, () -> Instant.now().plus(elapsed));
       try (ChainClient client = ChainClient.connect(URI.create(proxy.url()), profile)) {

@@ -31,7 +31,10 @@ record RepeatedPayments(Tracker tracker) {
       if (!found.isEmpty() && isRecent && run.hasRandomKey() && journal.takeOver(run.key())) {
         tracker
             .user()
-            .tell("This command finishes an earlier payment, and makes no new one. " + PAY_AGAIN + ".");
+            .tell(
+                "This command finishes an earlier payment, and makes no new one. "
+                    + PAY_AGAIN
+                    + ".");
         return;
       }
       refuseIfAnyCounts(found, run);

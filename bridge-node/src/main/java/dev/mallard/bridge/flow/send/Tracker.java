@@ -106,8 +106,7 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
           switch (found.status()) {
             case REVERTING -> "repeat this once that block is final";
             case BEHIND_GAP ->
-                "repeat this once the node shows all nonces below "
-                    + found.signed().slot();
+                "repeat this once the node shows all nonces below " + found.signed().slot();
             case UNKNOWN ->
                 "repeat this later or with an archive node, or check the account and pay with a new --idempotency-key";
             default -> "pay with a new --idempotency-key";
