@@ -103,7 +103,10 @@ final class RouteClaimsTest {
     String route = destination.contract().address().toHex();
     assertContains(read("release", "--list"), "Payout " + id, "1 RT", "to " + BOB.toHex(), route);
     assertContains(refusedClaim(id, folder), "cannot be released", "mallard claim " + id);
-    node.awaitStatus(id, "delivered"); // A node without the listing sees a plain message.
+    node.await(
+        "the outcome on a node without the listing",
+        () -> node.get("/v1/messages/" + id).has("outcome"));
+    assertEquals("unknown", node.get("/v1/messages/" + id).path("status").asString());
     assertContains(
         read("message", id, "--json", "--node", "http://127.0.0.1:" + node.apiPort),
         "payout-delayed",
