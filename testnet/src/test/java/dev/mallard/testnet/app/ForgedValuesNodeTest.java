@@ -18,6 +18,7 @@ import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,7 +84,8 @@ final class ForgedValuesNodeTest {
   }
 
   private void assertServes(MessageId last) throws IOException {
-    NodeApi api = network.api(node);
+    // A quote waits several seconds to confirm that the stream has diverged.
+    NodeApi api = new NodeApi(node.restUrl(), Duration.ofSeconds(30));
     network.await(
         "the node certifies and indexes " + last,
         () ->
