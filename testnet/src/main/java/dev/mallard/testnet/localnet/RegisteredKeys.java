@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/** Names the validators of a local chain, on which no stranger can register. */
+/** Names the validators of a local chain, on which no third party can register. */
 public final class RegisteredKeys {
   private RegisteredKeys() {}
 

@@ -64,7 +64,7 @@ final class CarelessUsersTest {
   private String admin;
   private String user;
 
-  /** What the last command has printed. */
+  /** The output of the last command. */
   private String output;
 
   @Test
@@ -90,9 +90,9 @@ final class CarelessUsersTest {
     network.deploy(A, B);
     honest = network.join(A, B);
     forger = network.join(B, A);
-    ChainNetwork.Node stranger = network.init(B, A, url(B));
+    ChainNetwork.Node thirdParty = network.init(B, A, url(B));
     TestCli.run(
-        stranger.command("validator", "join", "--bond=200", "--fund=1", "--key", user, "--yes"));
+        thirdParty.command("validator", "join", "--bond=200", "--fund=1", "--key", user, "--yes"));
 
     String connect = "connect " + network.file(A) + " " + network.file(B);
     List<String> choices =

@@ -179,11 +179,11 @@ final class ConnectCommandTest {
     a.deploy(2);
     activate(a);
     b.deploy(version);
-    // A validator of the other chain is as much a stranger here as any other account.
+    // A validator of the other chain is as much a third party here as any other account.
     new Registration(b.file().registry(), b.admin(), a.validator.address())
         .planJoin(a.validator, a.endpoint(), HolderChains.tokens(200))
         .execute();
-    String stranger = a.validator.address().toHex();
+    String thirdParty = a.validator.address().toHex();
     String expected = b.validator.address().toHex();
     String line =
         "connect " + a.path + " " + b.path + " --coin-value 1 --limit 1000 --yes --key " + b.key;
@@ -193,12 +193,12 @@ final class ConnectCommandTest {
         List.of(
             "",
             " --wait --timeout 1",
-            " --admit 31431=" + stranger,
-            " --admit " + expected + " --admit " + stranger,
+            " --admit 31431=" + thirdParty,
+            " --admit " + expected + " --admit " + thirdParty,
             " --admit 7=" + expected)) {
       assertEquals(2, TestCli.execute((line + admitted).split(" ", -1)), admitted);
     }
-    line += " --admit " + expected + " --admit 31431=" + stranger;
+    line += " --admit " + expected + " --admit 31431=" + thirdParty;
     TestCli.runFailing((line + " --admit 31432=0x" + "12".repeat(20)).split(" ", -1));
     assertEquals(block, b.client.latestBlock());
 

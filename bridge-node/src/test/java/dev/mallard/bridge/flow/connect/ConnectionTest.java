@@ -206,13 +206,13 @@ final class ConnectionTest {
   void withoutAReviewEachChainBeginsWithExactlyItsNamedKeys() throws IOException {
     BridgeAddress onEvm = evm.id().asAddress();
     BridgeAddress onAlgorand = algorand.id().asAddress();
-    BridgeAddress stranger = BridgeAddress.fromHex("0x" + "12".repeat(20));
-    assertRefused(FakeTerms.unreviewed(onEvm, onAlgorand, stranger), "which is to be admitted");
-    evm.bonds.put(stranger, BigInteger.TEN.pow(30));
-    algorand.bonds.put(stranger, BigInteger.TEN.pow(30));
+    BridgeAddress thirdParty = BridgeAddress.fromHex("0x" + "12".repeat(20));
+    assertRefused(FakeTerms.unreviewed(onEvm, onAlgorand, thirdParty), "which is to be admitted");
+    evm.bonds.put(thirdParty, BigInteger.TEN.pow(30));
+    algorand.bonds.put(thirdParty, BigInteger.TEN.pow(30));
     assertRefused(FakeTerms.unreviewed(), "--admit 101=KEY");
     assertRefused(FakeTerms.unreviewed(onEvm), "--admit 102=KEY");
-    assertRefused(FakeTerms.unreviewed(onEvm, onAlgorand, stranger), "on both chains");
+    assertRefused(FakeTerms.unreviewed(onEvm, onAlgorand, thirdParty), "on both chains");
 
     run(FakeTerms.unreviewed(onEvm, onAlgorand));
     assertEquals(Set.of(onEvm), evm.bonds.keySet());
@@ -221,7 +221,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void anOwnEpochWithAStrangerOpensNoStream() {
+  void anOwnEpochWithAThirdPartyOpensNoStream() {
     evm.bonds.put(BridgeAddress.fromHex("0x" + "12".repeat(20)), BigInteger.TEN);
     evm.beginEpoch();
     algorand.isAdmin = false;
