@@ -257,7 +257,7 @@ final class ReplacedBlocksTest {
             return response;
           }));
 
-      assertEquals(Optional.empty(), StreamCheck.run(source, destination));
+      assertEquals(Optional.empty(), new StreamCheck(source, destination).run());
       assertEquals(List.of(), needless);
     }
   }

@@ -194,10 +194,11 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     OutboxEntry forged = withAmount(bridge.evm.sent().getLast().entry(), amount(ETHER, 9));
     bridge.accept(forged);
     cli.expect(1, AUDIT, "that chain 4160 executed did not match what chain 31337 sent");
-    assertTrue(StreamCheck.run(chains.open(evmFile()), chains.open(proxied())).isPresent());
+    assertTrue(new StreamCheck(chains.open(evmFile()), chains.open(proxied())).run().isPresent());
     bridge.execute(forged);
     bridge.deliverToEvm();
-    assertEquals(Optional.empty(), StreamCheck.run(chains.open(proxied()), chains.open(evmFile())));
+    assertEquals(
+        Optional.empty(), new StreamCheck(chains.open(proxied()), chains.open(evmFile())).run());
 
     OutboxEntry sent =
         new EventSearch(bridge.algorand)

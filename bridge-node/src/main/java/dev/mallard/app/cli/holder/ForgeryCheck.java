@@ -112,7 +112,7 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   }
 
   private Optional<StreamFault> read(StreamId stream) throws IOException {
-    return StreamCheck.compareEntries(open(stream.source()), open(stream.destination()));
+    return new StreamCheck(open(stream.source()), open(stream.destination())).compareEntries();
   }
 
   private Deployment open(RsmId id) throws IOException {

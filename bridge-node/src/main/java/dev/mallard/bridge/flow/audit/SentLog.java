@@ -74,6 +74,11 @@ final class SentLog {
         accepted == 0 || hasUndelivered());
   }
 
+  /** Returns the hashes of the undelivered entries that have been read, by index. */
+  NavigableMap<Long, Hash32> undelivered() {
+    return undelivered;
+  }
+
   void readUndelivered() throws IOException {
     readUntil(this::hasUndelivered);
   }

@@ -4,14 +4,30 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.audit.StreamProgress;
+import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs the part of an {@link Audit} that checks one stream, without scanning the tokens' history.
+ * Runs the part of an {@link Audit} that checks one stream, without scanning the tokens' history. A
+ * repeated check reads only the entries that are new. Thread-safe.
  */
 public final class StreamCheck {
-  private StreamCheck() {}
+  /** Bounds the memory between two checks. A longer backlog is read again. */
+  private static final int KNOWN_MAX = 100_000;
+
+  private final Deployment source;
+  private final Deployment destination;
+
+  /** The hashes of the entries that were undelivered at the last check, by index. */
+  private Map<Long, Hash32> known = Map.of();
+
+  /** Creates the check without sending a request. */
+  public StreamCheck(Deployment source, Deployment destination) {
+    this.source = source;
+    this.destination = destination;
+  }
 
   /**
    * Checks that the source chain still has the entries that the destination has executed, in the
@@ -20,8 +36,7 @@ public final class StreamCheck {
    *
    * @throws IOException if a chain cannot be read
    */
-  public static Optional<StreamFault> run(Deployment source, Deployment destination)
-      throws IOException {
+  public Optional<StreamFault> run() throws IOException {
     Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
     Snapshot sending = ConsistentCut.catchUp(source, executing);
     Optional<StreamFault> mismatch = compare(sending, executing);
@@ -29,16 +44,24 @@ public final class StreamCheck {
   }
 
   /** Like {@link #run}, but leaves out the blocks, and so needs no search on an idle stream. */
-  public static Optional<StreamFault> compareEntries(Deployment source, Deployment destination)
-      throws IOException {
+  public Optional<StreamFault> compareEntries() throws IOException {
     Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
     return compare(ConsistentCut.catchUp(source, executing), executing);
   }
 
-  private static Optional<StreamFault> compare(Snapshot sending, Snapshot executing)
+  private synchronized Optional<StreamFault> compare(Snapshot sending, Snapshot executing)
       throws IOException {
     SentLog log = new SentLog(sending, executing.streams(), (_, _) -> {});
+    known.forEach(log::addHash);
     StreamProgress progress = log.compare();
+    if (!progress.isGenuine() && !known.isEmpty()) {
+      known = Map.of(); // A reorg may have replaced entries that were not final.
+      return compare(sending, executing);
+    }
+    known =
+        progress.isGenuine() && log.undelivered().size() <= KNOWN_MAX
+            ? log.undelivered()
+            : Map.of();
     if (!progress.isCompared()) {
       throw new IOException(log.gap().orElseThrow());
     }

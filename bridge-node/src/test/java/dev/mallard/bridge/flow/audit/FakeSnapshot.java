@@ -131,6 +131,7 @@ final class FakeSnapshot implements Snapshot {
             (_, method, _) ->
                 switch (method.getName()) {
                   case "pin" -> advance();
+                  case "id" -> outgoing.source();
                   case "label" -> "chain " + outgoing.source();
                   default -> fail("solvency does not depend on " + method);
                 });
