@@ -538,6 +538,32 @@ final class EvmRunnerTest {
     assertPaid(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOldPaymentThatWasNeverSentIsCheckedAgain(boolean hasChanged) throws IOException {
+    Command pay = payment("a");
+    pay.isPayment = true;
+    pay.key = Optional.empty();
+    pay.kill();
+    elapsed = Duration.ofHours(1);
+    pay.check =
+        () -> {
+          throw new IOException("the escrow is short");
+        };
+    assertThrows(IOException.class, pay::run);
+    assertPaid(0);
+
+    pay.check = () -> {};
+    if (hasChanged) {
+      chain.node().order("anvil_setNextBlockBaseFeePerGas", "0x174876e800");
+      anvil.makeFinal();
+    }
+    pay.run();
+    assertPaid(1);
+    pay.run();
+    assertPaid(2);
+  }
+
   @Test
   void aCompletedKeyNeedsNoReceipt() throws IOException {
     payment("a").run();

@@ -45,6 +45,15 @@ record RunRecord(
     return transactions.stream().anyMatch(condition);
   }
 
+  /** Returns whether a transaction of this run has executed in the place of the given one. */
+  boolean hasExecutedAtNonceOf(TransactionRecord open) {
+    return open.sender().hasNonces()
+        && has(one ->
+            one.status() == TransactionRecord.Status.EXECUTED
+                && one.sender().equals(open.sender())
+                && one.signed().slot() == open.signed().slot());
+  }
+
   /** Returns a line with the format's version and a checksum, and a line of JSON. */
   String encode() {
     String body = JSON.writeValueAsString(this) + "\n";

@@ -149,7 +149,7 @@ public final class Runner {
       user.warn("this payment is unfinished. " + journal.advice());
     }
     journal.close(run ->
-        !run.has(one -> one.status().isOpen())
+        !run.has(one -> one.status().isOpen() && !run.hasExecutedAtNonceOf(one))
             && (isComplete || !run.has(TransactionRecord::counts)));
   }
 
@@ -397,10 +397,7 @@ public final class Runner {
       return; // It waits behind another transaction, whose nonce this run may take.
     }
     boolean isStale =
-        hasNonces
-            && !invocation.isPayment()
-            && open.status() == Status.MISSING
-            && !tracker.isYounger(open, RESEND_AGE_MAX);
+        hasNonces && open.status() == Status.MISSING && !tracker.isYounger(open, RESEND_AGE_MAX);
     if (open.kind() == Kind.GUARDED || isStale) {
       if (!invocation.isDryRun()) {
         tracker.await(port, place);
