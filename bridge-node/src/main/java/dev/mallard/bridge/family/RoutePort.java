@@ -37,9 +37,12 @@ public interface RoutePort {
   /** Returns how much of its token the contract holds. */
   BigInteger balance() throws IOException;
 
+  /** Returns how much of the token circulates on this chain, whoever has issued it. */
+  BigInteger supply() throws IOException;
+
   /**
-   * Returns how much of the token the route has put into circulation on this chain. It is zero for
-   * a token that others can mint too, because only the logs show the route's share.
+   * Returns what the contract has paid, less what it has taken. For a token that the route has not
+   * created, the first call reads all of the contract's logs.
    */
   BigInteger issued() throws IOException;
 

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -152,7 +153,11 @@ final class NoticeCommandsTest {
     var exit = TransferRequest.of(from.id(), to.id(), token, tokens(10));
     try (Chains opened = new Chains(Access.THIRD_PARTIES)) {
       return TransferQuote.read(
-          exit.withSender(AccountAddress.of(holder)), opened.open(from), opened.open(to));
+          exit.withSender(AccountAddress.of(holder)),
+          opened.open(from),
+          opened.open(to),
+          _ -> Optional.empty(),
+          /* mayBuyGas= */ false);
     }
   }
 }

@@ -33,7 +33,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
@@ -43,9 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Function;
-import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.utils.Numeric;
 
 /** Quotes routes and gas on three chains without nodes, as a node does for third parties. */
@@ -185,17 +182,7 @@ final class RouteQuoteTest {
     TestRoute mint = listed.route(B, RouteMode.ERC7802, NATIVE, 18);
     link(lock, mint);
     usdc.mint(HOLDER, DOLLAR);
-    String route = mint.contract().address().toHex();
-    network.rpc(B).order("anvil_impersonateAccount", route);
-    network.rpc(B).order("anvil_setBalance", route, "0x" + ETHER.toString(16));
-    String forged =
-        FunctionEncoder.encode(
-            new Function(
-                "crosschainMint",
-                List.of(new Address(HOLDER.toHex()), new Uint256(ETHER.shiftLeft(1))),
-                List.of()));
-    var call = Map.of("from", route, "to", mint.custody().token().toHex(), "data", forged);
-    mint.chain().chain().awaitReceipt(network.rpc(B).ask("eth_sendTransaction", call));
+    mint.mintUnbacked(HOLDER, ETHER.shiftLeft(1));
 
     assertFatal(quote(lock, mint, DOLLAR), "escrow-short");
     usdc.mint(lock.contract().address(), DOLLAR.shiftLeft(1));
@@ -214,6 +201,47 @@ final class RouteQuoteTest {
     network.asAdmin(
         "transfer", "--chain", network.file(B), "--chain", file, "--token", "RT", "--amount", 1);
     assertEquals(ETHER, mint.chain().balance(mint.custody().token(), HOLDER));
+  }
+
+  @Test
+  void aLockMustAlsoBackAThirdChain() throws IOException {
+    TestRoute lock = listed.route(B, RouteMode.LOCK, NATIVE, 0);
+    TestRoute mint = listed.route(A, RouteMode.ERC7802, NATIVE, 18);
+    TestRoute third = listed.route(C, RouteMode.ERC7802, NATIVE, 6);
+    link(lock, mint);
+    link(lock, third);
+    send(lock, third, "1");
+    third.mintUnbacked(HOLDER, DOLLAR);
+    assertEquals(List.of(), codes(quote(lock, mint, ONE)));
+    third.mintUnbacked(HOLDER, ONE);
+    assertFatal(quote(lock, mint, ONE), "escrow-short");
+  }
+
+  @Test
+  void aLocksOwnLogsStandInForAChainWithoutAFile() throws IOException {
+    TestRoute lock = listed.route(B, RouteMode.LOCK, NATIVE, 0);
+    TestRoute mint = listed.route(A, RouteMode.ERC7802, NATIVE, 18);
+    TestRoute third = listed.route(C, RouteMode.ERC7802, NATIVE, 18);
+    link(lock, mint);
+    link(lock, third);
+    send(lock, third, "1");
+    listed.file(C).with(ListedApplications.NONE).write(network.file(C));
+    assertEquals(List.of(), codes(quote(lock, mint, ONE)));
+    network.rpc(B).order("anvil_setBalance", lock.contract().address().toHex(), "0x1");
+    assertFatal(quote(lock, mint, ONE), "escrow-short");
+  }
+
+  @Test
+  void aLockBacksOnlyTheRoutesShareOfATokenThatOthersMintToo() throws IOException {
+    IssuerTokens.Token shared = IssuerTokens.erc7802(network.file(B), 18);
+    TestRoute lock = listed.route(A, RouteMode.LOCK, NATIVE, 0);
+    TestRoute mint = listed.route(B, RouteMode.ERC7802, shared.address(), 0);
+    link(lock, mint);
+    shared.allow(mint.contract().address(), ONE);
+    shared.mint(HOLDER, ETHER);
+    assertEquals(List.of(), codes(quote(lock, mint, ONE)));
+    mint.callAs(listed.file(B).inbox(), mint.contract().address(), arrival(lock, mint, ETHER));
+    assertFatal(quote(lock, mint, ONE), "escrow-short");
   }
 
   @Test
@@ -483,22 +511,25 @@ final class RouteQuoteTest {
   /** Simulates a transfer's arrival, and returns why the route would refuse it. */
   private static Optional<String> arrive(TestRoute from, TestRoute to, BigInteger amount)
       throws IOException {
+    return to.chain()
+        .chain()
+        .revertReason(
+            to.chain().file().inbox().toHex(),
+            to.contract().address().toHex(),
+            arrival(from, to, amount));
+  }
+
+  private static String arrival(TestRoute from, TestRoute to, BigInteger amount) {
     Bytes payload =
         Bytes.concatenate(
             Bytes.wrap(new byte[28]),
             Bytes.wrap(Numeric.toBytesPadded(amount, 32)),
             Bytes.wrap(HOLDER.toBytes()),
             Bytes.wrap(FUNDED.toBytes()));
-    var call =
-        to.wrapper()
-            .onMessageDelivered(
-                from.chain().number(), ONE, from.contract().address().toHex(), payload.toArray());
-    return to.chain()
-        .chain()
-        .revertReason(
-            to.chain().file().inbox().toHex(),
-            to.contract().address().toHex(),
-            call.encodeFunctionCall());
+    return to.wrapper()
+        .onMessageDelivered(
+            from.chain().number(), ONE, from.contract().address().toHex(), payload.toArray())
+        .encodeFunctionCall();
   }
 
   private static void send(TestRoute from, TestRoute to, String amount) {

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -124,6 +125,27 @@ final class SendCheckTest extends HolderTestBase {
     assertRefused(exit(1).withRecipient(account(registry)), withoutA, "recipient-not-allowed");
     chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
     assertRefused(exit(1).withRecipient(account(SAFE)), withoutA, "recipient-is-a-contract");
+  }
+
+  @Test
+  void aFailedReadOfTheSourceSkipsNoCheckOfAReturn() throws Exception {
+    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
+    try (DialectProxy proxy = new DialectProxy(chains.b.anvil.rpcUrl())) {
+      AtomicBoolean hasFailed = new AtomicBoolean();
+      var failure = DialectRules.lacks("eth_getCode");
+      proxy.setRules(
+          List.of(call ->
+              call.is("eth_getCode") && call.toString().contains(SAFE) && !hasFailed.getAndSet(true)
+                  ? failure.apply(call)
+                  : call.forward()));
+      assertEquals(
+          List.of("recipient-only-on-source"),
+          refusals(
+              exit(1).withRecipient(account(SAFE)),
+              List.of(v2.a.file(), withRpc(v2.b, proxy.url()))));
+      assertTrue(hasFailed.get());
+    }
   }
 
   @Test

@@ -13,7 +13,11 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Function;
+import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
@@ -83,6 +87,23 @@ record TestRoute(WritableChain chain, RouteContract contract) implements AutoClo
     return chain
         .chain()
         .transact(issuer, contract.address().toHex(), wei, call.encodeFunctionCall());
+  }
+
+  /** Leaves the state of a forged payout of a token that the route has created. */
+  void mintUnbacked(BridgeAddress to, BigInteger amount) throws IOException {
+    var mint =
+        new Function(
+            "crosschainMint", List.of(new Address(to.toHex()), new Uint256(amount)), List.of());
+    callAs(contract.address(), custody().token(), FunctionEncoder.encode(mint));
+  }
+
+  /** Sends a transaction from any account of the route's chain. */
+  void callAs(BridgeAddress from, BridgeAddress to, String data) throws IOException {
+    var node = chain.chain().node();
+    node.order("anvil_impersonateAccount", from.toHex());
+    node.order("anvil_setBalance", from.toHex(), "0x" + ListedContracts.ETHER.toString(16));
+    var call = Map.of("from", from.toHex(), "to", to.toHex(), "data", data);
+    chain.chain().awaitReceipt(node.ask("eth_sendTransaction", call));
   }
 
   @Override

@@ -252,7 +252,9 @@ final class ChainGuideTest {
           TransferQuote.read(
               transfer(BridgeAddress.ZERO, UNITS, FUNDED_ACCOUNT, 0),
               fresh.open(files.getFirst()),
-              fresh.open(files.getLast()));
+              fresh.open(files.getLast()),
+              _ -> Optional.empty(),
+              /* mayBuyGas= */ false);
       assertEquals(List.of("paused"), codes(quote));
       assertTrue(quote.warnings().getFirst().isFatal());
     }

@@ -131,7 +131,6 @@ public final class GovernanceNotices {
         state.isExpired(),
         state.ownSetExpiredAt(),
         new GovernanceNotices(chain.id(), remote, state).replacement(period),
-        /* sharesNotices= */ true,
         AlgorandChain.oldContracts(globals));
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.bridge.evm.audit;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.route.RouteIntake.topicOf;
 
 import dev.mallard.bridge.evm.audit.RouteRecords.Delay;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -8,6 +9,7 @@ import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.bridge.evm.route.RouteContract;
+import dev.mallard.bridge.evm.route.RouteIntake;
 import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
 import dev.mallard.bridge.family.model.audit.RouteBounds;
@@ -35,7 +37,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
@@ -45,9 +46,6 @@ import org.web3j.utils.Numeric;
  * scanned once. It keeps the newest records of the audited connection in memory.
  */
 final class RouteHistory {
-  /** The number of blocks whose logs are in memory at once. */
-  private static final long WINDOW_BLOCKS = 10_000;
-
   private final BridgeAddress address;
   private final RouteCustody custody;
   private final RsmId remote;
@@ -72,14 +70,9 @@ final class RouteHistory {
     this.records = new RouteRecords(bounds.records());
     this.waitingMax = bounds.waiting();
     this.nextBlock = file.deploymentBlock();
-    on(
-        TokenRoute.TRANSFERSENT_EVENT,
-        TokenRoute::getTransferSentEventFromLog,
-        event -> net = net.add(event.amount));
-    on(
-        TokenRoute.RESERVEFUNDED_EVENT,
-        TokenRoute::getReserveFundedEventFromLog,
-        event -> net = net.add(event.amount));
+    // These two change only the intake.
+    readers.put(topicOf(TokenRoute.TRANSFERSENT_EVENT), _ -> {});
+    readers.put(topicOf(TokenRoute.RESERVEFUNDED_EVENT), _ -> {});
     on(
         TokenRoute.TRANSFERRELEASED_EVENT,
         TokenRoute::getTransferReleasedEventFromLog,
@@ -130,10 +123,6 @@ final class RouteHistory {
     readers.put(topicOf(event), log -> reader.accept(decoder.apply(log)));
   }
 
-  private static Hash32 topicOf(Event event) {
-    return Hash32.fromHex(EventEncoder.encode(event));
-  }
-
   private boolean isRemote(BigInteger chain) {
     return chain.equals(BigInteger.valueOf(remote.value()));
   }
@@ -143,7 +132,6 @@ final class RouteHistory {
   }
 
   private void onPaid(Optional<Delay> cause, String recipient, BigInteger amount) {
-    net = net.subtract(amount);
     cause
         .filter(Delay::isAudited)
         .ifPresent(one -> records.onPaid(payment(one, recipient, amount, Optional.empty())));
@@ -169,13 +157,14 @@ final class RouteHistory {
                 List.of(),
                 List.of(word(new BigInteger(1, address.toBytes())))));
     while (nextBlock <= pinned.block()) {
-      long last = Math.min(pinned.block(), nextBlock + WINDOW_BLOCKS - 1);
+      long last = Math.min(pinned.block(), nextBlock + RouteIntake.WINDOW_BLOCKS - 1);
       List<Log> entries = ofOutbox.all(nextBlock, last);
       List<Log> events = ofRoute.all(nextBlock, last);
       entries.forEach(log -> onSent(SentSearch.read(pinned.file(), log)));
       for (Log log : events) {
         readers.getOrDefault(Hash32.fromHex(log.getTopics().getFirst()), _ -> {}).accept(log);
       }
+      net = net.add(RouteIntake.of(events));
       nextBlock = last + 1;
     }
   }

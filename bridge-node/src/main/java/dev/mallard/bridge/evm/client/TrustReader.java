@@ -46,7 +46,6 @@ public final class TrustReader {
         end.filter(now::isAfter).isPresent(),
         ownEnd.filter(now::isAfter),
         notice,
-        version.has(SHARED_NOTICE),
         OldContracts.of(
             version.protectsHolders() ? version.toString() : "1", version.weaknesses()));
   }

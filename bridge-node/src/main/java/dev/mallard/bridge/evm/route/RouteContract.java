@@ -3,7 +3,6 @@ package dev.mallard.bridge.evm.route;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 
 import dev.mallard.bridge.evm.client.ChainTime;
-import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.code.ContractBuild;
@@ -51,6 +50,7 @@ public final class RouteContract implements RoutePort {
   private final TokenRoute contract;
   private final CachedReads reads;
   private final CachedReads names;
+  private final RouteIntake intake;
   private volatile Optional<RouteCustody> verified = Optional.empty();
 
   /** Creates the reader without sending a request. */
@@ -63,6 +63,7 @@ public final class RouteContract implements RoutePort {
     this.address = address;
     this.contract = chain.load(TokenRoute::load, address);
     this.reads = new CachedReads(access);
+    this.intake = new RouteIntake(chain, address);
     this.names = new CachedReads(access, NAME_TTL);
   }
 
@@ -140,14 +141,20 @@ public final class RouteContract implements RoutePort {
   }
 
   @Override
+  public BigInteger supply() throws IOException {
+    RouteCustody custody = custody().orElseThrow();
+    return callView(
+        custody.mode() == RouteMode.RESERVE
+            ? contract.circulating()
+            : chain.token(custody.token()).totalSupply());
+  }
+
+  @Override
   public BigInteger issued() throws IOException {
     RouteCustody custody = custody().orElseThrow();
-    if (custody.mode() == RouteMode.RESERVE) {
-      return ContractViews.callView(contract.circulating());
-    }
-    return custody.token().equals(createdToken(address))
-        ? ContractViews.callView(chain.token(custody.token()).totalSupply())
-        : BigInteger.ZERO;
+    return custody.mode() == RouteMode.RESERVE || custody.token().equals(createdToken(address))
+        ? supply()
+        : intake.read().negate();
   }
 
   @Override

@@ -1,26 +1,36 @@
 package dev.mallard.bridge.flow.guide;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.flow.route.RoutePair;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Checks that a deposit would not join an escrow that lacks tokens, from which earlier holders
- * could take it. Unlike an audit, it reads no logs, so amounts in flight can hide a smaller
+ * could take it. Unlike an audit, it does not count amounts in flight, which can hide a smaller
  * shortfall.
  *
+ * @param chains opens any chain of a route, or returns empty if it has no file
  * @param token the token's address on the source
  * @param route the route's address on the source; empty for the TokenBridge
  */
 record EscrowCheck(
-    Deployment source, Deployment destination, BridgeAddress token, Optional<BridgeAddress> route) {
+    Deployment source,
+    Deployment destination,
+    IoFunction<RsmId, Optional<Deployment>> chains,
+    BridgeAddress token,
+    Optional<BridgeAddress> route) {
   /** Returns the refusal of a deposit, if the escrow is short. */
   Optional<Warning> run() throws IOException {
     if (!(route.isPresent() ? isLockShort(route.get()) : isBridgeShort())) {
@@ -63,15 +73,46 @@ record EscrowCheck(
       return false;
     }
     RoutePair.End lock = pair.get().source();
-    RoutePair.End other = pair.get().destination();
-    return exceeds(
-        () ->
-            other
-                .route()
-                .issued()
-                .multiply(BigInteger.TEN.pow(lock.custody().decimals()))
-                .divide(BigInteger.TEN.pow(other.custody().decimals())),
-        lock.route()::balance);
+    List<RoutePair.End> others = new ArrayList<>(List.of(pair.get().destination()));
+    List<RsmId> linked = lock.route().linkedChains();
+    for (RsmId chain : linked) {
+      if (!chain.equals(destination.id())) {
+        readableEnd(address, chain).ifPresent(others::add);
+      }
+    }
+    int decimals = lock.custody().decimals();
+    ReadLimit.Read<BigInteger> funds = lock.route()::balance;
+    // A lock that covers the whole supply needs no search for the route's share of it.
+    return (exceeds(() -> total(others, RoutePort::supply, decimals), funds)
+            && exceeds(() -> total(others, RoutePort::issued, decimals), funds))
+        || (others.size() < linked.size() && exceeds(() -> lock.route().issued().negate(), funds));
+  }
+
+  /** A third chain's outage must not close the route, so the lock's own logs then stand in. */
+  private Optional<RoutePair.End> readableEnd(BridgeAddress lock, RsmId chain) {
+    try {
+      Optional<Deployment> third = chains.apply(chain);
+      return third.isEmpty()
+          ? Optional.empty()
+          : RoutePair.at(lock, source, third.get()).map(RoutePair::destination);
+    } catch (IOException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private static BigInteger total(
+      List<RoutePair.End> ends, IoFunction<RoutePort, BigInteger> amount, int decimals)
+      throws IOException {
+    BigInteger total = BigInteger.ZERO;
+    for (RoutePair.End end : ends) {
+      total =
+          total.add(
+              amount
+                  .apply(end.route())
+                  .multiply(BigInteger.TEN.pow(decimals))
+                  .divide(BigInteger.TEN.pow(end.custody().decimals())));
+    }
+    return total;
   }
 
   /**

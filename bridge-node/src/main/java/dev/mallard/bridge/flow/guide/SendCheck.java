@@ -75,9 +75,14 @@ public final class SendCheck implements AutoCloseable {
    * @throws IOException if the source cannot be read, or an RPC serves other contracts
    */
   public Quote transfer(TransferRequest request, boolean mayBuyGas) throws IOException {
+    return transfer(request, mayBuyGas, /* isRepeat= */ false);
+  }
+
+  private Quote transfer(TransferRequest request, boolean mayBuyGas, boolean isRepeat)
+      throws IOException {
     Deployment source = open(request.from());
     Quote quote;
-    Findings findings;
+    Findings findings = null;
     try {
       Deployment destination = open(request.to());
       findings = new Findings(source, destination);
@@ -85,7 +90,14 @@ public final class SendCheck implements AutoCloseable {
     } catch (MismatchException unusable) {
       throw unusable; // Only an outage excuses the destination's checks.
     } catch (IOException failure) {
-      return withoutDestination(request, source, failure);
+      quote = withoutDestination(request, source, failure);
+      if (quote.isDeposit() || findings == null || !findings.hasReachedDestination()) {
+        return quote;
+      }
+      if (!isRepeat) {
+        // Both chains respond, so the failed read may have been the source's.
+        return transfer(request, mayBuyGas, /* isRepeat= */ true);
+      }
     }
     if (quote.transfer().isEmpty()) {
       return quote; // The token cannot cross.
@@ -160,6 +172,7 @@ public final class SendCheck implements AutoCloseable {
     private final StreamId stream;
     private final StreamWatch outgoing;
     private final SharedRead.Run<Optional<Warning>> overdue;
+    private final SharedRead.Run<Duration> stall;
     private final List<Comparison> comparisons;
     private final List<Warning> found = new ArrayList<>();
 
@@ -177,10 +190,20 @@ public final class SendCheck implements AutoCloseable {
       stream = new StreamId(source.id(), destination.id());
       outgoing = watch(source, destination);
       overdue = outgoing.overdue.searches().start();
+      stall = outgoing.stall.start();
       comparisons =
           List.of(
               new Comparison(stream, outgoing),
               new Comparison(stream.reverse(), watch(destination, source)));
+    }
+
+    boolean hasReachedDestination() {
+      try {
+        Duration _ = outgoing.stall.await(stall, waitFor(/* isDecisive= */ false));
+        return true;
+      } catch (IOException unreachable) {
+        return false;
+      }
     }
 
     Quote ofReturn(Quote quote) {
@@ -192,7 +215,6 @@ public final class SendCheck implements AutoCloseable {
       Duration wait = waitFor(/* isDecisive= */ true);
       SharedRead<Optional<Warning>> escrow = outgoing.escrow(request);
       var escrowRun = escrow.start();
-      var stallRun = outgoing.stall.start();
       checkStreams(/* isDeposit= */ true);
       if (!quote.has(Warning.ESCROW_SHORT)) {
         check(
@@ -205,7 +227,7 @@ public final class SendCheck implements AutoCloseable {
           Warning.STREAM_UNCHECKED,
           "The destination was not checked for new blocks",
           true,
-          () -> stalled(outgoing.stall.await(stallRun, wait)));
+          () -> stalled(outgoing.stall.await(stall, wait)));
       return plusFound(quote);
     }
 
@@ -301,7 +323,7 @@ public final class SendCheck implements AutoCloseable {
   private StreamWatch watch(Deployment source, Deployment destination) {
     return watches.computeIfAbsent(
         new StreamId(source.id(), destination.id()),
-        _ -> new StreamWatch(source, destination, System::nanoTime));
+        _ -> new StreamWatch(source, destination, this::find, System::nanoTime));
   }
 
   private ChainDescriptor file(RsmId chain) {

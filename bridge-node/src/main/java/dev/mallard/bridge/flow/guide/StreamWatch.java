@@ -1,11 +1,13 @@
 package dev.mallard.bridge.flow.guide;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.flow.audit.StreamCheck;
 import dev.mallard.picsou.internal.limit.ReadLimit;
+import dev.mallard.stake.RsmId;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
@@ -39,20 +41,27 @@ final class StreamWatch {
 
   private final Deployment source;
   private final Deployment destination;
+  private final IoFunction<RsmId, Optional<Deployment>> chains;
   private final LongSupplier nanoClock;
   private final SequencedMap<EscrowCheck, SharedRead<Optional<Warning>>> escrows =
       new LinkedHashMap<>();
 
-  StreamWatch(Deployment source, Deployment destination, LongSupplier nanoClock) {
+  StreamWatch(
+      Deployment source,
+      Deployment destination,
+      IoFunction<RsmId, Optional<Deployment>> chains,
+      LongSupplier nanoClock) {
     this.source = source;
     this.destination = destination;
+    this.chains = chains;
     this.nanoClock = nanoClock;
     this.overdue = new OverdueSearch(source, destination, nanoClock);
-    this.entries = share(() -> StreamCheck.compareEntries(source, destination));
+    StreamCheck check = new StreamCheck(source, destination);
+    this.entries = share(check::compareEntries);
     this.stall = share(destination::stalledFor);
     this.blocks =
         new SharedRead<>(
-            () -> StreamCheck.run(source, destination).filter(StreamFault::isReorg),
+            () -> check.run().filter(StreamFault::isReorg),
             BLOCKS_TTL,
             BLOCKS_TTL.plus(FALLBACK_TTL),
             nanoClock);
@@ -62,7 +71,7 @@ final class StreamWatch {
   synchronized SharedRead<Optional<Warning>> escrow(TransferRequest deposit) {
     SharedRead<Optional<Warning>> read =
         escrows.computeIfAbsent(
-            new EscrowCheck(source, destination, deposit.token(), deposit.route()),
+            new EscrowCheck(source, destination, chains, deposit.token(), deposit.route()),
             check -> share(check::run));
     if (escrows.size() > ESCROWS_MAX) {
       escrows.pollFirstEntry().getValue().cancel();

@@ -66,25 +66,14 @@ public final class TransferQuote {
     return request.sender().filter(_ -> isToSender).map(request::withRecipient).orElse(request);
   }
 
-  /** Reads both chains, and returns the quote. */
-  public static Quote read(TransferRequest request, Deployment source, Deployment destination)
-      throws IOException {
-    return read(
-        request,
-        source,
-        destination,
-        id -> Stream.of(source, destination).filter(chain -> chain.id().equals(id)).findFirst(),
-        /* mayBuyGas= */ false);
-  }
-
   /**
-   * Returns the quote of a transfer that may use a token route.
+   * Reads both chains, and returns the quote.
    *
    * @param chains opens any chain of the route, or returns empty if it has no file
    * @param mayBuyGas whether to fail, instead of omitting a warning, if the recipient's need for
    *     gas is unknown
    */
-  static Quote read(
+  public static Quote read(
       TransferRequest request,
       Deployment source,
       Deployment destination,

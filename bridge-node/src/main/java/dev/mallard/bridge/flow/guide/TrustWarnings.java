@@ -46,20 +46,17 @@ public final class TrustWarnings {
           .filter(named::add)
           .ifPresent(old -> warnings.add(oldContracts(set.chain(), old)));
     }
-    // If both chains share notices, the source refuses deposits once it learns that the
-    // destination has announced a validator set replacement. The warning is fatal even while that
-    // report is still in flight.
-    boolean isShared = both.stream().allMatch(SetTrust::sharesNotices);
     for (SetTrust set : both) {
       boolean isOnSource = set.chain().equals(onSource.chain());
       if (set.isExpired()) {
         warnings.add(expired(set, isOnSource, isDeposit));
       }
-      boolean isFatal = isDeposit && (isOnSource || isShared);
       if (set.notice().isLapsed()) {
-        warnings.add(lapsed(set, isFatal));
+        warnings.add(lapsed(set, isDeposit));
       } else {
-        set.notice().readyAt().ifPresent(readyAt -> warnings.add(announced(set, readyAt, isFatal)));
+        set.notice()
+            .readyAt()
+            .ifPresent(readyAt -> warnings.add(announced(set, readyAt, isDeposit)));
       }
     }
     // If the destination could be read, an expiry there is reported above. Otherwise it has a later
@@ -186,7 +183,7 @@ public final class TrustWarnings {
             + chainLabel(set.remote())
             + ", possible from "
             + readyAt
-            + (isFatal ? "; the bridge accepts no deposits meanwhile." : "."),
+            + (isFatal ? "; deposits are refused meanwhile." : "."),
         "Unless you trust that administrator, return your wrapped tokens to their origin chain"
             + " before then.",
         isFatal);

@@ -265,7 +265,11 @@ final class TransferRulesTest {
     var destinationRead = new CompletableFuture<Boolean>().orTimeout(1, TimeUnit.MINUTES);
     Quote quote =
         TransferQuote.read(
-            request, terms(from, to, destinationRead), terms(to, from, destinationRead));
+            request,
+            terms(from, to, destinationRead),
+            terms(to, from, destinationRead),
+            _ -> Optional.empty(),
+            /* mayBuyGas= */ false);
     assertEquals(
         List.of(codes),
         quote.warnings().stream()
@@ -316,7 +320,6 @@ final class TransferRulesTest {
             stream.isAnnounced()
                 ? ReplacementNotice.announced(NOW, Optional.empty(), NOW)
                 : ReplacementNotice.none(false),
-            true,
             Optional.empty());
     return FakePorts.of(
         Deployment.class,

@@ -36,7 +36,6 @@ final class TrustWarningsTest {
         isExpired,
         Optional.of(Instant.EPOCH).filter(_ -> isOwnSetExpired),
         ReplacementNotice.none(/* isAnnouncedThere= */ false),
-        /* sharesNotices= */ true,
         old);
   }
 
@@ -60,6 +59,25 @@ final class TrustWarningsTest {
         TrustWarnings.of(trust(SOURCE, false, true), onDestination, isDeposit).stream()
             .map(warning -> warning.code() + (warning.isFatal() ? "!" : ""))
             .collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void theDestinationsNoticeRefusesADepositBeforeTheSourceKnowsOfIt() {
+    SetTrust announced =
+        new SetTrust(
+            DESTINATION,
+            SOURCE,
+            Optional.empty(),
+            /* isExpired= */ false,
+            Optional.empty(),
+            ReplacementNotice.announced(Instant.MAX, Optional.empty(), Instant.EPOCH),
+            released("2.0"));
+    assertEquals(
+        List.of("set-replacement"),
+        TrustWarnings.of(trust(SOURCE, false, false), Optional.of(announced), true).stream()
+            .filter(Warning::isFatal)
+            .map(Warning::code)
+            .toList());
   }
 
   @Test

@@ -148,7 +148,6 @@ public final class Incident {
                     ReplacementNotice.announced(
                         end, Optional.of(end.plus(Duration.ofDays(14))), NOW))
                 .orElse(ReplacementNotice.none(false)),
-            true,
             Optional.empty()),
         !NOW.isAfter(expiry),
         destination.payouts(),

@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param trustedUntil the end of the trusting period; empty if the chains are not connected
  * @param ownSetExpiredAt when the last set of this chain that the remote chain has confirmed
  *     expired, if it has and the contracts refuse deposits for that reason
- * @param sharesNotices whether the contracts report announcements, and act on such reports
  */
 public record SetTrust(
     RsmId chain,
@@ -22,7 +21,6 @@ public record SetTrust(
     boolean isExpired,
     Optional<Instant> ownSetExpiredAt,
     ReplacementNotice notice,
-    boolean sharesNotices,
     Optional<OldContracts> oldContracts) {
   public boolean isAnnounced() {
     return notice.readyAt().isPresent();
