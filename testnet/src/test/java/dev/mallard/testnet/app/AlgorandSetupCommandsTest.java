@@ -124,6 +124,19 @@ final class AlgorandSetupCommandsTest {
     assertFalse(output.contains("To serve chain 4160") || output.contains(TOKEN), output);
   }
 
+  @Test
+  void initRefusesAChainFileThatDiffersFromItsCopy() throws IOException {
+    String chains = "--chain=@evm --remote=@a";
+    TestCli.run(init(chains + " --rpc=" + RPC));
+    BridgeApps redeployed = BridgeApps.of(2001, 2003, 2002);
+    Files.delete(folder.resolve("a"));
+    new AlgorandChainFile(new RsmId(4160), RPC, Bytes32.ZERO, redeployed, 7, ChainListing.NONE)
+        .write(folder.resolve("a"));
+
+    assertContains(TestCli.runFailing(init(chains + " --remote=@b")), "chain-4160.toml differs");
+    assertFalse(Files.exists(folder.resolve("chain-1003.toml")));
+  }
+
   @ParameterizedTest
   @CsvSource({"a, evm", "evm, a"})
   void initNeedsTheValidatorsOwnRpcsAndAQuorumOfThem(String local, String remote) {

@@ -37,9 +37,9 @@ public final class InitCommand extends BaseCommand {
     if (Files.exists(node.config())) {
       options.requireSameConnection(files);
     }
+    files.requireSameChains();
     BridgeKey key = node.makeKey(SignatureSchemes.fastest(), BridgeKeystore.WORK);
-    List<String> conflicts = files.conflicts();
-    (conflicts.isEmpty() ? files.keptListings() : conflicts).forEach(this::warn);
+    files.keptListings().forEach(this::warn);
     files.copyChains();
     for (ChainDescriptor chain : files.chains()) {
       if (Files.notExists(node.config())) {

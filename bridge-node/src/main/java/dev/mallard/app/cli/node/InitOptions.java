@@ -121,24 +121,16 @@ public final class InitOptions extends CommandSupport {
       return Stream.concat(Stream.of(local), remotes.stream()).toList();
     }
 
-    /** Describes each copy of a chain file in the folder that differs from the given file. */
-    public List<String> conflicts() {
-      List<String> conflicts = new ArrayList<>();
+    /** Fails if the folder's copy of a chain file differs from the given file. */
+    public void requireSameChains() throws IOException {
       for (ChainDescriptor chain : chains()) {
-        try {
-          folder
-              .differingCopy(chain)
-              .ifPresent(copy ->
-                  conflicts.add(
-                      copy
-                          + " differs from the given file of chain "
-                          + chain.id()
-                          + ", and was not changed: if the given file is right, delete the copy and repeat the command"));
-        } catch (IOException unreadable) {
-          conflicts.add(String.valueOf(unreadable.getMessage()));
+        Optional<Path> copy = folder.differingCopy(chain);
+        if (copy.isPresent()) {
+          throw new IOException(
+              (copy.get() + " differs from the given file of chain " + chain.id())
+                  + ": if the given file is right, delete the copy and repeat the command");
         }
       }
-      return conflicts;
     }
 
     /** Describes each listing that only the folder's copy of a chain file has. */

@@ -132,10 +132,7 @@ final class ValidatorSetupCommand extends BaseCommand {
   /** Returns the configuration that the node will have, or prints its errors and returns empty. */
   private Optional<NodeConfig> draft(InitOptions.NodeFiles files, Optional<ConfigUpdate> update)
       throws IOException {
-    List<String> conflicts = files.conflicts();
-    if (!conflicts.isEmpty()) {
-      throw new IOException(String.join("; ", conflicts));
-    }
+    files.requireSameChains();
     files.keptListings().forEach(this::warn);
     Path path = files.folder().config();
     if (update.isEmpty()) {
