@@ -194,6 +194,13 @@ final class RemedyCommandsTest extends HolderTestBase {
     String redirect = "release 1 --at 72 --to " + address(OTHER);
     runAs(OTHER, bridge, redirect)
         .expect(1, "only the recipient may redirect the payout to another account");
+    String registry = ChainFile.read(bridge.b.file()).registry().toHex();
+    bridge.run("release 1 --at 72 --to " + registry).expect(1, "--accept recipient-not-allowed");
+    if (major == 2) {
+      chains.b.rpc.order("anvil_setCode", address(OTHER), "0x00");
+      bridge.run(redirect).expect(1, "--accept recipient-is-a-contract");
+      redirect += " --accept recipient-is-a-contract";
+    }
     bridge.run(redirect).expect(0);
     assertEquals(tokens(2), chains.b.balance(token, OTHER));
   }

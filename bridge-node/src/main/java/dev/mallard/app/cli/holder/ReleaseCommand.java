@@ -15,6 +15,8 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
+import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.flow.claim.ClaimChains;
 import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.chain.MessageId;
@@ -278,7 +280,9 @@ public final class ReleaseCommand extends BaseCommand {
       }
     }
     ready.removeAll(unconfirmed(chains, chain, ready));
-    if (!ready.isEmpty()) {
+    if (to != null && !ready.isEmpty() && !mayReceive(chain, ready.getFirst(), to)) {
+      isRefused = true;
+    } else if (!ready.isEmpty()) {
       Plan plan =
           text == null
               ? payer.tokenBridge().releaseUnselected(ready)
@@ -287,6 +291,18 @@ public final class ReleaseCommand extends BaseCommand {
           text == null || isRefused ? options.execute(plan) : options.executeLast(plan);
       isRefused |= end == TransactionOptions.Result.REFUSED;
     }
+  }
+
+  /** Checks the account of {@code --to} as the recipient of a return, without the source chain. */
+  private boolean mayReceive(Deployment chain, Payout payout, AccountAddress account)
+      throws IOException {
+    boolean isOwn = chain.file().hasContract(account.address());
+    if (!isOwn && !chain.isContract(account.address())) {
+      return true;
+    }
+    var stream = new StreamWarning(new StreamId(new RsmId(payout.remote()), chain.id()));
+    Warning found = isOwn ? stream.bridgeContract(account.text()) : stream.contract(account.text());
+    return accept.review(List.of(Warning.risk(found.code(), found.text(), found.remedy())), out());
   }
 
   /**
