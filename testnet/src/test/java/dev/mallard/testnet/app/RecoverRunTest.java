@@ -255,12 +255,28 @@ final class RecoverRunTest {
   }
 
   @Test
-  void waitingWarnsOfAKeyThatCannotProlong(@TempDir Path temp) throws Exception {
+  void waitingRefusesAKeyThatCannotProlong(@TempDir Path temp) throws Exception {
     pause(chains.a, origin, source);
     forger.deliver(List.of(forger.noOpMessage(2)), 2);
     String other = " --key " + TestCli.account(temp, "other", HolderChains.OTHER);
     try (WaitingRecovery waiting = startWaiting(bridge, other)) {
+      waiting.awaitOutput("--accept cannot-prolong");
+      waiting.awaitFailure();
+    }
+    try (WaitingRecovery waiting = startWaiting(bridge, other + " --accept cannot-prolong")) {
       assertContains(waiting.awaitOutput("Next:"), "cannot prolong the pause on chain 71");
+    }
+
+    // The key may be the administrator's on the chain that cannot be read.
+    ChainFile direct = ChainFile.read(bridge.b.file());
+    try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
+      proxy.setRules(List.of(DialectRules.http(_ -> true, 403, "gone")));
+      Path file = temp.resolve("b.toml");
+      Files.writeString(file, direct.withRpc(URI.create(proxy.url())).toToml());
+      try (WaitingRecovery waiting =
+          new WaitingRecovery("--chain " + bridge.a.file() + " --chain " + file + other)) {
+        waiting.awaitOutput("could not be checked");
+      }
     }
   }
 

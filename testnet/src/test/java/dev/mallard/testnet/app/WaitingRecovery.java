@@ -15,12 +15,13 @@ final class WaitingRecovery implements AutoCloseable {
 
   private final StringWriter output = new StringWriter();
   private final Thread thread;
+  private volatile int exitCode;
 
   WaitingRecovery(String options) {
     String[] words = ("recover run --wait --interval 1 --yes " + options).split(" ", -1);
     CommandLine command = MallardTestnet.commandLineFor(words);
     command.setOut(new PrintWriter(output, true)).setErr(new PrintWriter(output, true));
-    thread = Thread.ofPlatform().start(() -> command.execute(words));
+    thread = Thread.ofPlatform().start(() -> exitCode = command.execute(words));
   }
 
   /** Waits until the command has printed a text, and returns all of its output. */
@@ -39,6 +40,11 @@ final class WaitingRecovery implements AutoCloseable {
       }
       return holds;
     });
+  }
+
+  /** Waits until the command has exited with 1. */
+  void awaitFailure() {
+    await(() -> exitCode == 1);
   }
 
   private void poll(Callable<Boolean> condition) {

@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class RecoverRunCommand extends BaseCommand {
   private static final Duration INTERVAL_MAX = Duration.ofHours(12);
+  private static final String CANNOT_PROLONG = "cannot-prolong";
 
   @Mixin private StreamOptions streams = new StreamOptions();
   @Mixin private EvidenceOptions evidence = new EvidenceOptions();
@@ -110,9 +111,14 @@ public final class RecoverRunCommand extends BaseCommand {
       return ExitCode.FAILED;
     }
     try {
-      RecoveryRound last =
-          new UnattendedRecovery(options, permissions, Duration.ofSeconds(intervalSeconds))
-              .run(routes);
+      var recovery =
+          new UnattendedRecovery(options, permissions, Duration.ofSeconds(intervalSeconds));
+      if (!slashGuard.risks().accepts(CANNOT_PROLONG) && recovery.prolongsNothing(routes)) {
+        throw new IOException(
+            ("this key cannot prolong a pause on any chain" + RecoveryRound.PROLONGING_KEY)
+                + (". To only deliver the reverse stream, add --accept " + CANNOT_PROLONG));
+      }
+      RecoveryRound last = recovery.run(routes);
       requireStream(last);
       tell("No stream needs a recovery.");
       printReport(last);

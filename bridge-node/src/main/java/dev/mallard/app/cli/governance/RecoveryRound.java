@@ -37,6 +37,9 @@ import java.util.Set;
  * or stream does not keep it from the others.
  */
 final class RecoveryRound {
+  static final String PROLONGING_KEY =
+      ": it must have funds there, and be the administrator's or a council member's";
+
   /** Bounds the round, because forgers can keep adding payouts to cancel. */
   private static final int PASSES_MAX = 20;
 
@@ -247,19 +250,22 @@ final class RecoveryRound {
         });
   }
 
+  /** Returns false only if the chain shows that the key cannot prolong its pauses. */
+  boolean mayProlong(ChainFile file) {
+    try {
+      return planner(file).canProlong();
+    } catch (IOException | RuntimeException unreadable) {
+      return true;
+    }
+  }
+
   /** An operator who runs this unattended must not rely on a key that has no say. */
   private void noteMissingRole(List<RecoveryStep> steps, ChainFile file) {
     Kind prolongation = new Kind(Action.PROLONG, file.id());
-    try {
-      if (permissions.isProtectiveOnly()
-          && steps.stream().map(Kind::of).anyMatch(prolongation::equals)
-          && !planner(file).canProlong()) {
-        notes.add(
-            ("Warning: this key cannot prolong the pause on " + file.label())
-                + ": it must have funds there, and be the administrator's or a council member's");
-      }
-    } catch (IOException | RuntimeException failure) {
-      fail("the administrator of " + file.label() + " could not be read", failure);
+    if (permissions.isProtectiveOnly()
+        && steps.stream().map(Kind::of).anyMatch(prolongation::equals)
+        && !mayProlong(file)) {
+      notes.add("Warning: this key cannot prolong the pause on " + file.label() + PROLONGING_KEY);
     }
   }
 

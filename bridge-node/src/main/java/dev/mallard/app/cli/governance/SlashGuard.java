@@ -26,6 +26,10 @@ final class SlashGuard extends CommandSupport {
   @Mixin private AcceptOption risks = new AcceptOption();
   @Mixin private NodeUrlOptions nodes = new NodeUrlOptions();
 
+  AcceptOption risks() {
+    return risks;
+  }
+
   NodeUrlOptions nodes() {
     return nodes;
   }

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Repeats the protective steps of recoveries for weeks, as {@code recover run --wait} does. */
 final class UnattendedRecovery {
@@ -35,6 +37,17 @@ final class UnattendedRecovery {
     this.options = options;
     this.permissions = permissions;
     this.interval = interval;
+  }
+
+  /** Returns true if every chain could be read, and the key can prolong a pause on none. */
+  boolean prolongsNothing(List<Route> routes) throws InterruptedException {
+    Stream<ChainFile> files =
+        routes.stream().flatMap(route -> Stream.of(route.destination(), route.source())).distinct();
+    AtomicBoolean isUseless = new AtomicBoolean();
+    return !routes.isEmpty()
+        && attempt(PRECAUTION, round -> isUseless.set(files.noneMatch(round::mayProlong)))
+            .isPresent()
+        && isUseless.get();
   }
 
   /** Returns the first round in which no stream needs a recovery, and none is paused. */
