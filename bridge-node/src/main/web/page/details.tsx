@@ -8,7 +8,6 @@ import { isPurchase, purchaseIn } from '../client/routes.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { amountOf, chainOf, clock, coinOf, coinsOf, count, endsOf, nameOf, namesOf, recipientOf, symbolOf, tokenOf } from './format.js';
-import { isAtGateway } from './gateway.js';
 import { Hex } from './parts.js';
 import { outcomeOf, type Shown } from './words.js';
 
@@ -46,12 +45,12 @@ export function useHeld({ id, transfer }: Message): Shown['held'] {
   return error || (!value && lateHolder === holder) ? 'unread' : value;
 }
 
-/** Asks again when the message has new transactions, until the chains have shown them all and no gateway stores it. */
+/** Asks again when the message has new transactions, until the chains have shown them all. */
 export function useDetails(message: Message): Detailed {
   const mallard = useCell(bridge);
   const [known, setKnown] = useState<Detailed>({});
   const { id, sourceTransaction, deliveryTransaction, isRetryable } = message;
-  const needsDelivery = !!deliveryTransaction || isAtGateway(mallard.deployment, message);
+  const needsDelivery = !!deliveryTransaction;
   const pauseMax = message.sourceFamily || message.destinationFamily ? ALGOD_PAUSE_MILLIS_MAX : PAUSE_MILLIS_MAX;
   useEffect(() => {
     const end = new AbortController();
@@ -64,7 +63,7 @@ export function useDetails(message: Message): Detailed {
         );
         if (end.signal.aborted) return;
         setKnown((last) => (next.details ? next : { ...last, ...next }));
-        if (next.details && (next.details.delivery || !needsDelivery) && !next.details.gatewayFailure) return;
+        if (next.details && (next.details.delivery || !needsDelivery)) return;
         await sleep(pause, end.signal);
       }
     })();
@@ -108,7 +107,7 @@ export function Details({ message, details, error }: { message: Shown } & Detail
     ['Receiving application', hex(application(1), destination)],
     ['Deadline', message.deadlineAt && clock(Date.parse(message.deadlineAt))],
     ['Payload', details && <Data value={details.payload} />],
-    ['Result', message.gateway !== 'unknown' && resultOf(message)],
+    ['Result', resultOf(message)],
     [details?.result ? 'Return data' : 'Revert data', data && <Data value={data} />],
     ['Gas limit', details && !message.isSystem && details.gasLimit.toLocaleString('en')],
     ['Bridge fee before surcharge', details && !message.isSystem && coinsOf(details.fee, coin, true)],

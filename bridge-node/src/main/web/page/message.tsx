@@ -14,7 +14,6 @@ import { useMessage } from './follow.js';
 import { useFollowUp } from './follow-ups.js';
 import { addressOn, chainOf, duration, endsOf, nameOf, namesOf, roughly, roundedUp, sentence, smallestLike, stageTime, subjectOf, tokenOf } from './format.js';
 import { GasOnArrival } from './gas.js';
-import { withGatewayOutcome } from './gateway.js';
 import { noteSent } from './own.js';
 import { Hex, Notice, Track, Trouble, useNow, Waiting } from './parts.js';
 import { useRefreshed } from './refresh.js';
@@ -155,7 +154,7 @@ function Known({ delivered, now }: { delivered: Message; now: number }) {
   const { query } = useCell(route);
   const detailed = useDetails(delivered);
   const held = useHeld(delivered);
-  const message = { ...withGatewayOutcome(deployment, delivered, detailed.details), held };
+  const message = { ...delivered, held };
   const [source, destination] = endsOf(message);
   const [shortfall, setShortfall] = useState<bigint>();
   const rejection = useFollowUp('rejection', message);

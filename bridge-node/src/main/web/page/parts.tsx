@@ -6,7 +6,6 @@ import type { Message, MallardError } from '../client/index.js';
 import { bridge, useToken } from './bridge.js';
 import { useCell } from './cell.js';
 import { briefOf, clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf, stageTime } from './format.js';
-import { useGatewayOutcomes } from './gateway.js';
 import { useRefreshed } from './refresh.js';
 import { type Step, storyOf } from './words.js';
 
@@ -152,7 +151,7 @@ export function Track({ steps }: { steps: Step[] }) {
 
 export function MessageList({ messages, label }: { messages: Message[]; label: string }) {
   const { deployment } = useCell(bridge);
-  const shown = useGatewayOutcomes(useRefreshed(messages));
+  const shown = useRefreshed(messages);
   return (
     <ul class="messages" aria-label={label}>
       {shown.map((message) => {

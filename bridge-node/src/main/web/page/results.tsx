@@ -5,7 +5,6 @@ import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import type { Filter } from './filters.js';
 import { count } from './format.js';
-import { useGatewayOutcomes } from './gateway.js';
 import { Incomplete } from './history.js';
 import { MessageTable } from './message-table.js';
 import { Trouble, Waiting } from './parts.js';
@@ -68,12 +67,12 @@ export function Results(search: Search): JSX.Element {
   const page = extended ?? newest.value;
   const error = newest.error ?? scanned.error;
   const candidates = append(page?.messages ?? [], scanned.value ?? []).filter((one) => !stream || one.stream === stream);
-  const shown = useGatewayOutcomes(useRefreshed(candidates));
+  const shown = useRefreshed(candidates);
   if (!page) return error ? <Trouble error={error} what="The explorer" /> : <Waiting rows={6} label="Loading messages" />;
 
   const matches = shown.filter((message) => !category || categoryOf(message) === category);
   const beyond = append(page.messages, matches).length - page.messages.length;
-  const unconfirmed = shown.filter((one) => categoryOf(one) === 'pending' && (one.unknown || one.state === 'quacked' || one.gateway));
+  const unconfirmed = shown.filter((one) => categoryOf(one) === 'pending' && (one.unknown || one.state === 'quacked'));
   const loaded = count(page.messages.length, account || transaction ? 'message' : 'user message');
   const scope = page.next ? `the newest ${loaded}` : `the ${loaded} that this node has`;
   const loadOlder = async () => {

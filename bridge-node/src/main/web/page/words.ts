@@ -7,9 +7,8 @@ type Waits = NonNullable<NonNullable<Message['transfer']>['waits']>;
 
 export type Mood = 'busy' | 'good' | 'waits' | 'bad';
 
-/** A message with what the ERC-7786 gateway has done: it stores the failure, or the outcome has not been read. */
+/** A message with what this page knows beyond the node's report. */
 export type Shown = Message & {
-  gateway?: 'stored' | 'unknown';
   /** Whether this browser has sent a rejection of the route's transfer that has not failed. */
   isRefundRequested?: boolean;
   /** The route's own state of a waiting payout or refund: `unread` if the node cannot supply it, and undefined at first. */
@@ -68,15 +67,15 @@ export function timeOf(message: Message, ...names: Stage['stage'][]): number | u
 /** Returns how the message ended. A transfer counts as executed only once it is known to have been paid out. */
 export function outcomeOf({ status, outcome, isRetryable }: Message): 'executed' | 'failed' | 'expired' | undefined {
   if (status === 'delivered') return 'executed';
-  if (outcome === 'executed') return status === 'cancelled' ? 'failed' : undefined;
+  if (outcome === 'executed') return status === 'cancelled' || status === 'failed' ? 'failed' : undefined;
   return status === 'unknown' && isRetryable ? undefined : outcome;
 }
 
 export function categoryOf(message: Shown): Category {
-  const { status = 'unknown', unknown, untakenAnswer, gateway } = message;
+  const { status = 'unknown', unknown, untakenAnswer } = message;
   if (status === 'unknown' && !isLasting(unknown)) return outcomeOf(message) ? 'failed' : 'pending';
   if ((untakenAnswer && !unknown) || message.transfer?.claim === 'delayed') return 'delayed';
-  return gateway === 'unknown' ? 'pending' : CATEGORY_OF[status];
+  return CATEGORY_OF[status];
 }
 
 export function storyOf(deployment: Deployment, message: Shown): Story {
@@ -86,7 +85,7 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
   const at = (...names: Stage['stage'][]) => stageOf(message, ...names);
   // No stage records when a delayed payout was released.
   const paidAt = (stage: Stage['stage']) => (transfer?.wasDelayed ? undefined : at(stage));
-  const reached = message.gateway === 'unknown' ? 3 : outcome ? 4 : message.outcome ? 3 : state === 'sent' ? 1 : 2;
+  const reached = outcome ? 4 : message.outcome ? 3 : state === 'sent' ? 1 : 2;
   const ending = reached === 4 && outcome && { executed: 'Arrived', failed: 'Failed', expired: 'Expired' }[outcome];
   const [now, ahead] = isLasting(unknown) ? (['unknown', 'unknown'] as const) : (['now', 'ahead'] as const);
   const steps: Step[] = [
@@ -154,11 +153,7 @@ function tell(deployment: Deployment, message: Shown, outcome: ReturnType<typeof
     return { mood: 'waits', headline: 'Refund delayed', text };
   }
   if (status === 'cancelled') return { mood: 'bad', headline: 'Payout cancelled', text: reasonOf(message) };
-  if (message.gateway === 'stored') return { mood: 'bad', headline: 'Failed in the gateway', text: why };
-  if (message.gateway === 'unknown') {
-    const text = `The ERC-7786 gateway on ${destination} has it. Whether its application ran is not known yet.`;
-    return { mood: 'waits', headline: 'At the gateway', text };
-  }
+  if (status === 'failed' && message.outcome === 'executed') return { mood: 'bad', headline: 'Failed in the gateway', text: why };
   if (transfer?.waits) return tellWaiting(transfer.waits, isBad ? source : destination, why);
   if (untakenAnswer && !unknown) {
     const [what, who] = transfer ? ['refund', 'bridge'] : ['response', 'application'];

@@ -33,10 +33,8 @@ async function close(page) {
 
 test('a gateway’s message is shown as arrived only once its application is known to have run', async () => {
   const { id, repair } = node.sendStored();
-  node.settings.hasDetails = false;
   const page = await open(`#/message/${id}`);
-  await page.getByRole('status').getByText('At the gateway').waitFor(PATIENCE);
-  node.settings.hasDetails = true;
+  await page.getByRole('status').getByText('Failed in the gateway').waitFor(PATIENCE);
   await page.getByText('The recipient says: “<b>closed</b>”').waitFor(PATIENCE);
   await page.goto(`${node.url}/#/explorer`);
   const row = page.locator(`tr:has(a[href="#/message/${id}"])`);

@@ -466,10 +466,11 @@ export async function startFakeNode({ port = 0, history, hasRoutes = false } = {
     /** A message that the gateway has accepted, and stores until `repair`. */
     sendStored() {
       const message = send(chains[0], chains[1], undefined, keccak256(numberToHex(messages.length)), 10_000);
-      const gatewayFailure = { entryHash: zeroHash, name: 'Error', text: 'the contract reverted with: <b>closed</b>', data: '0x08c379a0' };
-      detailed.set(message.id, { gatewayFailure });
-      Object.assign(message, { sender: me, recipient: address(chains[1].id), isSystem: false });
-      return { id: message.id, repair: () => detailed.delete(message.id) };
+      const error = { name: 'Error', text: 'the contract reverted with: <b>closed</b>', data: '0x08c379a0' };
+      detailed.set(message.id, { gatewayFailure: { entryHash: zeroHash, ...error } });
+      const amend = (executed) => ({ ...executed, status: 'failed', isFinal: false, isRetryable: true, error });
+      Object.assign(message, { sender: me, recipient: address(chains[1].id), isSystem: false, amend });
+      return { id: message.id, repair: () => detailed.delete(message.id) && delete message.amend };
     },
     /** Another order of blocks: the newest message comes later, and a stranger's that fails gets its number. */
     reorganize() {

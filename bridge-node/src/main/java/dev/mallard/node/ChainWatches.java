@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.outcome.OutcomeWatch;
 import dev.mallard.node.routine.RoutineService;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.stake.BridgeAddress;
@@ -24,6 +25,7 @@ record ChainWatches(
     CoverageWatch coverage,
     List<TransferWatch> transfers,
     ListingWatch routes,
+    OutcomeWatch outcomes,
     Optional<RoutineService> routine)
     implements AutoCloseable {
 
@@ -44,6 +46,7 @@ record ChainWatches(
         new CoverageWatch(contracts.coverage(), InstantSource.system()),
         TransferWatch.attach(contracts.transfers(), index, config.chain().id(), config.streams()),
         new ListingWatch(contracts.withRoutes()),
+        new OutcomeWatch(contracts.streams(files), index::reportChange),
         Optional.of(new RoutineService(config, files, chain, key, InstantSource.system())));
   }
 
@@ -62,6 +65,7 @@ record ChainWatches(
     fees.close();
     transfers.forEach(TransferWatch::close);
     routes.close();
+    outcomes.close();
     coverage.close();
     routine.ifPresent(RoutineService::close);
     contracts.ifPresent(ContractServices::close);

@@ -12,6 +12,7 @@ import dev.mallard.bridge.flow.node.FeeSource;
 import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.outcome.StreamChains;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -96,6 +98,25 @@ public final class ContractServices implements AutoCloseable {
             chain.file().filter(file -> !file.applications().routes().isEmpty()).isPresent())
         .map(this::watch)
         .toList();
+  }
+
+  /** Returns the ends of each stream between two chains with contracts. */
+  Map<StreamId, StreamChains> streams(List<ChainDescriptor> files) {
+    Map<StreamId, StreamChains> streams = new HashMap<>();
+    BiConsumer<NodeChain, NodeChain> add =
+        (from, to) ->
+            streams.put(
+                new StreamId(from.id(), to.id()),
+                new StreamChains(
+                    watch(from),
+                    watch(to),
+                    ChainDescriptor.find(files, to.id()).flatMap(ChainDescriptor::gateway)));
+    local.ifPresent(own ->
+        remotes.forEach(remote -> {
+          add.accept(own, remote);
+          add.accept(remote, own);
+        }));
+    return streams;
   }
 
   /** Returns the chains whose TokenBridge keeps records of transfers. */

@@ -12,8 +12,10 @@ import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
+import dev.mallard.node.status.OutcomeCheck;
 import dev.mallard.node.status.Overdue;
 import dev.mallard.node.status.PeerSide;
+import dev.mallard.node.status.TokenBridgeGaps;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +50,7 @@ final class LiveView implements NodeView {
   private final ChainStatus chainStatus;
   private final NodeHealth checks;
   private final BridgeStore store;
+  private final Supplier<TokenBridgeGaps> bridgeGaps;
   private final String version;
   private final long startedMillis;
   private volatile @Nullable RunningNode running;
@@ -69,6 +73,7 @@ final class LiveView implements NodeView {
       NodeHealth checks,
       BridgeStore store,
       IndexStatus unreadIndex,
+      Supplier<TokenBridgeGaps> bridgeGaps,
       String version,
       long startedMillis) {
     this.rsm = rsm;
@@ -78,6 +83,7 @@ final class LiveView implements NodeView {
     this.checks = checks;
     this.store = store;
     this.unreadIndex = unreadIndex;
+    this.bridgeGaps = bridgeGaps;
     this.version = version;
     this.startedMillis = startedMillis;
   }
@@ -263,6 +269,22 @@ final class LiveView implements NodeView {
   public IndexStatus indexStatus() {
     RunningNode node = running;
     return node == null ? unreadIndex : node.indexStatus();
+  }
+
+  @Override
+  public TokenBridgeGaps tokenBridgeGaps() {
+    return bridgeGaps.get();
+  }
+
+  @Override
+  public OutcomeCheck checkOutcome(MessageRecord message) {
+    // A certificate that contradicts the local Inbox needs no remote RPC.
+    boolean isContradicted =
+        !isSource(message.stream())
+            && link(message.stream())
+                .filter(link -> !link.replica().destination().inbox().divergence().isEmpty())
+                .isPresent();
+    return isContradicted ? OutcomeCheck.DIVERGED : checks.watches().outcomes().check(message);
   }
 
   @Override

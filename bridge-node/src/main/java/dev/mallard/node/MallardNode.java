@@ -115,6 +115,7 @@ public final class MallardNode implements AutoCloseable, Reloadable {
             health,
             store,
             NodeIndexer.unread(config),
+            index::gaps,
             Release.version(),
             System.currentTimeMillis());
     this.upkeep =

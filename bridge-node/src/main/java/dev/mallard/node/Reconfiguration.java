@@ -206,6 +206,7 @@ final class Reconfiguration implements AutoCloseable {
     boolean hasCorrected =
         parts.index().run(seen.written().chain().familyConfig().bridge().isPresent());
     if (own.isEmpty()) {
+      parts.index().onContractsRead();
       return hasCorrected;
     }
     ContractFacts facts = own.get().read(chain -> known.update(chain, seen.written()));
@@ -223,6 +224,7 @@ final class Reconfiguration implements AutoCloseable {
     }
     areFactsStale = false;
     if (facts.equals(config.facts())) {
+      parts.index().onContractsRead();
       return false;
     }
     LiveConfig next = LiveConfig.of(seen.written(), seen.files(), facts, parts.index());

@@ -953,11 +953,11 @@ components:
         What to tell a user about a message. Nodes up to 0.3.0 do not send it.
 
         * `pending`: in flight, without an outcome.
-        * `delivered`: its recipient ran and returned, and any tokens were paid out. If the recipient is the ERC-7786 gateway,
-          the details show whether the application ran.
+        * `delivered`: its recipient ran and returned, and any tokens were paid out.
         * `payout-delayed`: executed, but a rate limit, a pause or a route's verifier holds the tokens (`transfer.waits`).
         * `failed`, `expired`: it has that outcome, and no automatic refund follows: it has no tokens, `isReportedByClaim`, or
-          `transfer.route`. A failed message with `isRetryable` can still become `delivered`. A route's transfer becomes `refund-delayed` or
+          `transfer.route`. A message that the ERC-7786 gateway stores is `failed` too, with the Inbox's outcome `executed`.
+          A failed message with `isRetryable` can still become `delivered`. A route's transfer becomes `refund-delayed` or
           `refunded` only after `mallard claim` has rejected it on its destination.
         * `refund-pending`: the transfer failed or expired, and the source chain has not reported its refund.
         * `refund-needs-retry`: the source's TokenBridge could not process the refund (`untakenAnswer`). Destination nodes report
@@ -981,7 +981,8 @@ components:
             * `not-read`: the node is still reading it, from its chain or from other nodes.
             * `pruned`: neither the node's RPC endpoints nor its peers have it.
             * `not-kept`: it is older than the history that this node keeps.
-            * `remote`: the other chain's nodes do not report it, or this node does not serve the stream or list the token route.
+            * `remote`: the other chain's nodes do not report it, this node does not serve the stream or list the token route,
+              its RPC does not show the gateway's result, or the stream's two ends disagree, as after a forgery.
           enum: [not-read, pruned, not-kept, remote]
         detail: { type: string, description: The explanation for a user. }
     Wait:
@@ -1042,7 +1043,8 @@ components:
             Whether this node expects no further updates. It stays false while there is an `unknown`,
             for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`. A claim can still change a final transfer of the TokenBridge.
             A token route's transfer is final only once it is paid or refunded.
-            It also stays false until the deciding delivery, receipt, release, cancellation or retry is in a finalized block.
+            It also stays false until the deciding delivery, receipt, release, cancellation or retry is in a finalized block,
+            and while the node compares the stream's two ends.
             `state` and `status` show that result earlier, and change back if a reorg removes it. Nodes up to 0.3.0 do not wait for finality.
         outcome: { $ref: "#/components/schemas/Outcome" }
         reason: { type: string, description: "Why the message failed, as a sentence." }
@@ -1078,7 +1080,7 @@ components:
         deadlineAt: { type: string, description: "The execution deadline, by the destination chain's clock. Absent if there is none." }
         isRetryable:
           type: boolean
-          description: Present if the message failed and was sent as retryable (flag 16). Its details include the retry deadline. Algorand keeps no failed message.
+          description: Present if the message failed and was sent as retryable (flag 16) or through the ERC-7786 gateway. Its details include the retry deadline. Algorand keeps no failed message.
         awaitsOnlyReceipt:
           type: boolean
           description: Present and true while a transfer's payout is finalized, and only its receipt keeps it from being final. Since 0.5.0.
@@ -1167,9 +1169,8 @@ components:
           title: GatewayFailure
           type: object
           description: |
-            Present while the destination's ERC-7786 gateway stores the message, because its application reverted. The Message is
-            nevertheless `executed`. The gateway's `retry` has no deadline. `name`, `text` and `data` are as in a Message's
-            `error`.
+            Present while the destination's ERC-7786 gateway stores the message, because its application reverted.
+            The gateway's `retry` has no deadline. `name`, `text` and `data` are as in a Message's `error`.
           required: [entryHash, name, text, data]
           properties:
             entryHash: { type: string, pattern: "^0x[0-9a-f]{64}$" }

@@ -14,9 +14,11 @@ import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.health.ChainStatusTest;
 import dev.mallard.node.health.NodeClock;
+import dev.mallard.node.outcome.OutcomeWatch;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.NodeStatus;
+import dev.mallard.node.status.TokenBridgeGaps;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.thread.PooledCallThreads;
 import dev.mallard.node.watchdog.Watchdog;
@@ -86,9 +88,11 @@ class LiveViewTest {
                     new CoverageWatch(Optional.empty(), InstantSource.system()),
                     List.of(),
                     new ListingWatch(List.of()),
+                    new OutcomeWatch(Map.of(), _ -> {}),
                     Optional.empty())),
             store,
             IndexStatus.UNTRACKED,
+            () -> TokenBridgeGaps.NONE,
             "test",
             7);
   }

@@ -35,6 +35,11 @@ record ReportedMessage(JsonNode json) {
         .with(
             Flag.PAYOUT_UNSEEN,
             (json.path("transfer").has("route") || isUnlisted) && gap().isPresent())
+        .with(Flag.OUTCOME_IN_DOUBT, stages.contains(MessageStage.EXECUTED) && gap().isPresent())
+        .with(
+            Flag.APPLICATION_FAILED,
+            outcome.equals(Optional.of(Outcome.EXECUTED))
+                && json.path("status").asString("").equals(MessageStatus.FAILED.word()))
         .with(Flag.EXPECTS_RECEIPT, json.path("wantsReceipt").asBoolean(false))
         .with(Flag.KEPT, json.path("isRetryable").asBoolean(false))
         .with(

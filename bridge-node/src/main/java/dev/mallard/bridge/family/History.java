@@ -15,6 +15,7 @@ import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import org.apache.tuweni.bytes.Bytes;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
 public interface History {
@@ -108,6 +110,20 @@ public interface History {
   /** Returns why an executed message failed in the ERC-7786 gateway, while that stores it. */
   default Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
     return Optional.empty();
+  }
+
+  /**
+   * The result of the application behind the ERC-7786 gateway.
+   *
+   * @param failure the revert data, while the gateway stores the message
+   * @param isFinal whether the application has run in a finalized block
+   */
+  record GatewayResult(Optional<Bytes> failure, boolean isFinal) {}
+
+  /** Reads what became of a message that a transaction has delivered to a gateway. */
+  default GatewayResult gatewayResult(MessageId id, BridgeAddress gateway, Hash32 deliveredIn)
+      throws IOException {
+    throw new IOException("only EVM chains have a gateway");
   }
 
   /** Measures the validators' newest deliveries from a chain, within the newest {@code blocks}. */

@@ -1,5 +1,6 @@
 package dev.mallard.node.index;
 
+import dev.mallard.node.status.TokenBridgeGaps;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.coverage.CoverageTable;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
@@ -46,6 +47,11 @@ public final class IndexCorrection {
   /** The streams that this process has indexed without a route that their source lists now. */
   private final Set<StreamId> withoutRoute = new HashSet<>();
 
+  /** The incoming streams whose events this process has the backfill read again. */
+  private final Set<StreamId> reread = new HashSet<>();
+
+  private volatile TokenBridgeGaps gaps = TokenBridgeGaps.NONE;
+  private boolean areContractsRead;
   private Map<RsmId, List<BridgeAddress>> routes = Map.of();
   private List<StreamId> streams = List.of();
   private Set<RsmId> fromContracts = Set.of();
@@ -124,10 +130,38 @@ public final class IndexCorrection {
         .forEach(chain -> index.setRoutes(chain, List.of()));
     routes = Map.copyOf(listed);
     routes.forEach(index::setRoutes);
+    areContractsRead &= streams.containsAll(served);
     streams = List.copyOf(served);
     bridges.putAll(known);
     fromContracts = Set.copyOf(named);
+    publishGaps();
     known.forEach(index::setTokenBridge);
+  }
+
+  /** Records that the contracts name no TokenBridge beyond those that the index uses. */
+  public synchronized void onContractsRead() {
+    areContractsRead = true;
+    publishGaps();
+  }
+
+  /** Returns what the index still lacks, without blocking. */
+  public TokenBridgeGaps gaps() {
+    return gaps;
+  }
+
+  private void publishGaps() {
+    Set<StreamId> unrecognized = new HashSet<>(outdated);
+    Set<StreamId> unread = new HashSet<>();
+    for (StreamId stream : streams) {
+      if (!areContractsRead && !fromContracts.contains(stream.source())) {
+        unrecognized.add(stream);
+      }
+      if (stream.source().equals(local)
+          && (outdated.contains(stream) || (!areContractsRead && !bridges.containsKey(local)))) {
+        unread.addAll(List.of(stream, stream.reverse()));
+      }
+    }
+    gaps = new TokenBridgeGaps(unrecognized, unread, reread);
   }
 
   /**
@@ -215,5 +249,9 @@ public final class IndexCorrection {
     outdated.remove(stream);
     withoutRoute.remove(stream);
     begun.remove(stream);
+    if (areEventsMissing) {
+      reread.add(stream.reverse());
+    }
+    publishGaps();
   }
 }

@@ -58,7 +58,13 @@ public record MessageFacts(
     /** The source's finalized blocks show a paid refund. */
     REFUND_PAID,
     /** The execution is known, but not what became of the payout. */
-    PAYOUT_UNSEEN
+    PAYOUT_UNSEEN,
+    /** The Inbox's outcome may not be the message's result. The destination's gap says why. */
+    OUTCOME_IN_DOUBT,
+    /** A check of the outcome is outstanding, or its deciding block is not finalized. */
+    PROVISIONAL,
+    /** The ERC-7786 gateway stores the message, because its application has failed. */
+    APPLICATION_FAILED
   }
 
   public MessageFacts {
@@ -164,7 +170,8 @@ public record MessageFacts(
 
   /** Returns whether the message has failed and is kept for a retry. */
   public boolean isRetryable() {
-    return has(Flag.KEPT) && outcome.equals(Optional.of(Outcome.FAILED));
+    return has(Flag.APPLICATION_FAILED)
+        || (has(Flag.KEPT) && outcome.equals(Optional.of(Outcome.FAILED)));
   }
 
   boolean awaitsReceipt() {

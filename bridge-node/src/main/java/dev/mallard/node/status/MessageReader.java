@@ -1,15 +1,19 @@
 package dev.mallard.node.status;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TokenTransfer;
 import dev.mallard.node.status.IndexStatus.Reason;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageQuery;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,13 +51,14 @@ public record MessageReader(NodeView view, boolean isPublic) {
 
   /** Looks up a message. Blocks. */
   public Answer find(MessageId id) throws StoreException {
+    TokenBridgeGaps bridges = view.tokenBridgeGaps();
     IndexStatus index = view.indexStatus();
     Optional<MessageRecord> found = view.messages().find(id.stream(), id.index());
     if (found.isEmpty() && !view.serves(id.stream())) {
       return new Answer(Optional.empty(), Optional.of(Unknown.NOT_SERVED));
     }
     return new Answer(
-        found.map(message -> report(message, index)),
+        found.isEmpty() ? Optional.empty() : Optional.of(report(found.get(), index, bridges)),
         index
             .of(id.stream())
             .filter(_ -> found.isEmpty())
@@ -63,6 +68,7 @@ public record MessageReader(NodeView view, boolean isPublic) {
 
   /** Searches the index. Blocks. */
   public Page search(MessageQuery query) throws StoreException {
+    TokenBridgeGaps bridges = view.tokenBridgeGaps();
     IndexStatus index = view.indexStatus();
     MessageIndex.Page page = view.messages().search(query);
     Optional<Unknown> unknown =
@@ -75,10 +81,11 @@ public record MessageReader(NodeView view, boolean isPublic) {
             .map(Unknown::of)
             .or(() ->
                 query.stream().filter(stream -> !view.serves(stream)).map(_ -> Unknown.NOT_SERVED));
-    return new Page(
-        page.messages().stream().map(message -> report(message, index)).toList(),
-        page.next(),
-        unknown);
+    List<MessageReport> reports = new ArrayList<>();
+    for (MessageRecord message : page.messages()) {
+      reports.add(report(message, index, bridges));
+    }
+    return new Page(List.copyOf(reports), page.next(), unknown);
   }
 
   private static Stream<Reason> gapsIn(IndexStatus.StreamIndex stream, MessageQuery query) {
@@ -96,7 +103,8 @@ public record MessageReader(NodeView view, boolean isPublic) {
     return message -> new MessageVerdict(facts(message), MessageGaps.NONE).matches(state);
   }
 
-  private MessageReport report(MessageRecord message, IndexStatus index) {
+  private MessageReport report(MessageRecord message, IndexStatus index, TokenBridgeGaps bridges)
+      throws StoreException {
     StreamId stream = message.stream();
     NodeView.PeerReports peers = view.peerReports(message);
     boolean isSource = view.isSource(stream);
@@ -106,22 +114,70 @@ public record MessageReader(NodeView view, boolean isPublic) {
             : MessageGaps.atDestination(message, index.of(stream), peers);
     MessageFacts facts =
         facts(message)
+            .with(MessageFacts.Flag.PAYOUT_UNSEEN, isUnmarkedRouteTransfer(message))
             .with(
                 MessageFacts.Flag.UNFINALIZED,
                 awaitsFinality(message, isSource ? gaps.source() : gaps.destination()))
             .with(
                 MessageFacts.Flag.RECEIPT_ABANDONED,
                 !isSource && peers.isRemoteSilent() && isReceiptWaitOver(message));
-    if (facts.has(MessageFacts.Flag.PAYOUT_UNSEEN)) {
+    OutcomeCheck check =
+        facts.outcome().isPresent() ? view.checkOutcome(message) : OutcomeCheck.NONE;
+    Optional<Unknown> doubt =
+        facts.outcome().isPresent() ? doubt(message, check, gaps, bridges) : Optional.empty();
+    if (doubt.isPresent()) {
+      gaps = new MessageGaps(gaps.source(), doubt);
+    } else if (facts.has(MessageFacts.Flag.PAYOUT_UNSEEN)) {
       gaps = gaps.withUnseenPayout(message, isSource);
     }
+    facts =
+        facts
+            .with(MessageFacts.Flag.OUTCOME_IN_DOUBT, doubt.isPresent())
+            .with(MessageFacts.Flag.PROVISIONAL, check.isProvisional())
+            .with(MessageFacts.Flag.APPLICATION_FAILED, check.applicationFailure().isPresent());
     Wait waiting = view.waitsOn(stream);
     return MessageReport.of(
         message,
         new MessageVerdict(facts, gaps),
+        check.applicationFailure(),
         isPublic ? waiting.redacted() : waiting,
         isSource,
         view.traits().of(stream.source()).capabilities());
+  }
+
+  /**
+   * Releases up to 0.5.0 index an unlisted route's transfer as a plain message, and without its
+   * payload. The journal has that payload until it prunes the bundle.
+   */
+  private boolean isUnmarkedRouteTransfer(MessageRecord message) throws StoreException {
+    boolean isCandidate =
+        message.status().isExecuted()
+            && message.route() == MessageRecord.Route.NONE
+            && message.transfer().isEmpty()
+            && message.flags() == OutboxEntry.RECEIPT
+            && message.payloadBytes() == TokenTransfer.HEAD_BYTES;
+    return isCandidate
+        && view
+            .bundle(message.stream(), message.sequence())
+            .flatMap(bundle ->
+                EntriesCodec.decode(
+                    bundle.body().encoded(),
+                    bundle.header().firstIndex(),
+                    bundle.header().entryCount()))
+            .stream()
+            .flatMap(List::stream)
+            .filter(entry -> entry.index() == message.index())
+            .anyMatch(entry -> TokenTransfer.hasRouteForm(message.stream().source(), entry));
+  }
+
+  /** Returns why the Inbox's outcome may not be the message's result. */
+  private static Optional<Unknown> doubt(
+      MessageRecord message, OutcomeCheck check, MessageGaps gaps, TokenBridgeGaps bridges) {
+    return check
+        .gap()
+        // The nodes that were asked may stay silent.
+        .map(gap -> gap.equals(Unknown.REMOTE_ASKED) ? gaps.destination().orElse(gap) : gap)
+        .or(() -> bridges.of(message, gaps));
   }
 
   private static boolean awaitsFinality(MessageRecord message, Optional<Unknown> localGap) {

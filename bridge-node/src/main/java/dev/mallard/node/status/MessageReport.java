@@ -7,9 +7,15 @@ import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.picsou.internal.replica.stream.Wait;
 import java.time.Instant;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 
-/** A stored message with this node's conclusions about it. */
-public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait waiting) {
+/**
+ * A stored message with this node's conclusions about it.
+ *
+ * @param failure the revert data of the recipient, or of the application behind the gateway
+ */
+public record MessageReport(
+    MessageRecord message, MessageVerdict verdict, Wait waiting, Optional<Bytes> failure) {
   private static final String UNPAYABLE =
       "its refund could not be paid, as when its owner has opted out or is frozen, or payouts are"
           + " paused; `mallard release` pays it once that is fixed, or to another account that the owner names";
@@ -22,6 +28,7 @@ public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait 
   static MessageReport of(
       MessageRecord message,
       MessageVerdict verdict,
+      Optional<Bytes> applicationFailure,
       Wait stream,
       boolean isSource,
       Capabilities source) {
@@ -46,6 +53,11 @@ public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait 
           Wait.of(
               Wait.Kind.CLAIM,
               "its route refunds it only on request: run `mallard claim " + message.id() + "`");
+    } else if (facts.has(MessageFacts.Flag.PROVISIONAL)
+        && !facts.isRetryable()
+        && !facts.awaitsReceipt()) {
+      waiting =
+          Wait.of(Wait.Kind.FINALITY, "this node has yet to confirm its outcome on both chains");
     } else if (facts.has(MessageStage.EXECUTED) || facts.has(MessageStage.RECEIPT)) {
       waiting =
           facts.awaitsReceipt()
@@ -56,7 +68,11 @@ public record MessageReport(MessageRecord message, MessageVerdict verdict, Wait 
     } else {
       waiting = isSource ? inFlightAtSource(facts, stream) : stream;
     }
-    return new MessageReport(message, verdict, waiting);
+    return new MessageReport(
+        message,
+        verdict,
+        waiting,
+        facts.isExecuted() ? applicationFailure : message.status().reason());
   }
 
   private static Wait inFlightAtSource(MessageFacts facts, Wait stream) {

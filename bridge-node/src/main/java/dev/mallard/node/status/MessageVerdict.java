@@ -83,6 +83,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
     if (facts.delay() == Delay.CANCELLED) {
       return MessageStatus.CANCELLED;
     }
+    if (facts.has(Flag.APPLICATION_FAILED)) {
+      return MessageStatus.FAILED;
+    }
     if (facts.isExecuted()) {
       return facts.delay() == Delay.OPEN ? MessageStatus.PAYOUT_DELAYED : MessageStatus.DELIVERED;
     }
@@ -102,6 +105,9 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
 
   /** Returns the gap that may hide a fact which would change the status. */
   private Optional<Unknown> statusGap() {
+    if (facts.has(Flag.OUTCOME_IN_DOUBT)) {
+      return gaps.destination();
+    }
     // A receipt reports neither a delayed payout nor a retry; only the destination does.
     Optional<Unknown> unconfirmed =
         facts.has(MessageStage.EXECUTED) && !facts.has(Flag.PAYOUT_UNSEEN)
@@ -133,6 +139,7 @@ public record MessageVerdict(MessageFacts facts, MessageGaps gaps) {
     return isSettled()
         && hasDetails
         && !facts.has(Flag.UNFINALIZED)
+        && !facts.has(Flag.PROVISIONAL)
         && unknown().isEmpty()
         && !facts.isRetryable()
         && !facts.has(Flag.RESPONSE_FAILED)

@@ -73,6 +73,18 @@ public interface NodeView {
     return IndexStatus.UNTRACKED;
   }
 
+  /**
+   * Returns what the index lacks for want of a TokenBridge. Call it before {@link #indexStatus}.
+   */
+  default TokenBridgeGaps tokenBridgeGaps() {
+    return TokenBridgeGaps.NONE;
+  }
+
+  /** Checks the outcome that the index has for a message. It may wait briefly for the chains. */
+  default OutcomeCheck checkOutcome(MessageRecord message) {
+    return OutcomeCheck.NONE;
+  }
+
   /** Returns whether payloads are confidential, in which case the API must not serve bundles. */
   default boolean hasPrivatePayloads() {
     return false;

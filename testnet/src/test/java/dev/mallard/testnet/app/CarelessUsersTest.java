@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Sets up a bridge with only the required options, and plays careless users and forgers against it.
@@ -203,9 +202,7 @@ final class CarelessUsersTest {
     assertEquals(units(DEPOSIT * DEPOSITS - 1), b.balance(wrapped(), holder()), "it was sent");
     assertEquals(before, a.balance(NATIVE, holder()));
     assertEquals(1, onBoth(null, "message " + id));
-    // A node reports what its own chain has executed under that ID.
-    JsonNode status = honest.get("/v1/messages/" + id);
-    assertEquals(ForgedDelivery.THIEF.toHex(), status.at("/transfer/recipient").asString());
+    TrueStatusTest.assertNeverSucceeds(honest, id);
   }
 
   private void letWeeksPass() throws IOException {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.crypto.Hash;
+import tools.jackson.databind.JsonNode;
 
 /** Running nodes follow their operators' changes, and the facts in their contracts. */
 @Tag("system")
@@ -279,17 +280,24 @@ final class ReloadTest {
     a.start();
     b.start();
     String delayed = network.transfer(B, A, 2_000);
-    a.awaitStatus(delayed, "delivered");
+    a.await("the execution", () -> a.get("/v1/messages/" + delayed).has("outcome"));
+    assertEquals("unknown", a.get("/v1/messages/" + delayed).path("status").asString());
     a.stop();
 
     rpc.setRules(List.of());
     a.edit("\\[\\[remote]]", "[[remote]]\nbridge = \"0x" + "12".repeat(20) + "\"");
     a.start();
-    a.awaitStatus(delayed, "payout-delayed");
-    a.await("the transfer", () -> a.get("/v1/messages/" + delayed).path("transfer").has("amount"));
+    a.await(
+        "the delay",
+        () -> !a.get("/v1/messages/" + delayed).path("status").asString().equals("unknown"));
+    JsonNode corrected = a.get("/v1/messages/" + delayed);
+    assertEquals("payout-delayed", corrected.path("status").asString());
+    String account = corrected.at("/transfer/recipient").asString();
+    assertContains(a.get("/v1/transfers?account=" + account).toString(), delayed);
     assertContains(a.health("settings").orElseThrow().detail(), "remote.bridge is not");
 
     // From the next start on, the stored address overrides the wrong setting.
+    a.await("the stored address", () -> a.view().tokenBridgeGaps().unrecognized().isEmpty());
     a.stop();
     rpc.setRules(
         List.of(call ->

@@ -11,6 +11,7 @@ import dev.mallard.node.status.MessageStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
@@ -88,8 +89,13 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
       lines.add("  the Inbox executed it, but its application failed: " + Printable.of(reason));
       lines.add("  the ERC-7786 gateway stores it: remove the cause, and run `" + retry(id) + "`");
     });
-    error.ifPresent(cause ->
-        lines.add("  could not check whether it failed in the ERC-7786 gateway: " + cause));
+    error.ifPresent(cause -> {
+      Collections.replaceAll(
+          lines,
+          MessageLifecycle.statusLine(MessageStatus.DELIVERED),
+          MessageLifecycle.statusLine(MessageStatus.UNKNOWN));
+      lines.add("  could not check whether it failed in the ERC-7786 gateway: " + cause);
+    });
     return lines;
   }
 
@@ -107,11 +113,15 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
 
   /** Returns a {@code --json} report whose status is the application's, and not the Inbox's. */
   Object withStatus(Object report) {
-    return failure.isEmpty()
-        ? report
-        : JsonMapper.shared()
-            .readValue(Json.write(report), ObjectNode.class)
-            .put("status", MessageStatus.FAILED.word());
+    if (equals(NONE)) {
+      return report;
+    }
+    ObjectNode json = JsonMapper.shared().readValue(Json.write(report), ObjectNode.class);
+    if (failure.isPresent()) {
+      return json.put("status", MessageStatus.FAILED.word());
+    }
+    boolean isDelivered = json.path("status").asString("").equals(MessageStatus.DELIVERED.word());
+    return isDelivered ? json.put("status", MessageStatus.UNKNOWN.word()) : json;
   }
 
   private static String retry(MessageId id) {

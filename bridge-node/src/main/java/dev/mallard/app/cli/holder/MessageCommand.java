@@ -266,8 +266,11 @@ public final class MessageCommand extends BaseCommand {
     }
     Optional<Arrival> executed =
         trace.arrival().found().filter(arrived -> arrived.outcome() == Outcome.EXECUTED);
+    TransferTrace.Fields tokens =
+        new TransferTrace(openChains(), id, trace, source, destination).read();
     GatewayOutcome gateway =
         executed
+            .filter(_ -> tokens.transfer().isEmpty() && !tokens.fromBridge())
             .map(arrived ->
                 GatewayOutcome.ofChain(openChains(), id, destination, arrived.mark().block()))
             .orElse(GatewayOutcome.NONE);
@@ -277,12 +280,7 @@ public final class MessageCommand extends BaseCommand {
             : Settlement.withClaim(
                 openChains(), id, trace.pending(), Optional.of(source), to.traits().capabilities());
     TraceReport report =
-        new TraceReport(
-            id,
-            trace,
-            from.traits().notation(),
-            to.traits().notation(),
-            new TransferTrace(openChains(), id, trace, source, destination).read());
+        new TraceReport(id, trace, from.traits().notation(), to.traits().notation(), tokens);
     show(id, report.lines(), report.toJson(), gateway, settlement);
     return true;
   }

@@ -6,6 +6,7 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.bridge.evm.client.SentSearch.Sent;
+import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.model.guide.AnswerPayload;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.DefaultBlockParameterNumber;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -87,6 +89,36 @@ public final class MessageReceipts {
             ? keptUntil(id.stream().source(), entry, destination)
             : OptionalLong.empty(),
         delivery.isEmpty() ? Optional.empty() : gatewayFailure(id, delivery.get(), destination));
+  }
+
+  /** Implements {@link History#gatewayResult}. */
+  public static History.GatewayResult gatewayResult(
+      DeployedChain destination, MessageId id, BridgeAddress address, Hash32 deliveredIn)
+      throws IOException {
+    long finalized = destination.finalizedHead().map(head -> head.ref().number()).orElse(-1L);
+    List<Log> logs =
+        destination.chain().blocks().receipt(deliveredIn).map(EvmReceipt::logs).orElse(List.of());
+    long from = id.stream().source().value();
+    List<Log> failed = EventLogs.of(logs, address, Gateway.MESSAGEFAILED_EVENT, from, id.index());
+    Log log =
+        Stream.concat(
+                failed.stream(),
+                EventLogs.of(logs, address, Gateway.MESSAGERECEIVED_EVENT, from, id.index())
+                    .stream())
+            .findFirst()
+            .orElseThrow(() -> new IOException("the RPC lacks the gateway's log of message " + id));
+    boolean isFinalized = log.getBlockNumber().longValueExact() <= finalized;
+    if (failed.isEmpty()) {
+      return new History.GatewayResult(Optional.empty(), isFinalized);
+    }
+    Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(log);
+    Gateway gateway = destination.load(Gateway::load, address);
+    if (callView(gateway.isFailed(event.receiveId))) {
+      return new History.GatewayResult(Optional.of(Bytes.wrap(event.reason)), false);
+    }
+    gateway.setDefaultBlockParameter(new DefaultBlockParameterNumber(finalized));
+    return new History.GatewayResult(
+        Optional.empty(), isFinalized && !callView(gateway.isFailed(event.receiveId)));
   }
 
   private static Optional<BridgeAddress> transferSender(

@@ -41,6 +41,7 @@ import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -148,6 +149,12 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   @Override
   public Optional<ClaimState> claim(MessageId id, int answeredBytesMax) throws IOException {
     return CancelledMessage.read(id, chain).state(answeredBytesMax);
+  }
+
+  @Override
+  public GatewayResult gatewayResult(MessageId id, BridgeAddress gateway, Hash32 deliveredIn)
+      throws IOException {
+    return MessageReceipts.gatewayResult(chain, id, gateway, deliveredIn);
   }
 
   @Override

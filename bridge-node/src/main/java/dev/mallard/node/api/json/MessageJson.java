@@ -150,13 +150,11 @@ public record MessageJson(
 
   private static Optional<Failure> error(MessageReport report, BridgeGuide guide) {
     MessageRecord message = report.message();
-    var outcome = message.status();
     if (report.verdict().facts().delay() == MessageFacts.Delay.CANCELLED) {
       return Optional.of(message.isOfListedRoute() ? CANCELLED_BY_ROUTE : CANCELLED);
     }
-    return outcome
-        .reason()
-        .filter(data -> !outcome.isExecuted())
+    return report
+        .failure()
         .map(data -> {
           BridgeGuide.Revert revert = guide.explain(message.stream().destination(), data);
           return new Failure(revert.name(), revert.text(), Optional.of(data));

@@ -129,6 +129,9 @@ public interface MessageIndex extends IndexWriter {
    */
   default void setChangeListener(Consumer<List<Change>> listener) {}
 
+  /** Tells that listener of a change in what the node knows about messages outside the index. */
+  default void reportChange(Change change) {}
+
   /**
    * Announces that {@link #onTokenBridge} will name a chain's TokenBridge. Transfers that are
    * indexed before then show as such from then on.

@@ -162,12 +162,9 @@ sealed interface MessageUpdate {
         recipient = account(entry.recipient());
       }
       // Reading a message checks the listing, so an unlisted route's transfer is stored alike.
-      // Only a known TokenBridge tells its own transfers apart from those.
       boolean isRoute =
           bridges.isRouteTransfer(stream, sender, entry.payload().size())
-              || (!isTransfer
-                  && !bridges.of(stream).isEmpty()
-                  && TokenTransfer.hasRouteForm(stream.source(), entry));
+              || (!isTransfer && TokenTransfer.hasRouteForm(stream.source(), entry));
       Optional<TokenTransfer> transfer =
           isTransfer || isRoute ? TokenTransfer.read(entry.payload()) : Optional.empty();
       messages.add(

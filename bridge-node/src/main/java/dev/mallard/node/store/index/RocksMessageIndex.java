@@ -226,6 +226,11 @@ public final class RocksMessageIndex extends UpdateWriter implements MessageInde
   }
 
   @Override
+  public void reportChange(Change change) {
+    changeListener.accept(List.of(change));
+  }
+
+  @Override
   public Optional<MessageRecord> find(StreamId stream, long index) throws StoreException {
     Optional<MessageRecord> kept = read(reader -> reader.find(stream, index));
     kept.ifPresent(readListener);

@@ -42,11 +42,15 @@ final class GatewayOutcomeTest {
       assertEquals(
           Set.of("gatewayError"), new JsonObject(Json.write(unread.toJson(ID))).fieldNames());
       assertTrue(unread.addTo(ID, REPORT).getLast().contains("could not check"));
+      assertEquals("  status: unknown", unread.addTo(ID, REPORT).get(1));
+      assertEquals(
+          JsonObject.of("status", "unknown"),
+          new JsonObject(Json.write(unread.withStatus(Map.of("status", "delivered")))));
     }
   }
 
   @Test
-  void onlyAFailureChangesTheStatus() {
+  void aFailureChangesTheStatus() {
     Map<String, Object> report = Map.of("status", "delivered", "fee", BigInteger.TEN);
     GatewayOutcome failed = new GatewayOutcome(Optional.of("closed"), Optional.empty());
     assertEquals(
