@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.spi.NodeContext;
 import dev.mallard.stake.BridgeAddress;
@@ -76,6 +77,14 @@ final class AlgorandConfigTest {
     return example.read(
         Map.of(),
         Map.of("chain.algod-urls", "http://one.test," + second, "chain.rpc-quorum", quorum));
+  }
+
+  @Test
+  void commandsSendTheTokenOnlyToTheFirstAlgod() throws IOException {
+    NodeConfig config = ConfigFolder.validConfig(withQuorum("http://two.test", "1"));
+    assertEquals(
+        List.of("http://token:" + TOKEN + "@one.test", "http://two.test"),
+        AlgorandChainFile.of(config.chain()).stream().map(file -> file.rpc().toString()).toList());
   }
 
   @Test

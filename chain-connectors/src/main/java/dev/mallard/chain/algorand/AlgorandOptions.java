@@ -10,7 +10,7 @@ import org.apache.tuweni.bytes.Bytes32;
  * Where a connector finds an Algorand network and the bridge's applications on it.
  *
  * @param algodUrls the algods, in order of preference; each is trusted to follow the consensus
- * @param token the API token of every algod; empty if they need none
+ * @param token the API token of the first algod; empty if it needs none
  * @param genesisHash the hash that identifies the network
  * @param deploymentRound a round before the Outbox's first entry
  */
@@ -43,8 +43,13 @@ public record AlgorandOptions(
         + "]";
   }
 
+  /** Returns the token for an algod whose URL has none. Later algods may have other operators. */
+  public String tokenOf(URI url) {
+    return url.equals(algodUrls.getFirst()) ? token : "";
+  }
+
   List<Algod> algods() {
-    return algodUrls.stream().map(url -> new Algod(url, token, Algod.TIMEOUT)).toList();
+    return algodUrls.stream().map(url -> new Algod(url, tokenOf(url), Algod.TIMEOUT)).toList();
   }
 
   BridgeApps apps() {

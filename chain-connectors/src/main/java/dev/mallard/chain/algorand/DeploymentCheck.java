@@ -59,13 +59,13 @@ record DeploymentCheck(AlgorandOptions options) {
     List<HealthCheck> checks = new ArrayList<>();
     List<BlockHistory> histories = new ArrayList<>();
     for (URI url : options.algodUrls()) {
-      Algod algod = new Algod(url, options.token());
+      Algod algod = new Algod(url, options.tokenOf(url));
       HealthCheck check = check(algod);
       checks.add(check);
       if (check.ok()) {
         try {
           histories.add(
-              new AlgodInventory(url, options.token()).history(algod.status().lastRound()));
+              new AlgodInventory(url, options.tokenOf(url)).history(algod.status().lastRound()));
         } catch (AlgodException e) {
           checks.add(
               new HealthCheck(HISTORY, false, "not read: " + e.getMessage(), "repeat the check"));
@@ -147,7 +147,8 @@ record DeploymentCheck(AlgorandOptions options) {
           component,
           false,
           String.valueOf(e.getMessage()),
-          "set chain.algod-token-file to algod.token in algod's data folder");
+          "write its URL as http://token:TOKEN@HOST:PORT, with algod.token from algod's data folder;"
+              + " only the first of chain.algod-urls can use chain.algod-token-file instead");
     } catch (AlgodException e) {
       return new HealthCheck(
           component,

@@ -137,24 +137,24 @@ final class AlgorandSide {
 
   /** Returns the {@code [chain]} settings of a node that uses these algods, in this order. */
   String chainSettings(List<Integer> algods, int quorum) throws IOException {
+    List<String> urls = new ArrayList<>();
+    for (int node : algods) {
+      urls.add("'" + AlgodChain.urlWithToken(network.node(node)) + "'");
+    }
     return String.format(
         Locale.ROOT,
         """
         family = "algorand"
         algod-urls = [%s]
         rpc-quorum = %d
-        algod-token-file = '%s'
         genesis-hash = "%s"
         outbox-app = %d
         inbox-app = %d
         registry-app = %d
         deployment-block = %d
         """,
-        algods.stream()
-            .map(node -> "'" + network.node(node).rpcUrl() + "'")
-            .collect(Collectors.joining(", ")),
+        String.join(", ", urls),
         quorum,
-        AlgodChain.tokenFile(network.node(algods.getFirst())),
         Base64.getEncoder().encodeToString(algod.genesisHash().toArray()),
         apps.outbox().id(),
         apps.inbox().id(),

@@ -35,7 +35,7 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
           refused.getMessage()
               + ": write http://token:TOKEN@HOST:PORT into a file beside the file of chain "
               + file.id()
-              + ", with the same name and the ending .rpc; in node.toml, set chain.algod-token-file",
+              + ", with the same name and the ending .rpc; in node.toml, write it into chain.algod-urls",
           refused);
     }
     return chain;

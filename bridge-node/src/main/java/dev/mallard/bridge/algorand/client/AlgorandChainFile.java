@@ -90,10 +90,10 @@ public record AlgorandChainFile(
   }
 
   private static AlgorandChainFile of(RsmId id, AlgorandOptions options, URI url) {
-    boolean needsToken = !options.token().isEmpty() && TokenUrl.token(url).isEmpty();
+    boolean needsToken = !options.tokenOf(url).isEmpty() && TokenUrl.token(url).isEmpty();
     return new AlgorandChainFile(
         id,
-        needsToken ? TokenUrl.with(url, options.token()) : url,
+        needsToken ? TokenUrl.with(url, options.tokenOf(url)) : url,
         options.genesisHash(),
         BridgeApps.of(options.outbox(), options.inbox(), options.registry()),
         options.deploymentRound(),

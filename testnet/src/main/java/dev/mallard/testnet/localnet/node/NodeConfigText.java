@@ -94,7 +94,7 @@ public final class NodeConfigText {
         deployment-block = %d\
         """,
         local.chainNodeOf(validator).rpcUrl(),
-        local.chainNodeOf(validator + 1).rpcUrl(),
+        AlgodChain.urlWithToken(local.chainNodeOf(validator + 1)),
         quoted(AlgodChain.tokenFile(local.chainNodeOf(validator))),
         AlgodChain.client(local.chainNodeOf(0)).genesisHash().toBase64String(),
         applications.outbox(),
