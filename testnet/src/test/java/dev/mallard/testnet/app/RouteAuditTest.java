@@ -247,6 +247,27 @@ final class RouteAuditTest {
         command("recover status"),
         "Route " + address(six).toHex() + " on chain " + B + " needs its issuer: pause its link",
         "cancel 1 forged payout");
+    JsonReport.assertHas(
+        JsonReport.of(1, words("recover status", "--from=" + A)),
+        "/routes/0/forgedPayouts=[1]",
+        "/routes/0/isSafe=false");
+  }
+
+  @Test
+  void anUnreadableRouteFailsTheRecoveryStatusOfAHealthyStream() throws Exception {
+    link(lock, six);
+    String[] status = words("recover status");
+    TestCli.run(status);
+
+    DialectProxy rpc = net.network.newRpc(B);
+    rpc.setRules(
+        List.of(call ->
+            call.is("eth_call") && call.params().encode().contains(address(six).toHex())
+                ? DialectProxy.error(-32_000, "no such data")
+                : null));
+    file(B).withRpc(URI.create(rpc.url())).write(folder.resolve(B + ".toml"));
+    assertContains(
+        TestCli.runFailing(status), "the Inbox agrees with the Outbox", "it could not be read");
   }
 
   @Test
