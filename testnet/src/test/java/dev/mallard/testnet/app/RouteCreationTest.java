@@ -238,6 +238,46 @@ final class RouteCreationTest {
   }
 
   @Test
+  void duringAForgeryABoundCanOnlyBeTightened() throws Exception {
+    asAdmin(
+            "route deploy --lock 71=native --new 72 --name Coin --symbol CN --limit 5 --verifier "
+                + address(OTHER))
+        .expect(0);
+    asAdmin(SALE).expect(0);
+    String limit = "route limit --at 72 --limit ";
+    String caps = "gas-pool caps --at 72 --with 71 --purchase-max ";
+    List<String> one = List.of("--chain", bridge.b.file().toString());
+    try (RecoveryChain source = new RecoveryChain(bridge.a.file());
+        RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
+      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+      forger.deliver(List.of(forger.noOpMessage(1)), 1);
+    }
+    chains.runWithKey(admin, limit + 4, one).expect(0);
+    chains.runWithKey(admin, caps + "0.1 --daily-max 0.5", one).expect(0);
+    List<String> loosening =
+        List.of(
+            limit + 5,
+            limit + "4 --limit-refill-hours 1",
+            "route roles --at 72 --verifier none",
+            caps + "0.2 --daily-max 0.5",
+            caps + "0.1 --daily-max 1");
+    assertAll(
+        loosening.stream()
+            .map(line ->
+                () -> {
+                  asAdmin(line + " --dry-run").expect(1, "--accept stream-diverged");
+                  asAdmin(line + " --dry-run --accept stream-diverged").expect(0);
+                  chains.runWithKey(admin, line, one).expect(1, "--accept stream-unchecked");
+                }));
+
+    asAdmin(limit + 0).expect(0);
+    for (String opening : List.of(limit + 1, SALE.replace("71 --to 72", "72 --to 71"))) {
+      asAdmin(opening).expect(1, "--accept stream-diverged");
+    }
+    asAdmin("route limit --at 71 --limit 9").expect(0);
+  }
+
+  @Test
   void aRouteThatWasHandedOverMustBeNamedByItsAddress() throws Exception {
     try (TestRoute lock =
             TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);

@@ -136,7 +136,7 @@ final class RouteGrowthTest {
     String caps = "gas-pool caps --at " + A + " --with " + C + withoutC;
     run(network, caps + " --purchase-max 0 --daily-max 0");
     TestCli.run((sale + withoutC + key).split(" ", -1));
-    run(network, caps + " --purchase-max 1 --daily-max 2");
+    run(network, caps + " --purchase-max 1 --daily-max 2 --accept stream-unchecked");
   }
 
   @Test

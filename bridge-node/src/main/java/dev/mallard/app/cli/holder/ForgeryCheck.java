@@ -58,11 +58,16 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
       Deployment chain, BridgeAddress token, RsmId from, Rate rate, Predicate<String> isAccepted)
       throws IOException {
     if (chain.tokenBridge().limit(token, from).filter(rate::loosens).isPresent()) {
-      Optional<Doubt> doubt =
-          of(new StreamId(from, chain.id())).filter(one -> !isAccepted.test(one.code()));
-      if (doubt.isPresent()) {
-        throw new IOException("the limit was not changed, because " + doubt.get().refusal());
-      }
+      requireSafeLoosening(new StreamId(from, chain.id()), isAccepted);
+    }
+  }
+
+  /** Fails unless a bound on what a stream's messages can take may be loosened. */
+  public void requireSafeLoosening(StreamId stream, Predicate<String> isAccepted)
+      throws IOException {
+    Optional<Doubt> doubt = of(stream).filter(one -> !isAccepted.test(one.code()));
+    if (doubt.isPresent()) {
+      throw new IOException("the setting was not changed, because " + doubt.get().refusal());
     }
   }
 

@@ -125,6 +125,7 @@ public final class GasPoolCommand extends CommandGroup {
               description = "The name or ID of the other chain.")
           Long with,
       @Mixin PoolTerms.Caps caps,
+      @Mixin LooseningGuard guard,
       @Mixin PoolOptions pools)
       throws IOException {
     require(!at.id.equals(with), "--at and --with name the same chain");
@@ -134,6 +135,9 @@ public final class GasPoolCommand extends CommandGroup {
     RsmId remote = new RsmId(with);
     PoolEnd pool = pools.own(at.known(pools));
     requireLink(pool, remote);
+    if (wanted.loosens(pool.caps(remote))) {
+      guard.check(pools.files(), remote, pool.id());
+    }
     return pools.apply(pool, pool.setCaps(pools.wallet(pool.id()), remote, wanted));
   }
 

@@ -18,6 +18,7 @@ import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
+import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -213,7 +214,9 @@ public final class RouteCommand extends CommandGroup {
         "A changed limit begins with its whole capacity free."
       },
       mixinStandardHelpOptions = true)
-  int limit(@Mixin RouteLimitOptions options, @Mixin RouteOptions route) throws IOException {
+  int limit(
+      @Mixin RouteLimitOptions options, @Mixin LooseningGuard guard, @Mixin RouteOptions route)
+      throws IOException {
     RouteRequest.Limits limits = options.parse(route.files());
     for (RsmId remote : limits.capacities().specific().keySet()) {
       route.requireLink("--limit", remote.value());
@@ -222,11 +225,11 @@ public final class RouteCommand extends CommandGroup {
       List<Step> steps = new ArrayList<>();
       for (RsmId remote : end.links().keySet()) {
         if (limits.capacities().on(remote).isPresent()) {
-          steps.add(
-              end.setLimit(
-                  wallet,
-                  remote,
-                  limits.rate(end.id(), end.custody().decimals(), end.roles(), remote)));
+          Rate rate = limits.rate(end.id(), end.custody().decimals(), end.roles(), remote);
+          if (end.isLoosenedBy(remote, rate)) {
+            guard.check(route.files(), remote, end.id());
+          }
+          steps.add(end.setLimit(wallet, remote, rate));
         }
       }
       return steps;

@@ -46,6 +46,7 @@ final class RouteRolesCommand extends BaseCommand {
           "The new verifier, or none. A new verifier must confirm each waiting payout again.")
   private @Nullable String verifier;
 
+  @Mixin private LooseningGuard guard = new LooseningGuard();
   @Mixin private NomineeCheck nominees = new NomineeCheck();
   @Mixin private RouteOptions route = new RouteOptions();
 
@@ -101,6 +102,7 @@ final class RouteRolesCommand extends BaseCommand {
             (chainLabel(end.id()) + " has a limit of zero for " + chainLabel(remote))
                 + ", so every transfer would fail without a verifier: first raise it with `mallard route limit`");
       }
+      guard.check(route.files(), remote, end.id());
     }
     int waiting = end.contract().payoutsOf(Payout.Selection.ALL).size();
     if (waiting > 0) {

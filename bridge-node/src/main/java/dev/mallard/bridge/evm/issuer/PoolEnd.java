@@ -35,6 +35,13 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
     boolean isZero() {
       return purchaseMax.signum() == 0;
     }
+
+    /** Returns whether replacing the present caps by these lets more be paid. */
+    public boolean loosens(Caps present) {
+      return !isZero()
+          && (purchaseMax.compareTo(present.purchaseMax) > 0
+              || dailyMax.compareTo(present.dailyMax) > 0);
+    }
   }
 
   /**

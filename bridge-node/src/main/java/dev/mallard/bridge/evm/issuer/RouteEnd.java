@@ -17,6 +17,7 @@ import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.Rate;
+import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.register.LimitChoice;
@@ -121,6 +122,16 @@ public record RouteEnd(
   public Rate rate(RsmId remote) throws IOException {
     TokenRoute.Limit limit = callView(wrapper().limitOf(number(remote)));
     return new Rate(limit.capacity, limit.perSecond);
+  }
+
+  /** Returns whether {@link #setLimit} would let a linked chain's messages take more. */
+  public boolean isLoosenedBy(RsmId remote, Rate wanted) throws IOException {
+    return wanted.capacity().signum() > 0
+        && !wanted.equals(rate(remote))
+        && contract
+            .limit(remote)
+            .map(now -> wanted.loosens(new RateLimit(now.capacity(), now.perSecond(), now.room())))
+            .orElse(true);
   }
 
   /** Describes a limit, as in "5 T at once, refilled in 24 hours". */

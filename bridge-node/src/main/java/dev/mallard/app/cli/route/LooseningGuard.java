@@ -1,0 +1,21 @@
+package dev.mallard.app.cli.route;
+
+import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.app.cli.holder.AcceptOption;
+import dev.mallard.app.cli.holder.ForgeryCheck;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+
+/** Keeps a command from letting a route or a gas pool pay more while forgers may be sending. */
+final class LooseningGuard extends CommandSupport {
+  @Mixin private AcceptOption accept = new AcceptOption();
+
+  /** Fails unless a contract on the chain {@code at} may pay more for a remote chain's messages. */
+  void check(ChainOptions files, RsmId remote, RsmId at) throws IOException {
+    new ForgeryCheck(openChains(), List.copyOf(files.chains().files()))
+        .requireSafeLoosening(new StreamId(remote, at), accept::accepts);
+  }
+}
