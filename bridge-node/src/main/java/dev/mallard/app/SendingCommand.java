@@ -112,7 +112,9 @@ public final class SendingCommand {
     Thread report = new Thread(() -> runner.interrupt().forEach(command.getErr()::println));
     Runtime.getRuntime().addShutdownHook(report);
     try {
-      return runner.run(() -> untilExported(command, body));
+      // The runner sees a success, and closes its record: this account has done all that it can.
+      int code = runner.run(() -> untilExported(command, body));
+      return code == ExitCode.OK && options.get().isUnfinished() ? ExitCode.UNFINISHED : code;
     } finally {
       try {
         Runtime.getRuntime().removeShutdownHook(report);
@@ -136,7 +138,7 @@ public final class SendingCommand {
       if (json.isPresent()) {
         json.get().print(exported.report());
       }
-      return ExitCode.EXPORTED;
+      return ExitCode.UNFINISHED;
     }
   }
 

@@ -17,8 +17,8 @@ public final class ExitCode {
   /** The command ended with an unexpected error, which is a bug, and has no result. */
   public static final int SOFTWARE = 70;
 
-  /** Exported transactions must execute before the command can go on. */
-  public static final int EXPORTED = 75;
+  /** Another account must act, or exported transactions must execute, to finish the work. */
+  public static final int UNFINISHED = 75;
 
   /** The configuration has errors, so restarting will not help. */
   public static final int CONFIG = 78;

@@ -51,6 +51,8 @@ public final class TransactionOptions extends CommandSupport {
   @Option(names = "--dry-run", description = "Only show the planned transactions and their cost.")
   private boolean dryRun;
 
+  private boolean isUnfinished;
+
   /** The options that select the account and its signer. */
   public static final List<String> ACCOUNT_NAMES =
       Stream.of(
@@ -199,6 +201,18 @@ public final class TransactionOptions extends CommandSupport {
 
   public boolean isDryRun() {
     return dryRun;
+  }
+
+  /**
+   * Notes that another account must still act, so that the command does not exit with 0. A dry run
+   * changes nothing anyway, and an export is repeated for as long as it reports unfinished work.
+   */
+  public void markUnfinished() {
+    isUnfinished = !dryRun && !isExporting();
+  }
+
+  public boolean isUnfinished() {
+    return isUnfinished;
   }
 
   /** Returns the file given with {@code --key}. */

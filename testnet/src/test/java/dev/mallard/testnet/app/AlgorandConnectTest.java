@@ -142,8 +142,8 @@ final class AlgorandConnectTest {
     if (doesEvmBegin) {
       evm.endEpoch();
     }
-    assertFalse(TestCli.run(other).contains(CONNECTED));
-    assertFalse(TestCli.run(one).contains(CONNECTED));
+    assertFalse(TestCli.runUnfinished(other).contains(CONNECTED));
+    assertFalse(TestCli.runUnfinished(one).contains(CONNECTED));
     assertContains(TestCli.run(other), CONNECTED);
     assertComplete(new EvmDeployment(evm.deployed()));
     assertEquals(BigInteger.ONE, algorand.view.inbox().trustedSet(EVM).orElseThrow().epoch());
@@ -177,8 +177,8 @@ final class AlgorandConnectTest {
     algorand.register(2);
     String[] onAlgorand = connect(evm.path, algorand.path, algorand.key, RATE);
     TestCli.runFailing(onAlgorand);
-    TestCli.run(connect(RATE));
-    TestCli.run(onAlgorand);
+    TestCli.runUnfinished(connect(RATE));
+    TestCli.runUnfinished(onAlgorand);
     evm.send(
         evm.outbox(),
         evm.outbox().setPrice(NUMBER, BigInteger.TEN.pow(9), evm.outbox().LONE_GAS().send()));
@@ -212,13 +212,13 @@ final class AlgorandConnectTest {
     String[] onAlgorand = connect(evm.path, algorand.path, keystore, RATE, account);
 
     TestCli.runFailing(onAlgorand);
-    TestCli.run(connect(RATE));
-    assertContains(TestCli.run(onAlgorand), "for 32 slots");
+    TestCli.runUnfinished(connect(RATE));
+    assertContains(TestCli.runUnfinished(onAlgorand), "for 32 slots");
     assertContains(TestCli.run(connect(RATE)), CONNECTED);
 
     String token = TokenFixtures.deploy(folder, evm.client, "Tether");
     assertContains(
-        TestCli.run(
+        TestCli.runUnfinished(
             "token",
             "add",
             token,

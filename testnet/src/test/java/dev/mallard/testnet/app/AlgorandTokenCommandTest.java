@@ -220,8 +220,12 @@ final class AlgorandTokenCommandTest {
         "gives 18 decimals, but asset " + asset,
         "can take the escrow");
     String add = "token add " + asset + " --limit 1000";
-    assertContains(run(add + admin), "one of its validators must run");
-    assertContains(run(add + validator), "propose to the council", "can take the escrow");
+    assertContains(
+        TestCli.runUnfinished(bridge.command(add + admin)), "one of its validators must run");
+    assertContains(
+        TestCli.runUnfinished(bridge.command(add + validator)),
+        "propose to the council",
+        "can take the escrow");
     bridge.evm.advanceTime(Duration.ofDays(1));
     assertTrue(json(0, add + admin).getBoolean("hasAllSteps"));
   }

@@ -78,16 +78,15 @@ final class ArrivalGasTest {
       return TestCli.run((command + " " + a.path + " " + b.path + " " + options).split(" ", -1));
     }
 
-    String connect() {
-      return TestCli.run(
-          Choices.complete(
-              "connect",
-              a.path.toString(),
-              b.path.toString(),
-              "--wei-per-gas=1000000000",
-              "--yes",
-              "--key",
-              a.key));
+    String[] connect() {
+      return Choices.complete(
+          "connect",
+          a.path.toString(),
+          b.path.toString(),
+          "--wei-per-gas=1000000000",
+          "--yes",
+          "--key",
+          a.key);
     }
 
     List<BigInteger> nonces() throws IOException {
@@ -132,7 +131,7 @@ final class ArrivalGasTest {
       chain.deploy(2);
       FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
-    bridge.connect();
+    TestCli.run(bridge.connect());
     return bridge;
   }
 
@@ -174,7 +173,7 @@ final class ArrivalGasTest {
     assertEquals(List.of(600_000, 160_000), recent.gas());
 
     List<BigInteger> nonces = recent.nonces();
-    recent.connect();
+    TestCli.run(recent.connect());
     recent.run("token add native --from 82");
     recent.run("token arrival-gas");
     assertEquals(nonces, recent.nonces());
@@ -218,14 +217,14 @@ final class ArrivalGasTest {
 
     SetupChain a = running.a;
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
-    assertContains(running.connect(), "mallard token arrival-gas");
+    assertContains(TestCli.runUnfinished(running.connect()), "mallard token arrival-gas");
     a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
     Path password = Files.writeString(folder.resolve("validator.password"), "open sesame");
     Path key =
         Files.writeString(
             folder.resolve("validator.json"),
             BridgeKeystore.encrypt(a.validator, password, 1 << 4, new SecureRandom()));
-    TestCli.run(running.line("token arrival-gas --yes --key " + key));
+    TestCli.runUnfinished(running.line("token arrival-gas --yes --key " + key));
     assertEquals(List.of(150_000, 150_000), running.gas());
     anvil.advanceTime(Duration.ofDays(1));
     running.run("token arrival-gas");

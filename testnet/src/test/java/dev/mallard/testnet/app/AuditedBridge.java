@@ -94,7 +94,7 @@ final class AuditedBridge implements AutoCloseable {
       List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
       connect.addAll(List.of(a.path.toString(), b.path.toString()));
       connect.addAll(options);
-      TestCli.run(Choices.complete(connect.toArray(String[]::new)));
+      TestCli.runTurn(Choices.complete(connect.toArray(String[]::new)));
     }
   }
 

@@ -52,8 +52,8 @@ final class CliReference {
                     "An internal error, so there is no result. Or a checkout's `./mallard` could not build the program."))
             .append(
                 exitCode(
-                    ExitCode.EXPORTED,
-                    "`--export` has written a file. Repeat the command once that is on chain."))
+                    ExitCode.UNFINISHED,
+                    "Unfinished: another account must act, or a file of `--export` must execute. Repeat the command afterwards."))
             .append(exitCode(ExitCode.CONFIG, "Invalid configuration; a restart will not help."))
             .append("\n| Command | Purpose |\n|---|---|\n");
     CommandLine root = MallardTestnet.commandLine();

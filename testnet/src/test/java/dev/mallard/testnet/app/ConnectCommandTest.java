@@ -89,7 +89,7 @@ final class ConnectCommandTest {
     a.deploy(versionA);
     b.deploy(versionB);
     assertEquals(1, TestCli.execute(connect(a)), "the other chain has no epoch yet");
-    String output = TestCli.run(connect(b, "--hand-over"));
+    String output = TestCli.runUnfinished(connect(b, "--hand-over"));
     assertTrue(output.contains("Chain 31432 waits for chain 31431"), output);
     assertEquals(ZERO_ADDRESS, b.bridge().peers(a.id).send(), "no deposit is possible yet");
     assertTrue(b.chainEnd().isAdmin(), "the administrator can still finish");
@@ -97,7 +97,8 @@ final class ConnectCommandTest {
     a.endEpoch();
     for (int run = 3; run <= runs; run++) {
       assertFalse(output.contains(CONNECTED), output);
-      output = TestCli.run(connect(run % 2 == 1 ? a : b));
+      String[] turn = connect(run % 2 == 1 ? a : b);
+      output = run < runs ? TestCli.runUnfinished(turn) : TestCli.run(turn);
     }
 
     assertTrue(output.contains(CONNECTED), output);
@@ -168,9 +169,9 @@ final class ConnectCommandTest {
     assertFalse(plan.contains("on chain 31432, link"), "only its administrator links that gateway");
     assertEquals(block, a.client.latestBlock());
 
-    TestCli.run(connect(a));
-    TestCli.run(connect(b));
-    TestCli.assertContains(TestCli.run(connect(a)), expected);
+    TestCli.runUnfinished(connect(a));
+    TestCli.runUnfinished(connect(b));
+    TestCli.assertContains(TestCli.runUnfinished(connect(a)), expected);
   }
 
   @ParameterizedTest
@@ -202,7 +203,7 @@ final class ConnectCommandTest {
     TestCli.runFailing((line + " --admit 31432=0x" + "12".repeat(20)).split(" ", -1));
     assertEquals(block, b.client.latestBlock());
 
-    TestCli.run(line.split(" ", -1));
+    TestCli.runUnfinished(line.split(" ", -1));
     assertEquals(
         List.of(b.validator.address()),
         new EvmDeployment(b.deployed())
@@ -224,8 +225,8 @@ final class ConnectCommandTest {
         TestCli.runFailing((line + a.key).split(" ", -1)), "--accept shortened-delay");
     assertEquals(block, a.client.latestBlock());
 
-    TestCli.run((line + b.key).split(" ", -1));
-    TestCli.run((line + a.key + " --accept shortened-delay").split(" ", -1));
+    TestCli.runUnfinished((line + b.key).split(" ", -1));
+    TestCli.runUnfinished((line + a.key + " --accept shortened-delay").split(" ", -1));
     assertTrue(a.client.latestBlock() > block);
   }
 
@@ -249,7 +250,7 @@ final class ConnectCommandTest {
     activate(b);
     b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
 
-    TestCli.run(connect(a));
+    TestCli.runUnfinished(connect(a));
     assertTrue(TestCli.run(connect(b)).contains(CONNECTED));
     assertEquals(ZERO_ADDRESS, a.outbox().outboxAt(b.id).send());
     assertHas(Severity.WARNING, "a forgery cannot be slashed yet");
@@ -267,7 +268,7 @@ final class ConnectCommandTest {
 
     b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
     b.advanceTime(Duration.ofDays(31));
-    String output = TestCli.run(connect(a));
+    String output = TestCli.runUnfinished(connect(a));
     assertTrue(output.contains("epoch 1 has expired"), output);
     assertEquals(ZERO_ADDRESS, a.bridge().peers(b.id).send());
   }
@@ -290,7 +291,7 @@ final class ConnectCommandTest {
   @Test
   void acceptsASetWhoseTrustingPeriodTheInboxShortened() throws Exception {
     openBoth();
-    TestCli.run(connect(b));
+    TestCli.runUnfinished(connect(b));
     a.endEpoch(); // This puts chain A's clock a week ahead of chain B's.
     a.deliverFirst(b);
 
@@ -323,7 +324,7 @@ final class ConnectCommandTest {
     assertChecked(config, "FAIL  stream 31431-31432: the Inbox has no validator set");
 
     for (SetupChain turn : List.of(a, b, a, b)) {
-      TestCli.run(connect(turn));
+      TestCli.runTurn(connect(turn));
     }
     assertChecked(config, "ok    stream 31431-31432: the Inbox's validator set of epoch 1");
     assertChecked(config, "WARN  contracts of chain 31431: a remote validator set is replaced");
@@ -349,7 +350,7 @@ final class ConnectCommandTest {
     activate(a);
     activate(b);
     for (SetupChain turn : List.of(a, b, a)) {
-      TestCli.run(connect(turn));
+      TestCli.runTurn(connect(turn));
     }
     String beforeTheEntry = a.rpc.ask("evm_snapshot");
     a.endEpoch();

@@ -107,7 +107,7 @@ final class EscrowCoverTest {
   void anErc20TokenIsNotCompared(@TempDir Path temp) throws Exception {
     String usdt = TokenFixtures.deploy(temp, a.client, "Tether");
     for (SetupChain turn : List.of(a, b)) {
-      TestCli.run(
+      TestCli.runTurn(
           "token",
           "add",
           usdt,

@@ -18,6 +18,7 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
@@ -107,7 +108,7 @@ final class FirstLimitsTest {
         "limit returns of C72 from chain 71 to 1000 C72 at once");
     String output = "";
     for (SetupChain turn : List.of(b, a, b, a)) {
-      output += TestCli.run(connectCommand(turn.key, LIMITS + " --hand-over"));
+      output += TestCli.runTurn(connectCommand(turn.key, LIMITS + " --hand-over"));
     }
     assertContains(output, "The chains are connected");
     assertFalse(a.chainEnd().isAdmin() || b.chainEnd().isAdmin(), output);
@@ -202,7 +203,7 @@ final class FirstLimitsTest {
 
     String add = "token add " + listed + " --limit 9";
     assertContains(
-        assertSendsNothing(arguments(add, a.key)),
+        assertSendsNothing(75, arguments(add, a.key)),
         "chain 71 keeps its limit on returns of LISTED from chain 72, 5 LISTED at once");
     run(add, b.key);
     assertEquals(List.of("9", "5"), capacities(a, listed));
@@ -225,7 +226,7 @@ final class FirstLimitsTest {
           String.join(" ", arguments("token add " + later, a.key))
               .replace(a.path.toString(), file.toString());
 
-      TestCli.run((add + " --limit 7").split(" ", -1));
+      TestCli.runUnfinished((add + " --limit 7").split(" ", -1));
       assertEquals(List.of("0", "7"), capacities(a, later));
     }
   }
@@ -235,15 +236,15 @@ final class FirstLimitsTest {
     registerWithoutLimits();
     String add = "token add " + later + " --limit 200";
     assertContains(
-        assertSendsNothing(arguments(add, first)),
+        assertSendsNothing(75, arguments(add, first)),
         "The token is registered. Its rate limits are not all set yet.");
 
-    JsonObject report = TokenFixtures.json(0, String.join(" ", arguments(add, first)));
+    JsonObject report = TokenFixtures.json(75, String.join(" ", arguments(add, first)));
     assertEquals(
         List.of(true, false),
         List.of(report.getBoolean("isComplete"), report.getBoolean("hasAllSteps")));
 
-    assertContains(run(add, a.key), "Still to do on chain 72: limit arrivals");
+    assertContains(runUnfinished(add, a.key), "Still to do on chain 72: limit arrivals");
     assertEquals(List.of("0", "200"), capacities(a, later));
     assertTrue(
         TokenFixtures.json(0, String.join(" ", arguments(add, b.key))).getBoolean("hasAllSteps"));
@@ -256,7 +257,7 @@ final class FirstLimitsTest {
     TestCli.run(arguments("transfer --amount 1 --from 71 --token " + later, a.key));
 
     assertEquals(2, TestCli.execute(arguments("token add " + later, a.key)));
-    run("token add " + later + " --limit 7", a.key);
+    runUnfinished("token add " + later + " --limit 7", a.key);
     assertEquals(List.of("0", "7"), capacities(a, later));
   }
 
@@ -265,10 +266,11 @@ final class FirstLimitsTest {
     connect(LIMITS);
     CouncilClient.handOver(b.chainEnd()).remaining().execute();
     String add = "token add " + later + " --limit 200";
-    run(add, a.key);
-    assertContains(run(add, first), "propose to the council: limit arrivals of LATER");
+    runUnfinished(add, a.key);
+    assertContains(runUnfinished(add, first), "propose to the council: limit arrivals of LATER");
     assertContains(
-        run(add, second), "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
+        runUnfinished(add, second),
+        "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
     b.advanceTime(Duration.ofDays(1));
     assertContains(run(add, b.key), "execute proposal 1", "execute proposal 2");
     assertEquals(List.of("200", "200"), capacities(a, later));
@@ -280,10 +282,10 @@ final class FirstLimitsTest {
     connect(LIMITS);
     CouncilClient.handOver(b.chainEnd()).remaining().execute();
     String add = "token add " + later + " --limit 30";
-    run(add, first);
+    runUnfinished(add, first);
     run("council approve 2 --at 72", second);
     b.advanceTime(Duration.ofDays(1));
-    assertContains(assertSendsNothing(arguments(add, first)), "proposal 1 has");
+    assertContains(assertSendsNothing(75, arguments(add, first)), "proposal 1 has");
   }
 
   /** Leaves a token as a {@code token add} does that is killed before it sets the limits. */
@@ -311,7 +313,7 @@ final class FirstLimitsTest {
   private String connect(String flags) {
     StringBuilder output = new StringBuilder();
     for (SetupChain turn : List.of(b, a, b, a)) {
-      output.append(TestCli.run(connectCommand(turn.key, flags)));
+      output.append(TestCli.runTurn(connectCommand(turn.key, flags)));
     }
     assertContains(output.toString(), "The chains are connected");
     return output.toString();
@@ -326,6 +328,10 @@ final class FirstLimitsTest {
     return TestCli.run(arguments(command, key));
   }
 
+  private String runUnfinished(String command, String key) {
+    return TestCli.runUnfinished(arguments(command, key));
+  }
+
   private JsonObject audit() {
     return TokenFixtures.json(0, "audit " + a.path + " " + b.path);
   }
@@ -335,10 +341,15 @@ final class FirstLimitsTest {
   }
 
   private String assertSendsNothing(String... arguments) throws IOException {
+    return assertSendsNothing(0, arguments);
+  }
+
+  private String assertSendsNothing(int code, String... arguments) throws IOException {
     long before = blocks();
-    String output = TestCli.run(arguments);
-    assertEquals(before, blocks(), output);
-    return output;
+    StringWriter output = new StringWriter();
+    assertEquals(code, TestCli.execute(output, arguments), output::toString);
+    assertEquals(before, blocks(), output::toString);
+    return output.toString();
   }
 
   private void assertUsageError(String flags, String reason) throws IOException {

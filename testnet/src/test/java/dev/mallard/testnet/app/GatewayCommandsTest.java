@@ -291,7 +291,7 @@ final class GatewayCommandsTest {
     for (SetupChain turn : List.of(a, b, a, b)) {
       if (turn.chainEnd().isAdmin()) {
         output =
-            TestCli.run(
+            TestCli.runTurn(
                 Choices.complete(
                     with(
                         options,

@@ -329,7 +329,7 @@ final class PlannedGasTest {
       for (AuditedBridge both : List.of(bridge, successor)) {
         for (SetupChain admin : List.of(both.a, both.b)) {
           String add = "token add " + token + " --no-limit --from " + GETH;
-          TestCli.run(on(both, add + " --yes --key " + admin.key));
+          TestCli.runTurn(on(both, add + " --yes --key " + admin.key));
         }
       }
       String options = " --token " + token + " --yes --key " + chain.key;

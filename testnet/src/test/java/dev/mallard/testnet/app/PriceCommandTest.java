@@ -418,7 +418,8 @@ final class PriceCommandTest {
     String options = targetOptions(times(2));
     assertContains(
         TestCli.runFailing(set(options, a.key)), "one of its validators must run this command");
-    assertContains(TestCli.run(set(options, key)), "propose to the council", "--set " + options);
+    assertContains(
+        TestCli.runUnfinished(set(options, key)), "propose to the council", "--set " + options);
     assertEquals(initialPrice, price(a));
     assertContains(
         TestCli.runFailing(set("--coin-value 4 --from " + a.id, key)), "proposal 1 on chain");

@@ -158,7 +158,7 @@ final class RoleCommandsTest {
         "give its role away");
 
     assertHas(
-        JsonReport.of(0, set("guardian " + FUNDED, validator)),
+        JsonReport.of(75, set("guardian " + FUNDED, validator)),
         "/isComplete=false",
         "/steps/2/proposal=3");
     chain.advanceTime(Duration.ofHours(26));

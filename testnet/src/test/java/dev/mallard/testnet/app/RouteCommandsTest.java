@@ -293,7 +293,7 @@ final class RouteCommandsTest {
         Map.of(71L, TestSafe.create(chains.a.client), 72L, TestSafe.create(chains.b.client));
     String safe = safes.get(71L).address;
     String deploy = "route deploy --lock 71=native --reserve 72=5 --limit 0 --fund 2" + ROLES;
-    asIssuer(deploy + " --issuer " + safe).expect(0, "not complete yet", "must finish the set-up");
+    asIssuer(deploy + " --issuer " + safe).expect(75, "not complete yet", "must finish the set-up");
     assertEquals(Collections.nCopies(4, BigInteger.ZERO), roleBalances());
 
     String export = deploy + " --yes --export " + batches + " --account " + safe;

@@ -48,6 +48,21 @@ final class TestCli {
     return out.toString();
   }
 
+  /** Runs a command, asserts that another account must still act, and returns its output. */
+  static String runUnfinished(String... arguments) {
+    StringWriter out = new StringWriter();
+    assertEquals(75, execute(out, arguments), () -> String.join(" ", arguments) + "\n" + out);
+    return out.toString();
+  }
+
+  /** Runs one of several administrators' turns of a set-up, which may finish it or not. */
+  static String runTurn(String... arguments) {
+    StringWriter out = new StringWriter();
+    int code = execute(out, arguments);
+    assertTrue(code == 0 || code == 75, () -> String.join(" ", arguments) + "\n" + out);
+    return out.toString();
+  }
+
   static void assertContains(String output, String... parts) {
     for (String part : parts) {
       assertTrue(output.contains(part), () -> "\"" + part + "\" is missing in:\n" + output);

@@ -94,7 +94,7 @@ final class TokenCommandTest {
       FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
     for (SetupChain turn : List.of(b, a, b, a)) {
-      connectOutput += TestCli.run(connectCommand(turn));
+      connectOutput += TestCli.runTurn(connectCommand(turn));
     }
     assertContains(connectOutput, "The chains are connected");
   }
@@ -131,6 +131,10 @@ final class TokenCommandTest {
     return TestCli.run(arguments(command, key));
   }
 
+  private String runUnfinished(String command, String key) {
+    return TestCli.runUnfinished(arguments(command, key));
+  }
+
   /**
    * Asserts a command's exit code and message, and that it sends no transaction on either chain.
    */
@@ -156,7 +160,7 @@ final class TokenCommandTest {
   }
 
   private void addUsdt() {
-    run("token add --limit 1000 " + usdt, b.key);
+    runUnfinished("token add --limit 1000 " + usdt, b.key);
     run("token add --limit 1000 " + usdt, a.key);
   }
 
@@ -191,7 +195,7 @@ final class TokenCommandTest {
     assertRefused(1, add + " --symbol OLD", b.key, "give --name and --decimals");
 
     assertContains(
-        run(add + " --name Old --symbol OLD --decimals 2", b.key),
+        runUnfinished(add + " --name Old --symbol OLD --decimals 2", b.key),
         "2 decimals (not from the token: name, symbol, decimals)");
     assertRefused(1, add + " --decimals 3", a.key, "permanently has 2 decimals");
     assertContains(run(add, a.key), "The token is registered");
@@ -205,7 +209,7 @@ final class TokenCommandTest {
     assertEquals(NATIVE, wrapped(usdt));
     assertRefused(1, add, first, "neither an administrator nor a validator");
 
-    assertContains(run(add, b.key), "Next: its administrator " + a.admin().address());
+    assertContains(runUnfinished(add, b.key), "Next: its administrator " + a.admin().address());
     assertWrapped(usdt, "Tether USD", "USDT", 6);
     assertFalse(a.bridge().isHome(usdt).send());
     assertContains(run(add, a.key), "The token is registered");
@@ -275,10 +279,11 @@ final class TokenCommandTest {
   void afterTheHandOverTheValidatorsRepeatTheSameCommand() throws Exception {
     handOver();
     String add = "token add --limit 1000 " + usdt;
-    assertContains(run(add, a.key), "one of its validators must run this command");
-    assertContains(run(add, first), "propose to the council: create the wrapped token", TETHER);
-    assertRefused(0, add, first, "more validators must run this command");
-    assertContains(run(add, second), "approve proposal 1: ", TETHER);
+    assertContains(runUnfinished(add, a.key), "one of its validators must run this command");
+    assertContains(
+        runUnfinished(add, first), "propose to the council: create the wrapped token", TETHER);
+    assertRefused(75, add, first, "more validators must run this command");
+    assertContains(runUnfinished(add, second), "approve proposal 1: ", TETHER);
     JsonObject step =
         TokenFixtures.json(1, String.join(" ", arguments(add, b.key)))
             .getJsonArray("steps")
@@ -291,8 +296,8 @@ final class TokenCommandTest {
     assertWrapped(usdt, "Tether USD", "USDT", 6);
 
     String limit = "token limit USDT --from 61 --capacity 864";
-    run(limit, first);
-    run(limit, second);
+    runUnfinished(limit, first);
+    runUnfinished(limit, second);
     b.advanceTime(Duration.ofDays(1));
     assertContains(run(limit, first), "execute proposal 3", "The limit is set");
     assertLimit(b, wrapped(usdt), a, 864_000_000, 10_000);
@@ -326,7 +331,7 @@ final class TokenCommandTest {
         VALIDATORS.getLast(), council, council.approve(BigInteger.ONE, true).encodeFunctionCall());
     b.advanceTime(Duration.ofDays(1));
     assertRefused(1, "council approve 1 --at 62", second, "without a name");
-    assertContains(run("token add --limit 1000 " + usdt, first), "proposal 2 has");
+    assertContains(runUnfinished("token add --limit 1000 " + usdt, first), "proposal 2 has");
   }
 
   @Test
@@ -434,8 +439,8 @@ final class TokenCommandTest {
   void aKeyWithoutAnEvmAccountLeavesAReadyProposalToOthers() throws Exception {
     handOver();
     String limit = "token limit MKR --from 61 --none";
-    assertContains(run(limit, first), RELEASES);
-    assertContains(run(limit, second), RELEASES);
+    assertContains(runUnfinished(limit, first), RELEASES);
+    assertContains(runUnfinished(limit, second), RELEASES);
     b.advanceTime(Duration.ofDays(1));
 
     assertRefused(
@@ -449,7 +454,7 @@ final class TokenCommandTest {
   void symbolSharedByTwoTokensIsRejectedAsAmbiguous() throws Exception {
     addUsdt();
     String twin = TokenFixtures.deploy(folder, a.client, "Tether");
-    run("token add --limit 1000 " + twin, b.key);
+    runUnfinished("token add --limit 1000 " + twin, b.key);
     run("token add --limit 1000 " + twin, a.key);
 
     assertRefused(2, "token limit USDT --none", b.key, " or token " + twin);

@@ -51,7 +51,7 @@ final class TokenOnNodesTest {
 
       for (NetworkState.Side side : state.sides()) {
         Path home = folder.node(side.nodes().getFirst().process().name());
-        TestCli.run(addTokenCommand(usdt, home.resolve("bridge-key.json"), dir));
+        TestCli.runUnfinished(addTokenCommand(usdt, home.resolve("bridge-key.json"), dir));
       }
       String[] again = addTokenCommand(usdt, folder.userKey(), dir);
       waitForProcess(

@@ -99,7 +99,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
         Pattern.compile("/\\S+[.]txn")
             .matcher(
                 cli.expect(
-                    ExitCode.EXPORTED,
+                    ExitCode.UNFINISHED,
                     export + " --first-round 900000",
                     "Permanent: ",
                     "about 749 hours earlier"))
@@ -107,7 +107,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
             .findFirst()
             .orElseThrow()
             .group();
-    cli.expect(ExitCode.EXPORTED, export + " --discard " + tooLate, "Wrote ");
+    cli.expect(ExitCode.UNFINISHED, export + " --discard " + tooLate, "Wrote ");
     cli.expect(
         1,
         "council call TokenBridge.cancel " + refund + " --at 4160 --dry-run" + bridge.asAdmin,

@@ -117,7 +117,7 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     cli.expect(1, "pause" + AS_OWN, "the guardian of chain 4160 is " + bridge.admin.address());
 
     cli.expect(
-        0,
+        75,
         "price --set --coin-value 0.01 --wei-per-gas 300000000000" + asRekeyed,
         "Still to do on chain " + EVM);
     assertEquals(300_000, bridge.algorand.reader().stream(EVM).orElseThrow().value().price());
@@ -133,8 +133,8 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
         "connect ./evm.toml ./algorand.toml --coin-value 200 --no-limit --accept shortened-delay";
     rekey(bridge.admin, OWN);
     String asRekeyed = AS_OWN + " --account " + bridge.admin.address();
-    cli.expect(0, connect + asRekeyed);
-    cli.expect(0, connect + bridge.asAdmin);
+    cli.expect(75, connect + asRekeyed);
+    cli.expect(75, connect + bridge.asAdmin);
     cli.expect(0, connect + asRekeyed);
     long wrapped = bridge.algorand.tokens().token(ManualTokens.ETHER).orElseThrow().asset();
 
@@ -157,9 +157,9 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     String add = "token add " + asset.id() + " --no-limit";
     String asAdmin = AS_OWN + " --account " + bridge.admin.address();
     rekey(bridge.admin, OWN);
-    for (String side : List.of(asAdmin, bridge.asAdmin, asAdmin)) {
-      cli.expect(0, add + side);
-    }
+    cli.expect(75, add + asAdmin);
+    cli.expect(0, add + bridge.asAdmin);
+    cli.expect(0, add + asAdmin);
     // The fixture delivers with the administrator's own key.
     rekey(AlgorandWallet.signerOf(KEY).signingFor(bridge.admin.address()), bridge.admin.address());
 

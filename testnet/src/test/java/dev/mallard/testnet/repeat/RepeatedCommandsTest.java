@@ -188,7 +188,7 @@ final class RepeatedCommandsTest {
 
   /** Returns a command's error, without addresses, hashes and times. */
   private static Optional<String> refusal(Result result) {
-    if (result.code() == 0) {
+    if (result.code() == 0 || result.code() == 75) {
       return Optional.empty();
     }
     String error =
@@ -234,7 +234,8 @@ final class RepeatedCommandsTest {
     String context = line + ", after " + kills + " kills:\n" + result.out() + result.err();
     List<String> transactions = interrupter.newTransactions();
     assertTrue(
-        result.code() == 0 || (result.code() == 1 && kills > 0 && command.matches(REFUSING)),
+        result.code() == Story.exitCode(line)
+            || (result.code() == 1 && kills > 0 && command.matches(REFUSING)),
         context);
     assertFalse(transactions.isEmpty(), context);
     assertFalse(interrupter.hasUnderpriced(), context);

@@ -25,6 +25,14 @@ public interface Story {
     void run(String line) throws Exception;
   }
 
+  /** Returns the exit code of a story's command. Some leave the rest to another account. */
+  static int exitCode(String line) {
+    return line.matches(
+            "route deploy --issuer .*|gas-pool deploy --sponsor .*|role set .* --contract Inbox .*")
+        ? 75
+        : 0;
+  }
+
   /** Writes {@code NAME.json} and its password for a test account, and returns its options. */
   static String key(Path folder, String name, int account) throws IOException {
     Path password = Files.createDirectories(folder).resolve(name + ".password");

@@ -11,6 +11,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
+import dev.mallard.testnet.repeat.Story;
 import dev.mallard.testnet.responses.ReaderTrials.Trial;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -147,7 +148,7 @@ final class WrongResponsesTest {
               interrupter,
               line -> {
                 examineBefore(line);
-                interrupter.run(line).expect(0);
+                interrupter.run(line).expect(Story.exitCode(line));
               });
     }
     assertEquals(Set.of(), unexamined, "add these commands to the story or to its ReadingPlan");

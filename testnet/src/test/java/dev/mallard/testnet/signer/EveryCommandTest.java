@@ -70,7 +70,7 @@ final class EveryCommandTest {
     }
 
     void run(String options) throws Exception {
-      cli.run(line + options).expect(0);
+      cli.run(line + options).expect(Story.exitCode(line));
     }
 
     /**
@@ -281,7 +281,8 @@ final class EveryCommandTest {
               ExportLoop.complete(
                       command.cli(), command.line() + ExportLoop.options(signer.address()), owner)
                   .expect(0);
-              command.run(evm);
+              int code = command.cli().run(command.line() + evm).code();
+              assertTrue(code == 0 || (code == 75 && turn == 0), command.line() + ": " + code);
             }
             command.run(ExportLoop.options(signer.address()));
           } else if (command.line().startsWith("validator fees ")) {

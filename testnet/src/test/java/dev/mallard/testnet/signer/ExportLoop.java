@@ -29,7 +29,7 @@ public final class ExportLoop {
   }
 
   static Path file(Result result) {
-    String text = result.expect(ExitCode.EXPORTED).out() + result.err();
+    String text = result.expect(ExitCode.UNFINISHED).out() + result.err();
     Matcher file = FILE.matcher(text);
     assertTrue(file.find(), text);
     return Path.of(file.group(1));
@@ -42,7 +42,7 @@ public final class ExportLoop {
   public static Result complete(Interrupter cli, String line, Owners owners) throws Exception {
     for (int files = 0; files < FILES_MAX; files++) {
       Result result = cli.run(line);
-      if (result.code() != ExitCode.EXPORTED) {
+      if (result.code() != ExitCode.UNFINISHED) {
         return result;
       }
       assertFalse(result.out().matches("(?s).*  (done:|sending).*"), result.out());

@@ -216,7 +216,7 @@ final class MultisignatureTest extends OneChain {
                 + key)
         .expect(0);
 
-    cli.run(payment(payer.toString())).expect(ExitCode.EXPORTED);
+    cli.run(payment(payer.toString())).expect(ExitCode.UNFINISHED);
     String send = "key send " + multisig.members.getFirst() + " --amount 1" + rpc;
     expect(1, send + key + " --idempotency-key a", "other arguments");
     expect(1, send + key, "--idempotency-key a");
@@ -224,7 +224,7 @@ final class MultisignatureTest extends OneChain {
     for (String topUp : List.of("--fund 21", "--bond 11")) {
       String join = "validator join --config ./b/node.toml " + topUp;
       cli.run(join + " --yes --valid-rounds 1" + ExportLoop.options(payer))
-          .expect(ExitCode.EXPORTED);
+          .expect(ExitCode.UNFINISHED);
       long balance = algod.client().account(payer).amount();
       expect(1, join + key, "could pay twice");
       assertEquals(balance, algod.client().account(payer).amount());

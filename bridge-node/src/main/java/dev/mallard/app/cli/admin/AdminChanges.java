@@ -72,9 +72,7 @@ final class AdminChanges {
 
   /**
    * Makes, proposes or approves the changes in {@code required} and then those in {@code limits},
-   * as far as the signing account's role allows, and returns the exit code. Once all required
-   * changes are done, a rate limit that another account has yet to set is reported, but does not
-   * fail the command.
+   * as far as the signing account's role allows, and returns the exit code.
    */
   int execute(List<Change> required, LimitSetup limits, List<String> warnings, String done)
       throws IOException {
@@ -108,6 +106,7 @@ final class AdminChanges {
       boolean isOnlyPlanned = !result.isDone() && !plans.get(i).descriptions().isEmpty();
       if (status.state() != Change.State.DONE) {
         isComplete = false;
+        options.markUnfinished();
         hasRequired &= i >= required.size();
         if (!isOnlyPlanned) {
           out.println("Still to do on " + call.chain().label() + ": " + call.description());

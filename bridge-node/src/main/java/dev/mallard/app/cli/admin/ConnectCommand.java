@@ -54,8 +54,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Every step is irreversible, and is verified against both chains first.",
       "Each chain's administrator performs that chain's steps. If they are different accounts, each"
-          + " runs this once with --wait, or they run it in turn until it reports that the chains are"
-          + " connected. Always list the chains in the same order."
+          + " runs this once with --wait, or they run it in turn until it exits with 0 instead of"
+          + " 75. Always list the chains in the same order."
     })
 public final class ConnectCommand extends BaseCommand {
   private static final long TIMEOUT_SECONDS_MAX = Duration.ofDays(7).toSeconds();
@@ -249,7 +249,10 @@ public final class ConnectCommand extends BaseCommand {
     return openChains().openUnchecked(file);
   }
 
-  private static int exitCode(Dialog.Result end) {
+  private int exitCode(Dialog.Result end) {
+    if (end == Dialog.Result.UNFINISHED) {
+      options.markUnfinished();
+    }
     return end == Dialog.Result.REFUSED ? ExitCode.FAILED : ExitCode.OK;
   }
 }

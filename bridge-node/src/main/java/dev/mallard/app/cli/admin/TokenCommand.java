@@ -25,6 +25,6 @@ public final class TokenCommand extends CommandGroup {
   static final String SIGNERS_HELP =
       "Before the hand-over, run it with each chain's administrator key. Afterwards each validator"
           + " runs it with its bridge key: the first proposes, the others approve, and after the"
-          + " council's delay any account repeats it. Exits with 1 if the account can perform none"
-          + " of the steps.";
+          + " council's delay any account repeats it. Exits with 75 while another account must"
+          + " act, and with 1 if this account can perform none of the steps.";
 }

@@ -119,7 +119,7 @@ final class PauseOptions extends CommandSupport {
         apply(pauses, openChains().open(file).as(key));
       } catch (Exported waiting) {
         isAnyGuarded = true;
-        success = ExitCode.EXPORTED;
+        success = ExitCode.UNFINISHED;
       } catch (IOException failure) {
         fail(file.label() + ": " + failure.getMessage());
       }

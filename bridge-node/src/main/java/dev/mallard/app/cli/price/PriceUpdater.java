@@ -192,6 +192,9 @@ final class PriceUpdater {
     String next = "";
     if (status.state() != Change.State.DONE) {
       next = status.next() + ". The options for this step: " + optionsFor(due, due.step().price());
+      if (!isUnattended) {
+        options.markUnfinished();
+      }
     } else if (due.change().schedule().steps().size() > 1) {
       next =
           isUnattended

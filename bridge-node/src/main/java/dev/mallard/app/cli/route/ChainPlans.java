@@ -10,6 +10,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Executes plans on several chains. */
@@ -31,14 +32,22 @@ final class ChainPlans {
           return ExitCode.FAILED;
         }
       } catch (Exported waiting) {
-        code = ExitCode.EXPORTED;
+        code = ExitCode.UNFINISHED;
       }
     }
     return code;
   }
 
-  /** Says how the holder of a role takes the steps that another account's run has left. */
-  static String describeTurn(String role, BridgeAddress holder, List<RsmId> chains) {
+  /** Says how the holders of a role take the steps that this account's run has left, by chain. */
+  static void leaveTo(
+      String role, Map<BridgeAddress, List<RsmId>> holders, TransactionOptions options) {
+    holders.forEach((holder, chains) -> {
+      options.println(describeTurn(role, holder, chains));
+      options.markUnfinished();
+    });
+  }
+
+  private static String describeTurn(String role, BridgeAddress holder, List<RsmId> chains) {
     String account = Eip55.checksummed(holder);
     return ("Next: the " + role + " " + account + " must finish the set-up on ")
         + chains.stream().map(ChainNames::chainLabel).collect(Collectors.joining(", "))

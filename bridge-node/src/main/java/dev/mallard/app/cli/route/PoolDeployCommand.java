@@ -68,6 +68,7 @@ final class PoolDeployCommand extends BaseCommand {
           "Continue this listed pool although another sponsor has handed it over. Give it once for each such pool.")
   private List<BridgeAddress> named = List.of();
 
+  @Mixin private LooseningGuard guard = new LooseningGuard();
   @Mixin private NomineeCheck nominees = new NomineeCheck();
   @Mixin private ChainOptions files = new ChainOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -120,16 +121,18 @@ final class PoolDeployCommand extends BaseCommand {
     }
     List<Plan> own = new ArrayList<>();
     Map<BridgeAddress, List<RsmId>> others = new LinkedHashMap<>();
-    plans.forEach((pool, plan) -> {
+    for (PoolEnd pool : plans.keySet()) {
       if (pool.sponsor().equals(account)) {
-        own.add(plan);
+        RsmId remote =
+            pool.id().equals(request.source()) ? request.destination() : request.source();
+        guard.check(files, remote, pool.id());
+        own.add(plans.get(pool));
       } else {
         others.computeIfAbsent(pool.sponsor(), _ -> new ArrayList<>()).add(pool.id());
       }
-    });
+    }
     int code = ChainPlans.execute(options, own);
-    others.forEach(
-        (sponsor, chains) -> println(ChainPlans.describeTurn("sponsor", sponsor, chains)));
+    ChainPlans.leaveTo("sponsor", others, options);
     if (code == ExitCode.OK && others.isEmpty() && (own.isEmpty() || !options.isDryRun())) {
       setup.problems().forEach(this::warn);
       println(

@@ -195,8 +195,7 @@ final class RouteDeployCommand extends BaseCommand {
       describe(
           route,
           incomplete.stream().allMatch(end -> hasExecuted && end.roles().issuer().equals(account)));
-      others.forEach(
-          (issuer, chains) -> println(ChainPlans.describeTurn("issuer", issuer, chains)));
+      ChainPlans.leaveTo("issuer", others, options);
     }
     return code;
   }

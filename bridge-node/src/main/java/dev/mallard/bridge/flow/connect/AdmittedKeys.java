@@ -16,8 +16,6 @@ import java.util.TreeSet;
  * which a key is named may have no other. A chain for which none is named is not restricted.
  */
 public record AdmittedKeys(List<Entry> entries) {
-  public static final AdmittedKeys NONE = new AdmittedKeys(List.of());
-
   /**
    * One expected key.
    *

@@ -407,16 +407,8 @@ public final class Connection {
    * the account then loses the right to connect them.
    */
   private Result finish(TokenLink tokens, List<Finding> shown) throws IOException {
-    for (Change limit : tokens.missingLimits()) {
-      dialog.println(
-          "Still to do on " + limit.call().chain().label() + ": " + limit.call().description());
-      dialog.println("  Next: its administrator or council runs `mallard token add` for it.");
-    }
-    for (Change gas : tokens.missingArrivalGas()) {
-      dialog.println(
-          "Still to do on " + gas.call().chain().label() + ": " + gas.call().description());
-      dialog.println("  Next: its administrator or council runs `mallard token arrival-gas`.");
-    }
+    boolean lacksSettings = printMissing(tokens.missingLimits(), "`mallard token add` for it");
+    lacksSettings |= printMissing(tokens.missingArrivalGas(), "`mallard token arrival-gas`");
     Deployment here = administered.getFirst().chain();
     Deployment there = administered.getFirst().remote();
     List<Finding> findings = compare(administered.getFirst());
@@ -449,12 +441,15 @@ public final class Connection {
     if (!end.isDone()) {
       return end;
     }
+    boolean areConnected =
+        isDone
+            && isConnectedThere
+            && findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE);
     if (!isDone) {
       dialog.println(
           (here.file().title() + " waits for " + there.label())
               + ". Next: the administrator there runs this command, then you run it again.");
-    } else if (isConnectedThere
-        && findings.stream().noneMatch(finding -> finding.severity() == Severity.INCOMPLETE)) {
+    } else if (areConnected) {
       dialog.println("The chains are connected. Next, at each validator: mallard run");
     } else {
       dialog.println(
@@ -465,7 +460,17 @@ public final class Connection {
       printWatcherAdvice();
     }
     printRemainingPowers(isHandingOver);
-    return end;
+    return areConnected && !lacksSettings ? Result.DONE : Result.UNFINISHED;
+  }
+
+  /** Names the command that makes each missing change, and returns whether there is any. */
+  private boolean printMissing(List<Change> changes, String command) {
+    for (Change change : changes) {
+      dialog.println(
+          "Still to do on " + change.call().chain().label() + ": " + change.call().description());
+      dialog.println("  Next: its administrator or council runs " + command + ".");
+    }
+    return !changes.isEmpty();
   }
 
   private void printWatcherAdvice() {

@@ -6,9 +6,11 @@ import java.util.List;
 
 /** Shows a connection's progress to the administrator, who approves each batch of transactions. */
 public interface Dialog {
-  /** The outcome of a batch of plans. */
+  /** The outcome of a batch of plans, or of a whole run. */
   enum Result {
     DONE,
+    /** The run has taken its own steps, and the other chain's administrator must still act. */
+    UNFINISHED,
     ONLY_SHOWN,
     REFUSED;
 

@@ -116,7 +116,8 @@ final class ConnectionTest {
     StringBuilder before = new StringBuilder();
     Dialog dialog = unattended(line -> before.append(evm.held.isEmpty() ? line : ""));
     assertEquals(
-        Dialog.Result.DONE, new Connection(evm.planner(), algorand.planner(), USUAL, dialog).run());
+        Dialog.Result.UNFINISHED,
+        new Connection(evm.planner(), algorand.planner(), USUAL, dialog).run());
 
     String shown = before.toString();
     assertTrue(shown.matches(".*validators of chain 102.*" + former.toHex() + " +3 ALGO.*"), shown);
@@ -250,7 +251,7 @@ final class ConnectionTest {
         rate,
         Optional.of(BigInteger.valueOf(weiPerGas)),
         Set.of(),
-        AdmittedKeys.NONE,
+        new AdmittedKeys(List.of()),
         true,
         FakeTerms.LIMITS,
         _ -> false,
@@ -272,9 +273,11 @@ final class ConnectionTest {
 
   private String run(ConnectionTerms terms) throws IOException {
     StringBuilder output = new StringBuilder();
-    assertEquals(
-        Dialog.Result.DONE,
-        new Connection(evm.planner(), algorand.planner(), terms, unattended(output::append)).run());
+    Dialog.Result end =
+        new Connection(evm.planner(), algorand.planner(), terms, unattended(output::append)).run();
+    boolean isComplete =
+        output.indexOf("The chains are connected") >= 0 && output.indexOf("Still to do") < 0;
+    assertEquals(isComplete ? Dialog.Result.DONE : Dialog.Result.UNFINISHED, end, output::toString);
     return output.toString();
   }
 

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,14 @@ final class FakeTerms {
   static ConnectionTerms of(
       Optional<BigDecimal> rate, Set<BridgeAddress> excluded, boolean handsOver) {
     return new ConnectionTerms(
-        rate, Optional.empty(), excluded, AdmittedKeys.NONE, true, LIMITS, _ -> false, handsOver);
+        rate,
+        Optional.empty(),
+        excluded,
+        new AdmittedKeys(List.of()),
+        true,
+        LIMITS,
+        _ -> false,
+        handsOver);
   }
 
   /** Returns the terms of a script. */
