@@ -134,7 +134,7 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     rekey(bridge.admin, OWN);
     String asRekeyed = AS_OWN + " --account " + bridge.admin.address();
     cli.expect(75, connect + asRekeyed);
-    cli.expect(75, connect + bridge.asAdmin);
+    cli.expect(0, connect + bridge.asAdmin);
     cli.expect(0, connect + asRekeyed);
     long wrapped = bridge.algorand.tokens().token(ManualTokens.ETHER).orElseThrow().asset();
 
