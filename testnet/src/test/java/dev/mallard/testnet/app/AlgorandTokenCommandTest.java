@@ -124,9 +124,9 @@ final class AlgorandTokenCommandTest {
 
     assertRefused(1, "token add " + asset, "give --name and --symbol");
     assertContains(
-        run("token add " + asset + " --name Lead --symbol PB --limit 5" + admin),
+        run("token add " + asset + " --name Lead --symbol PB --limit 86400" + admin),
         "frozen by default",
-        "to 5 PB at once");
+        "to 86400 PB at once");
 
     new TestAsset(issuer.algod(), issuer.signer(), asset).destroy();
     assertContains(run("token list"), "PB: ", "its manager has destroyed it");

@@ -134,7 +134,7 @@ public record RouteRequest(
                 + chainLabel(source)
                 + " would fail");
       }
-      return new Rate(units, new LimitChoice(Optional.of(units), refill).perSecond(units));
+      return new LimitChoice(Optional.of(units), refill).rate(units, decimals, subject);
     }
   }
 }

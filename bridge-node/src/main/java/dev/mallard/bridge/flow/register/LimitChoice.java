@@ -1,7 +1,9 @@
 package dev.mallard.bridge.flow.register;
 
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenRules;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.text.Plural;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -28,17 +30,27 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   }
 
   /**
-   * Returns the refill rate per second for a capacity. It is rounded down, but is at least 1 for a
-   * non-zero capacity, because the contract rejects a limit that never refills.
+   * Returns the limit with a capacity of {@code units}. Its rate is rounded down.
+   *
+   * @param subject names the limit in a refusal
+   * @throws Refusal if the rate would be zero, which the contracts reject
    */
-  public BigInteger perSecond(BigInteger units) {
-    return units.signum() == 0
-        ? units
-        : units.divide(BigInteger.valueOf(refill.toSeconds())).max(BigInteger.ONE);
+  public Rate rate(BigInteger units, int decimals, String subject) throws Refusal {
+    if (!isNone() && perSecond(units).signum() == 0) {
+      throw new Refusal(
+          (subject
+                  + " is below "
+                  + Amounts.format(BigInteger.valueOf(refill.toSeconds()), decimals))
+              + (", the least that can take " + time(refill.toSeconds()) + " to refill, because a")
+              + " limit refills by at least one smallest unit a second. The smallest limit is "
+              + Amounts.format(BigInteger.valueOf(HOUR_SECONDS), decimals)
+              + " with --limit-refill-hours 1");
+    }
+    return new Rate(units, perSecond(units));
   }
 
-  Rate rate(BigInteger units) {
-    return new Rate(units, perSecond(units));
+  private BigInteger perSecond(BigInteger units) {
+    return units.divide(BigInteger.valueOf(refill.toSeconds()));
   }
 
   /**

@@ -10,7 +10,6 @@ import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.token.Wrapping;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,26 +98,25 @@ public final class LimitSetup {
       return to.deployment().family().traits().capabilities().tokenRules().canStore(rate);
     }
 
-    /** Converts the user's capacity, if any. It must not round to zero, which means no limit. */
+    /** Converts the user's capacity, if any. */
     Optional<Rate> chosen(LimitChoice choice) throws IOException {
-      Optional<Rate> rate = choice.capacity().map(form::fromOrigin).map(choice::rate);
-      String subject = "the --limit of " + asset.symbol();
-      if (rate.isPresent() && rate.get().isNone() && !choice.isNone()) {
-        throw new IOException(
-            subject
-                + " is below "
-                + form.metadata().format(BigInteger.ONE)
-                + ", its smallest amount on "
-                + enforcer());
+      if (choice.capacity().isEmpty()) {
+        return Optional.empty();
       }
-      if (rate.isPresent() && !canStore(rate.get())) {
+      String subject = "the --limit of " + asset.symbol();
+      Rate rate =
+          choice.rate(
+              form.fromOrigin(choice.capacity().get()),
+              form.metadata().decimals().orElse(0),
+              subject + " on " + enforcer());
+      if (!canStore(rate)) {
         throw new IOException(
             subject
                 + " exceeds the maximum rate limit on "
                 + enforcer()
                 + ": lower it, or raise --limit-refill-hours");
       }
-      return rate;
+      return Optional.of(rate);
     }
 
     String describe(Rate rate, LimitChoice choice) {

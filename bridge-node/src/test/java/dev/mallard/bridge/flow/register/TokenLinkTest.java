@@ -60,8 +60,17 @@ final class TokenLinkTest {
   @Test
   void aChosenLimitThatAChainCannotHoldIsRefused() {
     narrow.limitBits = 30;
-    assertRefused(capacity("9999999999"), "is below 0.00000001 N1");
+    assertRefused(capacity("9999999999"), "is below 0.000864");
     assertRefused(capacity("11e18"), "exceeds the maximum rate limit on chain 2");
+  }
+
+  @Test
+  void aLimitThatWouldRefillFasterThanAskedIsRefused() throws IOException {
+    wrap(0, 18);
+    assertRefused(capacity("100e18"), "is below 86400");
+    assertRefused(capacity("86399e18"), "3600 with --limit-refill-hours 1");
+    run(capacity("86400e18"));
+    assertEquals(new Rate(units("86400"), BigInteger.ONE), wrappedLimit());
   }
 
   @Test
