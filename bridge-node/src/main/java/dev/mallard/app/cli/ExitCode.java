@@ -17,7 +17,7 @@ public final class ExitCode {
   /** The command ended with an unexpected error, which is a bug, and has no result. */
   public static final int SOFTWARE = 70;
 
-  /** Another account must act, or exported transactions must execute, to finish the work. */
+  /** An operator or another account must act, or exported transactions must execute. */
   public static final int UNFINISHED = 75;
 
   /** The configuration has errors, so restarting will not help. */

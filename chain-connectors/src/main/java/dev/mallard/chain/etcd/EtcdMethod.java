@@ -84,6 +84,14 @@ public record EtcdMethod<Q extends MessageLite, A>(String name, Parser<A> answer
   public static final EtcdMethod<AuthRoleListRequest, AuthRoleListResponse> ROLE_LIST =
       new EtcdMethod<>("Auth/RoleList", AuthRoleListResponse.parser());
 
+  /** Lists the users. Its messages are encoded exactly like those that list the roles. */
+  public static final EtcdMethod<AuthRoleListRequest, AuthRoleListResponse> USER_LIST =
+      new EtcdMethod<>("Auth/UserList", AuthRoleListResponse.parser());
+
+  /** Lists a user's roles. The request holds the user's name in place of a role's. */
+  public static final EtcdMethod<AuthRoleGetRequest, AuthRoleListResponse> USER_GET =
+      new EtcdMethod<>("Auth/UserGet", AuthRoleListResponse.parser());
+
   /** Grants a permission to a role. */
   public static final EtcdMethod<AuthRoleGrantPermissionRequest, AuthRoleGrantPermissionResponse>
       ROLE_GRANT =

@@ -183,7 +183,7 @@ public final class MirrorDemo extends TwoClusterScenario {
 
   private void promote(long lease) throws IOException {
     long begin = System.nanoTime();
-    mallard("mirror", "promote", copy, "--accept=unfenced-primary").orThrow();
+    mallard("mirror", "promote", copy, "--accept=unfenced-primary,resumed-watches").orThrow();
     report.check(
         "the promoted copy accepts writes", mayWrite(copy, COPY_PREFIX), "tested as user app");
     report.figure(

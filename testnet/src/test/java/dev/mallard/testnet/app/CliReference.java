@@ -53,7 +53,7 @@ final class CliReference {
             .append(
                 exitCode(
                     ExitCode.UNFINISHED,
-                    "Unfinished: another account must act, or a file of `--export` must execute. Repeat the command afterwards."))
+                    "Unfinished: an operator or another account must act, or a file of `--export` must execute. Repeat the command afterwards."))
             .append(exitCode(ExitCode.CONFIG, "Invalid configuration; a restart will not help."))
             .append("\n| Command | Purpose |\n|---|---|\n");
     CommandLine root = MallardTestnet.commandLine();

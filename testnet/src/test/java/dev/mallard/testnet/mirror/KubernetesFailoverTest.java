@@ -165,7 +165,10 @@ final class KubernetesFailoverTest {
    * @param lost a revision of the old primary that the copy never reached
    */
   private static void failOver(Site copy, long lost) throws Exception {
-    String promoted = mallard("mirror", "promote", copy.ledger(), "--accept=unfenced-primary");
+    CommandResult unfinished =
+        CommandResult.mallard("mirror", "promote", copy.ledger(), "--accept=unfenced-primary");
+    String promoted = unfinished.output();
+    assertFalse(unfinished.isSuccess(), promoted);
     Matcher bump = BUMP.matcher(promoted);
     assertTrue(bump.find(), promoted);
     assertTrue(status(copy).contains(BUMP_WARNING), () -> status(copy));

@@ -135,9 +135,13 @@ final class FailbackTest {
   private static void promoteAndBump(
       Cluster copy, Cluster primary, Oracle oracle, long revision, String... options)
       throws IOException {
-    Stream<Object> promote =
-        Stream.of("mirror", "promote", url(copy), "--quiet-seconds=1", UNFENCED);
-    String output = mallard(Stream.concat(promote, Stream.of(options)).toArray());
+    Object[] promote =
+        Stream.concat(
+                Stream.of("mirror", "promote", url(copy), "--quiet-seconds=1", UNFENCED),
+                Stream.of(options))
+            .toArray();
+    assertRefused("--accept resumed-watches", promote);
+    String output = mallard("mirror", "promote", url(copy), "--accept=resumed-watches");
     oracle.assertPromoted(Oracle.Contents.of(copy), revision);
     Matcher bump = BUMP.matcher(output);
     assertTrue(bump.find(), output);
@@ -147,6 +151,7 @@ final class FailbackTest {
 
     oracle.assertPromoted(Oracle.Contents.of(copy), revision);
     assertFalse(isBumpPending(copy));
+    mallard(promote);
     long seen = Retry.get("the old primary's revision", primary::revision);
     Retry.run(
         "a read at the old primary's revision fails as compacted",

@@ -147,7 +147,10 @@ public final class MirrorCommand extends CommandGroup {
         "  unfenced-primary   Writes that the old primary has not sent, or accepts later, are lost.",
         "  changes-in-flight  Do not wait: changes that could still arrive are lost.",
         "  partial-snapshot   The copy has only a part of the keys, or of a large transaction.",
-        "  differing-keys     The keys in the copy's findings are missing or have other values."
+        "  differing-keys     The keys in the copy's findings are missing or have other values.",
+        "  resumed-watches    Without a revision bump, a client that resumes a watch misses changes.",
+        "",
+        "After the promotion, it exits with 75 until the revision is bumped."
       },
       mixinStandardHelpOptions = true)
   int promote(
@@ -223,8 +226,17 @@ public final class MirrorCommand extends CommandGroup {
             "`mirror status` with both clusters counts any lost changes, and",
             "`mirror start --overwrite " + copy.other() + "` makes the former primary the copy.");
       }
-      RevisionBump.pending(copy).ifPresent(this::printRevisionBumpGuide);
-      return ExitCode.OK;
+      Optional<RevisionBump> bump = RevisionBump.pending(copy);
+      bump.ifPresent(this::printRevisionBumpGuide);
+      if (bump.isEmpty() || accepted.contains(Promotion.Risk.RESUMED_WATCHES)) {
+        return ExitCode.OK;
+      }
+      println(
+          "The failover is unfinished, so start no clients yet."
+              + (bump.get().isKubernetes()
+                  ? ""
+                  : " If none resumes a watch, pass --accept " + Promotion.Risk.RESUMED_WATCHES));
+      return ExitCode.UNFINISHED;
     });
   }
 
@@ -242,10 +254,8 @@ public final class MirrorCommand extends CommandGroup {
   private void printRevisionBumpGuide(RevisionBump bump) {
     println(
         "",
-        bump.isKubernetes()
-            ? "Warning: start no Kubernetes API server yet. This cluster needs a revision bump"
-                + " first."
-            : "Warning: if any client resumes a watch, this cluster needs a revision bump first.",
+        (bump.isKubernetes() ? "Kubernetes resumes watches, so" : "If any client resumes a watch,")
+            + " this cluster needs a revision bump first.",
         "Its revisions are not the former primary's, so such a watch would miss changes silently.",
         "  1. Stop this cluster's nodes.",
         "  2. etcdctl snapshot save copy.db",

@@ -38,7 +38,9 @@ public record Promotion(
     /** The copy's keys match no revision of the primary. */
     PARTIAL_SNAPSHOT,
     /** The copy has findings, such as values that were too large to copy. */
-    DIFFERING_KEYS;
+    DIFFERING_KEYS,
+    /** Clients start before the {@link RevisionBump}, which can only follow {@link #run}. */
+    RESUMED_WATCHES;
 
     IOException refusal(String reason) {
       return new IOException(reason + ", or pass --accept " + this);
@@ -143,6 +145,7 @@ public record Promotion(
   /** Returns the old primary if it can be fenced. Throws if not, unless that risk is accepted. */
   private Optional<Sharing> fenceablePrimary() throws IOException {
     String name = "chain " + copy.other();
+    String remedy = "give --primary URL to fence it if it is reachable";
     if (primary.isPresent()) {
       Sharing given = primary.get();
       if (!given.desk().rsm().equals(copy.other()) || !given.rules().isPrimary()) {
@@ -156,18 +159,23 @@ public record Promotion(
                 + name
                 + " as the primary");
       }
-      if (new WriteFence(given).isPossible()) {
-        return primary;
+      WriteFence fence = new WriteFence(given);
+      remedy = "enable etcd's authentication there, so that it can be fenced";
+      if (fence.isPossible()) {
+        Optional<String> gap = fence.gap(given.rules().shares());
+        if (gap.isEmpty() || accepted.contains(Risk.UNFENCED_PRIMARY)) {
+          return primary;
+        }
+        remedy = gap.get();
       }
     }
     if (accepted.contains(Risk.UNFENCED_PRIMARY)) {
       return Optional.empty();
     }
     throw Risk.UNFENCED_PRIMARY.refusal(
-        (name + " may go on accepting writes, and those that it has not sent would be lost: ")
-            + (primary.isPresent()
-                ? "enable etcd's authentication there, so that it can be fenced"
-                : "give --primary URL to fence it if it is reachable"));
+        name
+            + " may go on accepting writes, and those that it has not sent would be lost: "
+            + remedy);
   }
 
   /** Waits until the copy has every change in the primary's own history, if that can be read. */

@@ -19,6 +19,7 @@ import dev.mallard.chain.generated.fence.TakenPermissions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
@@ -132,12 +133,7 @@ final class WriteFence {
    * from earlier calls.
    */
   List<String> raise(List<Share> shares) throws IOException {
-    List<Grant> writeGrants =
-        currentGrants().stream()
-            .filter(grant ->
-                grant.type() != Permission.Type.READ && !EXEMPT_ROLES.contains(grant.role()))
-            .filter(grant -> shares.stream().anyMatch(share -> share.keys().overlaps(grant.keys())))
-            .toList();
+    List<Grant> writeGrants = writeGrants(shares);
     List<Grant> saved =
         Stream.concat(savedGrants().stream(), writeGrants.stream()).distinct().toList();
     TakenPermissions written =
@@ -156,6 +152,41 @@ final class WriteFence {
       }
     }
     return saved.stream().map(Grant::role).distinct().toList();
+  }
+
+  private List<Grant> writeGrants(List<Share> shares) throws IOException {
+    return currentGrants().stream()
+        .filter(
+            grant -> grant.type() != Permission.Type.READ && !EXEMPT_ROLES.contains(grant.role()))
+        .filter(grant -> shares.stream().anyMatch(share -> share.keys().overlaps(grant.keys())))
+        .toList();
+  }
+
+  /**
+   * Returns a remedy if clients may be able to write in spite of the fence. The user {@code root}
+   * and users with the role {@code mallard} do not count as clients.
+   */
+  Optional<String> gap(List<Share> shares) throws IOException {
+    List<String> unfenced = new ArrayList<>();
+    for (String user :
+        etcd.call(EtcdMethod.USER_LIST, AuthRoleListRequest.getDefaultInstance()).getRolesList()) {
+      List<String> roles =
+          etcd.call(EtcdMethod.USER_GET, AuthRoleGetRequest.newBuilder().setRole(user).build())
+              .getRolesList();
+      if (!user.equals("root") && roles.contains("root") && !roles.contains("mallard")) {
+        unfenced.add(user);
+      }
+    }
+    if (!unfenced.isEmpty()) {
+      return Optional.of(
+          ("no fence stops the users " + unfenced + ", which have the role root. Give clients")
+              + " another role instead, and give nodes and operators the role mallard too");
+    }
+    return isRaised() || !writeGrants(shares).isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "only the roles root and mallard can write the mirrored keys, and no fence stops those."
+                + " Give its clients another role instead");
   }
 
   private void downgradeToRead(Grant grant) throws IOException {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +96,47 @@ final class EtcdVersionsTest {
       both.settle();
       TwoClusters.promoteAtAnyRisk(old);
       assertTrue(app.commit(write).isPresent());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPromotionRefusesAFenceThatMissesTheClients(boolean isOldest) throws Exception {
+    String program = isOldest ? EtcdMember.oldestProgram() : EtcdMember.program();
+    try (EtcdMember first = EtcdMember.start(program, primaryFolder, URL_TEMPLATE, OPTIONS);
+        EtcdMember second = EtcdMember.start(program, copyFolder, URL_TEMPLATE, OPTIONS);
+        ClusterFixture primary = new ClusterFixture(first, 1, 2, primaryFolder.resolve("node"));
+        ClusterFixture copy = new ClusterFixture(second, 2, 1, copyFolder.resolve("node"));
+        EtcdLedger root = new EtcdLedger(urlAsUser("root", first));
+        EtcdClient app = new EtcdClient(urlAsUser("app", first))) {
+      TwoClusters both = new TwoClusters() {};
+      both.one = primary;
+      both.two = copy;
+      both.start("b/", "b/");
+      enableAuthentication(first);
+      Optional<Sharing> old =
+          Optional.of(new Sharing(root, primary.ledgerClient, copy.ledgerClient.rsm()));
+      Set<Promotion.Risk> accepted = EnumSet.of(Promotion.Risk.CHANGES_IN_FLIGHT);
+      Promotion promotion = new Promotion(copy.sharing, old, accepted, Duration.ZERO, _ -> {});
+      Transaction write = new Transaction().put(Key.of("b/last"), "x");
+
+      first.ctl("--user=root:secret user add client:secret");
+      first.ctl("--user=root:secret user grant-role node root");
+      first.ctl("--user=root:secret user grant-role client root");
+      assertRefused("[client]", promotion::run);
+      assertTrue(app.commit(write).isPresent());
+
+      // Now only a client that logs in as root can have written the keys.
+      first.ctl("--user=root:secret user delete client");
+      first.ctl("--user=root:secret role revoke-permission app b/ --prefix");
+      assertRefused("--accept unfenced-primary", promotion::run);
+
+      first.ctl("--user=root:secret role grant-permission app readwrite b/ --prefix");
+      first.ctl("--user=root:secret user add client:secret");
+      first.ctl("--user=root:secret user grant-role client root");
+      accepted.add(Promotion.Risk.UNFENCED_PRIMARY);
+      promotion.run();
+      assertRefused("permission denied", () -> app.commit(write));
     }
   }
 
