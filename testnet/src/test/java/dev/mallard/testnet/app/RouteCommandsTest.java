@@ -475,6 +475,7 @@ final class RouteCommandsTest {
     assertEquals(nonces, nonces());
     asIssuer("gas-pool withdraw --at 72 --amount all").expect(0, "now has 0 native tokens");
     read("gas-pool status").expect(1, "cannot pay the largest purchase");
+    asIssuer(SALE).expect(1, "is empty");
     asIssuer("gas-pool fund --at 72 --amount 2").expect(0, "now has 2 native tokens");
     asIssuer("gas-pool pause").expect(0);
     assertEquals(List.of("true", "true"), status("gas-pool").findValuesAsString("paused"));

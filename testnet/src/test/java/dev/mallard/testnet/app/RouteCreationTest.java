@@ -309,6 +309,20 @@ final class RouteCreationTest {
   }
 
   @Test
+  void aRepeatAfterAHandOverDeploysNoSecondRoute() throws Exception {
+    String deploy = "route deploy --lock 71=native --new 72 --name Routed --symbol RT --limit 1";
+    try (TestRoute lock =
+        TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18)) {
+      lock.send(ZERO, lock.wrapper().setRoles(address(HOLDER), NONE, NONE));
+    }
+    List<BigInteger> nonces = nonces();
+    asAdmin(deploy).expect(1, "--issuer", "--accept second-route");
+    assertEquals(nonces, nonces());
+    asAdmin(deploy + " --accept second-route").expect(0, "The route is linked");
+    asAdmin(deploy).expect(0);
+  }
+
+  @Test
   void namingARouteDoesNotAdoptAContractThatOnlyLinksToIt() throws Exception {
     try (TestRoute mint =
         TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {

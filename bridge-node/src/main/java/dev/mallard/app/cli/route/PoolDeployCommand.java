@@ -134,7 +134,7 @@ final class PoolDeployCommand extends BaseCommand {
     int code = ChainPlans.execute(options, own);
     ChainPlans.leaveTo("sponsor", others, options);
     if (code == ExitCode.OK && others.isEmpty() && (own.isEmpty() || !options.isDryRun())) {
-      setup.problems().forEach(this::warn);
+      setup.requireWorking(this::warn);
       println(
           "The sale from "
               + chainLabel(request.source())

@@ -8,6 +8,7 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.admin.NomineeCheck;
+import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.issuer.LinkedRoute;
 import dev.mallard.bridge.evm.issuer.MintingRights;
@@ -138,6 +139,7 @@ final class RouteDeployCommand extends BaseCommand {
           "Top up the guardian's and the verifier's accounts to this many native tokens on each chain, for gas. The issuer pays. With CHAIN, only there. May be repeated.")
   private List<String> funds = List.of();
 
+  @Mixin private AcceptOption accepted = new AcceptOption();
   @Mixin private NomineeCheck nominees = new NomineeCheck();
   @Mixin private ChainOptions files = new ChainOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -146,7 +148,9 @@ final class RouteDeployCommand extends BaseCommand {
   public Integer call() throws IOException {
     RouteRequest request = request();
     AccountKey key = files.account(options);
-    RouteSetup setup = RouteSetup.prepare(files.chains(), request, key, this::println, this::warn);
+    RouteSetup setup =
+        RouteSetup.prepare(
+            files.chains(), request, key, accepted::accepts, this::println, this::warn);
     files.requireWritable(setup.routeChains());
     checkIssuers(setup.newRoles(), key.evmAddress());
     for (Map.Entry<RsmId, RouteRoles> one : setup.unfundedRoles().entrySet()) {

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.web3j.abi.datatypes.Address;
 
 /**
@@ -323,14 +322,24 @@ public final class PoolSetup {
     return plans;
   }
 
-  /** Returns what keeps purchases from working. */
-  public List<String> problems() throws IOException {
-    Set<String> found = new LinkedHashSet<>();
+  /**
+   * Checks the finished pools, and passes on what is only doubtful.
+   *
+   * @throws Refusal if something keeps purchases from working
+   */
+  public void requireWorking(Consumer<String> doubts) throws IOException {
+    Set<String> problems = new LinkedHashSet<>();
+    Set<String> others = new LinkedHashSet<>();
     for (RsmId chain : poolChains()) {
       PoolReport report = PoolReport.read(chains, read(chain));
-      Stream.of(report.problems(), report.unverified(), report.warnings()).forEach(found::addAll);
+      problems.addAll(report.problems());
+      others.addAll(report.unverified());
+      others.addAll(report.warnings());
     }
-    return List.copyOf(found);
+    others.forEach(doubts);
+    if (!problems.isEmpty()) {
+      throw new Refusal("the pools are linked, but " + String.join("; ", problems));
+    }
   }
 
   private PoolEnd.Caps priceCaps() {

@@ -39,6 +39,8 @@ import java.util.function.Predicate;
  * changes no role and no limit that is already set, so that a repeat cannot undo a later decision.
  */
 public final class RouteSetup {
+  private static final String SECOND_ROUTE = "second-route";
+
   private final KnownChains chains;
   private final RouteRequest request;
   private final AccountKey key;
@@ -74,12 +76,14 @@ public final class RouteSetup {
    * Inspects the tokens, finds the contracts of earlier runs, and checks the whole request.
    *
    * @param output gets the description of the contracts that exist already
+   * @param accepts tells by its code whether the user accepts a risk
    * @throws Refusal if the route could not work, or an existing contract cannot be trusted
    */
   public static RouteSetup prepare(
       KnownChains chains,
       RouteRequest request,
       AccountKey key,
+      Predicate<String> accepts,
       Consumer<String> output,
       Consumer<String> warnings)
       throws IOException {
@@ -94,7 +98,7 @@ public final class RouteSetup {
     }
     request.existing().forEach(end -> setup.deployed.put(end.id(), end.address()));
     setup.inspectTokens();
-    setup.findContracts(new RouteSearch(chains));
+    setup.findContracts(new RouteSearch(chains), accepts.test(SECOND_ROUTE));
     LinkedRoute route = setup.read();
     requireNoError(route);
     RouteOrigins.verify(chains, route, request, key.evmAddress(), output);
@@ -180,10 +184,10 @@ public final class RouteSetup {
   }
 
   /** Adopts contracts one at a time, because each one's links can decide about the next. */
-  private void findContracts(RouteSearch search) throws IOException {
+  private void findContracts(RouteSearch search, boolean allowsSecond) throws IOException {
     Map<RsmId, List<RouteEnd>> candidates = new LinkedHashMap<>();
     for (WantedEnd end : wanted.values()) {
-      candidates.put(end.chain(), candidates(end, search));
+      candidates.put(end.chain(), candidates(end, search, allowsSecond));
     }
     dropThoseOfOtherRoutes(candidates, search);
     for (Optional<RouteEnd> next = choose(candidates, read(search));
@@ -196,21 +200,27 @@ public final class RouteSetup {
   /**
    * Returns the issuer's contracts for a token that are listed, or that an interrupted run created.
    */
-  private List<RouteEnd> candidates(WantedEnd end, RouteSearch search) throws IOException {
+  private List<RouteEnd> candidates(WantedEnd end, RouteSearch search, boolean allowsSecond)
+      throws IOException {
     Set<BridgeAddress> addresses =
         new LinkedHashSet<>(chains.file(end.chain()).applications().routes());
     SetupSteps.createdEarlier(chains.wallet(end.chain(), key)).ifPresent(addresses::add);
     List<RouteEnd> own = new ArrayList<>();
+    List<RouteEnd> others = new ArrayList<>();
     for (BridgeAddress address : addresses) {
-      Optional<RouteEnd> found = search.read(end.chain(), address).filter(end::hasCustodyOf);
-      if (found.isPresent() && found.get().roles().issuer().equals(end.roles().issuer())) {
-        own.add(found.get());
-      } else if (found.isPresent() && holdsExistingToken(end) && request.existing().isEmpty()) {
-        warnings.accept(
-            ("the listed route " + found.get().label() + " has the same token, and the issuer ")
-                + Eip55.checksummed(found.get().roles().issuer())
-                + ". To continue that route, give its issuer with --issuer");
-      }
+      search
+          .read(end.chain(), address)
+          .filter(end::hasCustodyOf)
+          .ifPresent(
+              one -> (one.roles().issuer().equals(end.roles().issuer()) ? own : others).add(one));
+    }
+    boolean isNew = own.isEmpty() && holdsExistingToken(end) && request.existing().isEmpty();
+    if (isNew && !others.isEmpty() && !allowsSecond) {
+      throw new Refusal(
+          ("the listed route " + others.getFirst().label() + " has the same token, and the issuer ")
+              + Eip55.checksummed(others.getFirst().roles().issuer())
+              + ". To continue that route, give its issuer with --issuer. To deploy another, add"
+              + (" --accept " + SECOND_ROUTE));
     }
     return own;
   }
