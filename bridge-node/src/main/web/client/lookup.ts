@@ -23,7 +23,7 @@ export async function lookUp(node: NodeApi, id: string, review: Review, signal?:
     best = await ask(fallbacks.shift() as NodeApi, id, review, signal);
   if (best instanceof MallardError && !isPassing(best)) throw best;
   for (const fallback of fallbacks) {
-    if (rank(best) === 0) break;
+    if (rank(best) <= 0) break;
     const reply = await ask(fallback, id, review, limited(signal));
     // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
     const isUsable = !(reply instanceof MallardError) || reply.unknown;
@@ -64,12 +64,13 @@ function isBehind(reply: Reply, other: Reply): boolean {
 /** Nodes up to release 0.5.0 call the transfer of an unlisted route delivered, even while its payout waits. */
 function missesPayout(reply: Reply, other: Reply): boolean {
   if (reply instanceof MallardError || other instanceof MallardError) return false;
-  return mayBeRouteTransfer(reply) && other.status === 'unknown' && other.outcome === 'executed';
+  return rank(reply) >= 0 && mayBeRouteTransfer(reply) && other.status === 'unknown' && other.outcome === 'executed';
 }
 
-/** Lower is better: a complete message, a known status, a node that may still learn the status, and one that will not. */
+/** Lower is better: a divergence, a complete message, a known status, a node that may still learn it, and one that will not. */
 function rank(reply: Reply): number {
   if (reply instanceof MallardError) return isLasting(reply.unknown) ? 5 : 3;
+  if (reply.unknown?.reason === 'diverged') return -1;
   if (reply.status !== 'unknown') return reply.unknown ? 1 : 0;
   return isStuck(reply) ? 4 : 2;
 }

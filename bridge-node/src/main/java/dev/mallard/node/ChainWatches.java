@@ -46,7 +46,7 @@ record ChainWatches(
         new CoverageWatch(contracts.coverage(), InstantSource.system()),
         TransferWatch.attach(contracts.transfers(), index, config.chain().id(), config.streams()),
         new ListingWatch(contracts.withRoutes()),
-        new OutcomeWatch(contracts.streams(files), index::reportChange),
+        new OutcomeWatch(contracts.streams(files), index::reportChange, System::nanoTime),
         Optional.of(new RoutineService(config, files, chain, key, InstantSource.system())));
   }
 
@@ -65,7 +65,6 @@ record ChainWatches(
     fees.close();
     transfers.forEach(TransferWatch::close);
     routes.close();
-    outcomes.close();
     coverage.close();
     routine.ifPresent(RoutineService::close);
     contracts.ifPresent(ContractServices::close);

@@ -284,7 +284,7 @@ final class LiveView implements NodeView {
             && link(message.stream())
                 .filter(link -> !link.replica().destination().inbox().divergence().isEmpty())
                 .isPresent();
-    return isContradicted ? OutcomeCheck.DIVERGED : checks.watches().outcomes().check(message);
+    return checks.watches().outcomes().check(message, isContradicted);
   }
 
   @Override

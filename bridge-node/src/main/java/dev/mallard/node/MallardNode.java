@@ -144,9 +144,6 @@ public final class MallardNode implements AutoCloseable, Reloadable {
             new Reconfiguration.Parts(nodeKey, local, store, index, guide, view, api, upkeep),
             live,
             watches);
-    HealthLog healthLog = new HealthLog();
-    long _ = vertx.setPeriodic(HEALTH_MILLIS, timer -> logHealth(healthLog));
-    HeapTrimmer.startIfEnabled();
   }
 
   private static BridgeStore openStore(
@@ -240,6 +237,9 @@ public final class MallardNode implements AutoCloseable, Reloadable {
     node.services.forEach(NodeService::start);
     node.upkeep.startThread();
     node.reconfiguration.start();
+    HeapTrimmer.startIfEnabled();
+    HealthLog healthLog = new HealthLog();
+    long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.logHealth(healthLog));
     long _ = node.vertx.setPeriodic(HEALTH_MILLIS, timer -> node.upkeep.checkSignerAndRewinds());
     if (node.watchdog.isOn()) {
       long _ = node.vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> node.watchdog.onTick());

@@ -982,8 +982,9 @@ components:
             * `pruned`: neither the node's RPC endpoints nor its peers have it.
             * `not-kept`: it is older than the history that this node keeps.
             * `remote`: the other chain's nodes do not report it, this node does not serve the stream or list the token route,
-              its RPC does not show the gateway's result, or the stream's two ends disagree, as after a forgery.
-          enum: [not-read, pruned, not-kept, remote]
+              or its RPC has not shown the gateway's result for a minute.
+            * `diverged`: the stream's two ends disagree, as after a forgery. Prefer this to any other node's response.
+          enum: [not-read, pruned, not-kept, remote, diverged]
         detail: { type: string, description: The explanation for a user. }
     Wait:
       type: object
@@ -1044,7 +1045,7 @@ components:
             for a failed retryable message, for delayed tokens, and while there is an `untakenAnswer`. A claim can still change a final transfer of the TokenBridge.
             A token route's transfer is final only once it is paid or refunded.
             It also stays false until the deciding delivery, receipt, release, cancellation or retry is in a finalized block,
-            and while the node compares the stream's two ends.
+            and until the node has compared the stream's two ends, or has failed to for a minute.
             `state` and `status` show that result earlier, and change back if a reorg removes it. Nodes up to 0.3.0 do not wait for finality.
         outcome: { $ref: "#/components/schemas/Outcome" }
         reason: { type: string, description: "Why the message failed, as a sentence." }

@@ -88,7 +88,7 @@ class LiveViewTest {
                     new CoverageWatch(Optional.empty(), InstantSource.system()),
                     List.of(),
                     new ListingWatch(List.of()),
-                    new OutcomeWatch(Map.of(), _ -> {}),
+                    new OutcomeWatch(Map.of(), _ -> {}, System::nanoTime),
                     Optional.empty())),
             store,
             IndexStatus.UNTRACKED,

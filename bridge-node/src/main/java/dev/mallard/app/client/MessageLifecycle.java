@@ -185,23 +185,28 @@ public final class MessageLifecycle {
 
   /**
    * Merges the nodes' reports. A node that does not know the status may have outdated facts, so it
-   * supplies only the facts that never change if another node knows the status.
+   * supplies only the facts that never change if another node knows the status. A node that has
+   * found a divergence overrides the others.
    */
   static MessageLifecycle of(String id, Map<String, JsonNode> reports) {
     MessageLifecycle lifecycle = new MessageLifecycle(id);
     boolean isRouted = reports.values().stream().anyMatch(MessageLifecycle::hasRoute);
+    boolean hasDiverged =
+        reports.values().stream().anyMatch(json -> new ReportedMessage(json).hasDiverged());
     // A node that does not list a route takes the execution of its transfer for a payment.
-    Predicate<JsonNode> isInformed = json -> !isRouted || hasRoute(json);
+    Predicate<JsonNode> isInformed =
+        json -> hasDiverged ? new ReportedMessage(json).hasDiverged() : !isRouted || hasRoute(json);
     boolean isKnown =
         reports.values().stream()
             .filter(isInformed)
             .anyMatch(json -> new ReportedMessage(json).gap().isEmpty());
     boolean isReceiptKnown =
-        reports.values().stream()
-            .anyMatch(json ->
-                hasReceipt(json)
-                    && OlderNodes.observesRefund(json)
-                    && new ReportedMessage(json).gap().isEmpty());
+        !hasDiverged
+            && reports.values().stream()
+                .anyMatch(json ->
+                    hasReceipt(json)
+                        && OlderNodes.observesRefund(json)
+                        && new ReportedMessage(json).gap().isEmpty());
     reports.forEach((node, json) -> {
       Optional<Unknown> reported = new ReportedMessage(json).gap();
       // A destination node learns of a response's retry only after the next read.

@@ -27,14 +27,13 @@ record ReportedMessage(JsonNode json) {
     Optional<Outcome> outcome = constant(Outcome.values(), json.path("outcome"));
     boolean isExecutedAtDestination =
         outcome.equals(Optional.of(Outcome.EXECUTED)) && stages.contains(MessageStage.HELD);
-    // Without a transfer, only an unlisted route leaves an executed message's status unknown.
-    boolean isUnlisted = !json.has("transfer") && outcome.equals(Optional.of(Outcome.EXECUTED));
+    boolean mayBeUnlisted = !json.has("transfer") && outcome.equals(Optional.of(Outcome.EXECUTED));
     String claim = json.at("/transfer/claim").asString("");
     return new MessageFacts(stages, outcome, delay(isExecutedAtDestination), Set.of())
         .with(Flag.TRANSFER, json.has("transfer"))
         .with(
             Flag.PAYOUT_UNSEEN,
-            (json.path("transfer").has("route") || isUnlisted) && gap().isPresent())
+            (json.path("transfer").has("route") || mayBeUnlisted) && gap().isPresent())
         .with(Flag.OUTCOME_IN_DOUBT, stages.contains(MessageStage.EXECUTED) && gap().isPresent())
         .with(
             Flag.APPLICATION_FAILED,
@@ -78,6 +77,10 @@ record ReportedMessage(JsonNode json) {
   /** Returns why the node does not know the message's status, if it does not. */
   Optional<Unknown> gap() {
     return unknownIn(json).filter(_ -> OlderNodes.status(json) == MessageStatus.UNKNOWN);
+  }
+
+  boolean hasDiverged() {
+    return gap().filter(why -> why.reason().equals(Unknown.DIVERGED_REASON)).isPresent();
   }
 
   /** Reads the field {@code unknown} of a message or an error response. */

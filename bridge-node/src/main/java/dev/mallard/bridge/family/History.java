@@ -2,6 +2,7 @@ package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.model.claim.EntryLog;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
+import dev.mallard.bridge.family.model.guide.MessageDetails.GatewayFailure;
 import dev.mallard.bridge.family.model.message.Arrival;
 import dev.mallard.bridge.family.model.message.ChainLocation;
 import dev.mallard.bridge.family.model.message.ClaimState;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import org.apache.tuweni.bytes.Bytes;
 
 /** Reads the logs and past blocks of a {@link Deployment}. */
 public interface History {
@@ -107,22 +107,17 @@ public interface History {
     return Optional.empty();
   }
 
-  /** Returns why an executed message failed in the ERC-7786 gateway, while that stores it. */
-  default Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
-    return Optional.empty();
-  }
-
   /**
    * The result of the application behind the ERC-7786 gateway.
    *
-   * @param failure the revert data, while the gateway stores the message
+   * @param failure present while the gateway stores the message
    * @param isFinal whether the application has run in a finalized block
    */
-  record GatewayResult(Optional<Bytes> failure, boolean isFinal) {}
+  record GatewayResult(Optional<GatewayFailure> failure, boolean isFinal) {}
 
-  /** Reads what became of a message that a transaction has delivered to a gateway. */
-  default GatewayResult gatewayResult(MessageId id, BridgeAddress gateway, Hash32 deliveredIn)
-      throws IOException {
+  /** Reads what became of a message in a gateway; empty if its delivery did not reach that. */
+  default Optional<GatewayResult> gatewayResult(
+      MessageId id, BridgeAddress gateway, Hash32 deliveredIn) throws IOException {
     throw new IOException("only EVM chains have a gateway");
   }
 

@@ -1,14 +1,18 @@
 package dev.mallard.node.outcome;
 
 import dev.mallard.bridge.family.History.GatewayResult;
+import dev.mallard.bridge.family.model.audit.StreamProgress;
+import dev.mallard.bridge.family.model.guide.MessageDetails.GatewayFailure;
+import dev.mallard.bridge.flow.guide.SharedRead;
 import dev.mallard.chain.MessageId;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.OutcomeCheck;
 import dev.mallard.node.status.Unknown;
-import dev.mallard.node.store.index.MessageIndex;
-import dev.mallard.node.store.index.MessageOutcome;
+import dev.mallard.node.store.index.MessageIndex.Change;
+import dev.mallard.node.store.index.MessageOutcome.Finality;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.picsou.internal.limit.BoundedMap;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -17,43 +21,63 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Checks the outcomes that clients read: that the executed entry is the one that was sent, and that
- * the application behind the ERC-7786 gateway has run. It sends no request while no client reads.
- * Thread-safe.
+ * the application behind the ERC-7786 gateway has run. It sends no request while no client reads,
+ * and bounds what clients can cause ([G-4]). Thread-safe.
  */
-public final class OutcomeWatch implements AutoCloseable {
-  /** How long a result serves without being read again. */
-  private static final Duration TTL = Duration.ofSeconds(5);
+public final class OutcomeWatch {
+  /** How long an RPC may fail or lag before the node stops waiting for it. */
+  static final Duration GRACE = Duration.ofMinutes(1);
 
-  /** A gateway's result that is dropped is only read again. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
+  private static final long WAIT_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+
+  /** Requests earn each unit of waiting by this many units without waiting. */
+  private static final int REST_FACTOR = 4;
+
+  /** Bounds the queued reads and notifications. A later request repeats one that is dropped. */
+  private static final int QUEUED_MAX = 256;
+
   private static final int GATEWAY_RESULTS_MAX = 4_096;
 
-  private static final Unknown GATEWAY_UNREAD =
-      Unknown.of(
-          IndexStatus.Reason.NOT_READ,
-          "the node is reading whether the application behind the ERC-7786 gateway has run");
+  private static final OutcomeCheck UNSENT =
+      unread("the source's RPC lacks executed entries, so it lags or they are forged");
 
-  private static final Unknown GATEWAY_UNREADABLE =
-      new Unknown(
-          Unknown.REMOTE_SILENT.reason(),
-          "this node's RPC does not show whether the application behind the ERC-7786 gateway has run");
+  private static final OutcomeCheck GATEWAY_UNREAD =
+      unread("the node is reading whether the application behind the ERC-7786 gateway has run");
+
+  private static final OutcomeCheck GATEWAY_UNREADABLE =
+      OutcomeCheck.unknown(
+          new Unknown(
+              Unknown.REMOTE_SILENT.reason(),
+              "this node's RPC does not show whether the application behind the ERC-7786 gateway has run"));
 
   private final Map<StreamId, WatchedStream> streams = new HashMap<>();
-  private final Consumer<MessageIndex.Change> listener;
-  private final Patience patience = new Patience();
+  private final Set<Change> undecided = ConcurrentHashMap.newKeySet();
+  private final Consumer<Change> listener;
+  private final LongSupplier nanoClock;
+  private final AtomicLong restingSinceNanos;
 
   /** The blocking reads of one stream's chains. */
   public interface Chains {
-    /** Compares the stream's ends, at a block in which the Inbox has entry {@code wanted}. */
-    Comparison compare(long wanted) throws IOException;
+    /** Returns whether both chains have a configured RPC. */
+    boolean canCompare();
+
+    /** Compares the stream's ends, if possible through endpoints that confirm {@code index}. */
+    StreamProgress compare(long index) throws IOException;
 
     /** Returns the destination's gateway, if this node knows it. */
     Optional<BridgeAddress> gateway();
@@ -62,44 +86,91 @@ public final class OutcomeWatch implements AutoCloseable {
   }
 
   /**
-   * The result of comparing a stream's ends.
-   *
-   * @param genuine how many leading entries of the Inbox are known to be the Outbox's
-   */
-  public record Comparison(long genuine, boolean hasDiverged) {}
-
-  /**
    * Creates the watch without sending a request.
    *
    * @param listener is told of the messages whose check may have another result now
    */
   public OutcomeWatch(
-      Map<StreamId, ? extends Chains> chains, Consumer<MessageIndex.Change> listener) {
+      Map<StreamId, ? extends Chains> chains, Consumer<Change> listener, LongSupplier nanoClock) {
     this.listener = listener;
+    this.nanoClock = nanoClock;
+    this.restingSinceNanos = new AtomicLong(nanoClock.getAsLong() - REST_FACTOR * WAIT_NANOS_MAX);
     chains.forEach((stream, ends) -> streams.put(stream, new WatchedStream(ends)));
   }
 
-  /** Checks a message that has an outcome. It may wait briefly for the chains. */
-  public OutcomeCheck check(MessageRecord message) {
+  /**
+   * Checks a message that has an outcome. It may wait briefly for the chains.
+   *
+   * @param isContradicted whether a certificate contradicts the local Inbox
+   */
+  public OutcomeCheck check(MessageRecord message, boolean isContradicted) {
     WatchedStream stream = streams.get(message.stream());
-    return stream == null ? OutcomeCheck.NONE : stream.check(message);
+    if (stream == null) {
+      return isContradicted ? OutcomeCheck.DIVERGED : OutcomeCheck.NONE;
+    }
+    OutcomeCheck entry = stream.checkEntry(message, isContradicted);
+    OutcomeCheck check = entry.gap().isPresent() ? entry : stream.checkGateway(message);
+    boolean isProvisional = entry.isProvisional() || check.equals(OutcomeCheck.NONE.provisional());
+    if (check.equals(UNSENT)
+        || check.equals(GATEWAY_UNREAD)
+        || (isProvisional && isFinalized(message))) {
+      notifyLater(message);
+    }
+    return entry.isProvisional() ? check.provisional() : check;
+  }
+
+  /** Makes event streams read the message again, which also repeats its check. */
+  private void notifyLater(MessageRecord message) {
+    Change change = new Change(message.stream(), message.index(), message.index());
+    if (undecided.size() < QUEUED_MAX && undecided.add(change)) {
+      CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(() -> {
+            undecided.remove(change);
+            listener.accept(change);
+          });
+    }
+  }
+
+  /**
+   * Starts a read if one is due, and waits if that may make the response final. All requests
+   * together wait for a small share of one thread's time.
+   */
+  private <T> void refresh(SharedRead<T> read, Duration pause, MessageRecord message) {
+    SharedRead.Run<T> run = read.start(pause);
+    long start = nanoClock.getAsLong();
+    long earned =
+        Math.min(WAIT_NANOS_MAX, (start - restingSinceNanos.getAndSet(start)) / REST_FACTOR);
+    try {
+      var _ = read.await(run, Duration.ofNanos(isFinalized(message) ? earned : 0));
+    } catch (IOException unfinished) {
+      // The response says what is not known yet.
+    }
+    long waited = nanoClock.getAsLong() - start;
+    restingSinceNanos.addAndGet(waited - REST_FACTOR * (earned - waited));
+  }
+
+  private static boolean isFinalized(MessageRecord message) {
+    return message.status().finality() != Finality.UNFINALIZED;
+  }
+
+  private static OutcomeCheck unread(String detail) {
+    return OutcomeCheck.unknown(Unknown.of(IndexStatus.Reason.NOT_READ, detail));
   }
 
   private final class WatchedStream {
     private final Chains chains;
-    private final ScheduledThreadPoolExecutor executor =
-        new ScheduledThreadPoolExecutor(
-            1,
-            Thread.ofVirtual().name("outcomes").factory(),
-            new ThreadPoolExecutor.DiscardPolicy());
-    private final BackgroundRead<Comparison> comparison =
-        new BackgroundRead<>(executor, _ -> reportUncompared());
-    private final Map<Delivery, BackgroundRead<GatewayResult>> gatewayResults =
+    private final Semaphore turn = new Semaphore(1, /* fair= */ true);
+    private final SharedRead<StreamProgress> comparison = share(this::compare);
+    private final Map<Delivery, SharedRead<GatewayResult>> gatewayResults =
         BoundedMap.lru(GATEWAY_RESULTS_MAX);
 
-    /** Covers the messages that were shown as not final for lack of a comparison. */
-    private final AtomicReference<Optional<MessageIndex.Change>> uncompared =
-        new AtomicReference<>(Optional.empty());
+    /** How many leading entries of the Inbox are known to be the Outbox's. It never falls. */
+    private volatile long genuine;
+
+    private volatile long wanted;
+    private volatile boolean hasAdvanced;
+    private volatile boolean hasDiverged;
+    private volatile OptionalLong mismatchSinceNanos = OptionalLong.empty();
 
     private record Delivery(long index, Hash32 transaction) {}
 
@@ -107,113 +178,93 @@ public final class OutcomeWatch implements AutoCloseable {
       this.chains = chains;
     }
 
-    OutcomeCheck check(MessageRecord message) {
-      boolean isCompared = isCompared(message);
-      if (comparison.state().value().filter(Comparison::hasDiverged).isPresent()) {
+    OutcomeCheck checkEntry(MessageRecord message, boolean isContradicted) {
+      if (message.index() > genuine && chains.canCompare()) {
+        wanted = message.index();
+        refresh(comparison, hasAdvanced ? Duration.ZERO : PAUSE, message);
+      }
+      if (message.index() <= genuine) {
+        return OutcomeCheck.NONE;
+      }
+      boolean isUnavailable = !chains.canCompare() || comparison.hasFailedFor(GRACE);
+      boolean hasMismatch = mismatchSinceNanos.isPresent();
+      if (isContradicted || hasDiverged || (hasMismatch && isUnavailable)) {
         return OutcomeCheck.DIVERGED;
       }
-      boolean isAtGateway =
-          message.status().isExecuted()
-              && chains
-                  .gateway()
-                  .filter(gateway -> message.recipient().equals(Bytes.wrap(gateway.toBytes())))
-                  .isPresent();
-      OutcomeCheck found = isAtGateway ? checkGateway(message) : OutcomeCheck.NONE;
-      return isCompared ? found : found.provisional();
+      if (hasMismatch) {
+        return UNSENT;
+      }
+      // Without a comparison, the validators' certificates decide.
+      return isUnavailable ? OutcomeCheck.NONE : OutcomeCheck.NONE.provisional();
     }
 
-    /** Starts a comparison if one is due, and returns whether the message needs no further one. */
-    private boolean isCompared(MessageRecord message) {
-      long index = message.index();
-      if (!lacksComparison(index)) {
-        if (comparison.isOlderThan(TTL)) {
-          var _ = compare(index);
+    private StreamProgress compare() throws IOException {
+      long index = wanted;
+      hasAdvanced = false;
+      StreamProgress ends = chains.compare(index);
+      if (!ends.isGenuine()) {
+        long now = nanoClock.getAsLong();
+        long since = mismatchSinceNanos.orElse(now);
+        // Entries that the source has never sent look like an RPC that lags, but for longer.
+        if (ends.executed() <= ends.sent() || now - since >= GRACE.toNanos()) {
+          hasDiverged = true;
         }
-        return true;
+        mismatchSinceNanos = OptionalLong.of(since);
+        return ends;
       }
-      Future<?> read = compare(index);
-      if (message.status().finality() != MessageOutcome.Finality.UNFINALIZED
-          && !comparison.state().hasFailed()) {
-        patience.await(read);
+      hasAdvanced = ends.executed() > genuine;
+      genuine = Math.max(genuine, ends.executed());
+      if (ends.executed() >= index) {
+        hasDiverged = false;
+        mismatchSinceNanos = OptionalLong.empty();
+      } else if (!hasAdvanced) {
+        throw new IOException("the destination's RPC lacks entry " + index);
       }
-      if (lacksComparison(index)) {
-        uncompared.updateAndGet(range ->
-            Optional.of(
-                new MessageIndex.Change(
-                    message.stream(),
-                    Math.min(index, range.map(MessageIndex.Change::first).orElse(index)),
-                    Math.max(index, range.map(MessageIndex.Change::last).orElse(index)))));
-        var _ = compare(index); // The awaited comparison may have begun before the execution.
+      return ends;
+    }
+
+    OutcomeCheck checkGateway(MessageRecord message) {
+      Optional<Bytes> gateway = chains.gateway().map(address -> Bytes.wrap(address.toBytes()));
+      if (!message.status().isExecuted() || !gateway.equals(Optional.of(message.recipient()))) {
+        return OutcomeCheck.NONE;
       }
-      return !lacksComparison(index);
-    }
-
-    /** A node that has never been able to read both chains relies on the validators alone. */
-    private boolean lacksComparison(long index) {
-      BackgroundRead.State<Comparison> state = comparison.state();
-      return state
-          .value()
-          .map(last -> !last.hasDiverged() && last.genuine() < index)
-          .orElse(!state.hasFailed());
-    }
-
-    private Future<?> compare(long index) {
-      return comparison.refresh(() -> {
-        Comparison next = chains.compare(index);
-        // An RPC that lags takes nothing back. Only a confirmation ends a divergence.
-        return comparison
-            .state()
-            .value()
-            .filter(last -> !next.hasDiverged() && next.genuine() <= last.genuine())
-            .orElse(next);
-      });
-    }
-
-    private void reportUncompared() {
-      uncompared.getAndSet(Optional.empty()).ifPresent(listener);
-    }
-
-    private OutcomeCheck checkGateway(MessageRecord message) {
       Optional<Hash32> deliveredIn = message.status().deliveryTransaction();
       if (deliveredIn.isEmpty()) {
         return OutcomeCheck.unknown(Unknown.REMOTE_ASKED);
       }
-      MessageId id = new MessageId(message.stream(), message.index());
-      BackgroundRead<GatewayResult> result = gatewayResult(id, deliveredIn.get());
-      if (result.state().value().filter(GatewayResult::isFinal).isEmpty()) {
-        boolean isOutdated = result.isOlderThan(TTL);
-        Future<?> read = result.refresh(() -> chains.gatewayResult(id, deliveredIn.get()));
-        if (isOutdated) {
-          patience.await(read);
-        }
+      SharedRead<GatewayResult> read =
+          gatewayResult(new MessageId(message.stream(), message.index()), deliveredIn.get());
+      if (read.recent().filter(GatewayResult::isFinal).isEmpty()
+          && turn.getQueueLength() < QUEUED_MAX) {
+        refresh(read, PAUSE, message);
       }
-      BackgroundRead.State<GatewayResult> state = result.state();
-      if (state.hasFailed()) {
-        return OutcomeCheck.unknown(GATEWAY_UNREADABLE);
-      }
-      return state
-          .value()
-          .map(known -> new OutcomeCheck(Optional.empty(), !known.isFinal(), known.failure()))
-          .orElse(OutcomeCheck.unknown(GATEWAY_UNREAD));
+      return read.hasFailedFor(GRACE)
+          ? GATEWAY_UNREADABLE
+          : read.recent()
+              .map(known ->
+                  new OutcomeCheck(
+                      Optional.empty(),
+                      !known.isFinal(),
+                      known.failure().map(GatewayFailure::reason)))
+              .orElse(GATEWAY_UNREAD);
     }
 
-    private synchronized BackgroundRead<GatewayResult> gatewayResult(MessageId id, Hash32 in) {
+    private synchronized SharedRead<GatewayResult> gatewayResult(MessageId id, Hash32 in) {
       return gatewayResults.computeIfAbsent(
-          new Delivery(id.index(), in),
-          _ ->
-              new BackgroundRead<>(
-                  executor,
-                  hasChanged -> {
-                    if (hasChanged) {
-                      listener.accept(new MessageIndex.Change(id.stream(), id.index(), id.index()));
-                    }
-                  }));
+          new Delivery(id.index(), in), _ -> share(() -> chains.gatewayResult(id, in)));
     }
-  }
 
-  /** Stops without waiting for a read in progress. */
-  @Override
-  public void close() {
-    streams.values().forEach(stream -> stream.executor.shutdownNow());
+    private <T> SharedRead<T> share(ReadLimit.Read<T> read) {
+      ReadLimit.Read<T> inTurn =
+          () -> {
+            turn.acquireUninterruptibly();
+            try {
+              return read.run();
+            } finally {
+              turn.release();
+            }
+          };
+      return new SharedRead<>(inTurn, PAUSE, FOREVER, nanoClock);
+    }
   }
 }

@@ -2,20 +2,21 @@ package dev.mallard.node.outcome;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.History;
-import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.audit.StreamProgress;
 import dev.mallard.bridge.flow.audit.StreamCheck;
 import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Reads a stream's two chains, with clients that nothing else uses. Serves one thread. */
+/** Reads a stream's two chains, with clients that nothing else uses. Not thread-safe. */
 public final class StreamChains implements OutcomeWatch.Chains {
   private final WatchedChain source;
   private final WatchedChain destination;
@@ -41,43 +42,42 @@ public final class StreamChains implements OutcomeWatch.Chains {
     return gateway;
   }
 
-  /** An endpoint that lags or disagrees counts only if no other one confirms the entries. */
   @Override
-  public OutcomeWatch.Comparison compare(long wanted) throws IOException {
-    AtomicBoolean isBehind = new AtomicBoolean();
-    AtomicBoolean hasDiverged = new AtomicBoolean();
-    try {
-      return destination.read(to -> {
-        long accepted = to.pin(source.id(), Snapshot.Scope.STREAMS).streams().accepted().last();
-        if (accepted < wanted) {
-          isBehind.set(true);
-          throw new IOException("the destination's RPC lacks entry " + wanted);
-        }
-        return source.read(from -> {
-          requireSameEntries(from, to, hasDiverged);
-          return new OutcomeWatch.Comparison(accepted, false);
-        });
-      });
-    } catch (IOException unconfirmed) {
-      if (hasDiverged.get() || isBehind.get()) {
-        return new OutcomeWatch.Comparison(0, hasDiverged.get());
-      }
-      throw unconfirmed;
-    }
+  public boolean canCompare() {
+    return source.hasEndpoints() && destination.hasEndpoints();
   }
 
-  private void requireSameEntries(Deployment from, Deployment to, AtomicBoolean hasDiverged)
-      throws IOException {
-    StreamCheck check = checks.computeIfAbsent(List.of(from, to), _ -> new StreamCheck(from, to));
-    if (check.compareEntries().isPresent()) {
-      hasDiverged.set(true);
-      throw new IOException("the stream's ends disagree");
+  /** An endpoint that lags or disagrees counts only if no other one confirms the entry. */
+  @Override
+  public StreamProgress compare(long index) throws IOException {
+    List<StreamProgress> unconfirmed = new ArrayList<>();
+    try {
+      return destination.read(to ->
+          source.read(from -> {
+            StreamProgress ends =
+                checks
+                    .computeIfAbsent(List.of(from, to), _ -> new StreamCheck(from, to))
+                    .progress();
+            if (ends.isGenuine() && ends.executed() >= index) {
+              return ends;
+            }
+            unconfirmed.add(ends);
+            throw new IOException("entry " + index + " is not confirmed");
+          }));
+    } catch (IOException failure) {
+      return unconfirmed.stream()
+          .max(
+              Comparator.comparingLong(StreamProgress::executed)
+                  .thenComparingLong(StreamProgress::sent))
+          .orElseThrow(() -> failure);
     }
   }
 
   @Override
   public History.GatewayResult gatewayResult(MessageId id, Hash32 deliveredIn) throws IOException {
-    return destination.read(
-        to -> to.history().gatewayResult(id, gateway.orElseThrow(), deliveredIn));
+    return destination.read(to ->
+        to.history()
+            .gatewayResult(id, gateway.orElseThrow(), deliveredIn)
+            .orElseThrow(() -> new IOException("the RPC lacks the gateway's log of " + id)));
   }
 }

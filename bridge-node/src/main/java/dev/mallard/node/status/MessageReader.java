@@ -1,19 +1,15 @@
 package dev.mallard.node.status;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.TokenTransfer;
 import dev.mallard.node.status.IndexStatus.Reason;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageQuery;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
-import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.StreamId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +54,7 @@ public record MessageReader(NodeView view, boolean isPublic) {
       return new Answer(Optional.empty(), Optional.of(Unknown.NOT_SERVED));
     }
     return new Answer(
-        found.isEmpty() ? Optional.empty() : Optional.of(report(found.get(), index, bridges)),
+        found.map(message -> report(message, index, bridges)),
         index
             .of(id.stream())
             .filter(_ -> found.isEmpty())
@@ -81,11 +77,9 @@ public record MessageReader(NodeView view, boolean isPublic) {
             .map(Unknown::of)
             .or(() ->
                 query.stream().filter(stream -> !view.serves(stream)).map(_ -> Unknown.NOT_SERVED));
-    List<MessageReport> reports = new ArrayList<>();
-    for (MessageRecord message : page.messages()) {
-      reports.add(report(message, index, bridges));
-    }
-    return new Page(List.copyOf(reports), page.next(), unknown);
+    List<MessageReport> reports =
+        page.messages().stream().map(message -> report(message, index, bridges)).toList();
+    return new Page(reports, page.next(), unknown);
   }
 
   private static Stream<Reason> gapsIn(IndexStatus.StreamIndex stream, MessageQuery query) {
@@ -103,8 +97,7 @@ public record MessageReader(NodeView view, boolean isPublic) {
     return message -> new MessageVerdict(facts(message), MessageGaps.NONE).matches(state);
   }
 
-  private MessageReport report(MessageRecord message, IndexStatus index, TokenBridgeGaps bridges)
-      throws StoreException {
+  private MessageReport report(MessageRecord message, IndexStatus index, TokenBridgeGaps bridges) {
     StreamId stream = message.stream();
     NodeView.PeerReports peers = view.peerReports(message);
     boolean isSource = view.isSource(stream);
@@ -114,7 +107,6 @@ public record MessageReader(NodeView view, boolean isPublic) {
             : MessageGaps.atDestination(message, index.of(stream), peers);
     MessageFacts facts =
         facts(message)
-            .with(MessageFacts.Flag.PAYOUT_UNSEEN, isUnmarkedRouteTransfer(message))
             .with(
                 MessageFacts.Flag.UNFINALIZED,
                 awaitsFinality(message, isSource ? gaps.source() : gaps.destination()))
@@ -143,31 +135,6 @@ public record MessageReader(NodeView view, boolean isPublic) {
         isPublic ? waiting.redacted() : waiting,
         isSource,
         view.traits().of(stream.source()).capabilities());
-  }
-
-  /**
-   * Releases up to 0.5.0 index an unlisted route's transfer as a plain message, and without its
-   * payload. The journal has that payload until it prunes the bundle.
-   */
-  private boolean isUnmarkedRouteTransfer(MessageRecord message) throws StoreException {
-    boolean isCandidate =
-        message.status().isExecuted()
-            && message.route() == MessageRecord.Route.NONE
-            && message.transfer().isEmpty()
-            && message.flags() == OutboxEntry.RECEIPT
-            && message.payloadBytes() == TokenTransfer.HEAD_BYTES;
-    return isCandidate
-        && view
-            .bundle(message.stream(), message.sequence())
-            .flatMap(bundle ->
-                EntriesCodec.decode(
-                    bundle.body().encoded(),
-                    bundle.header().firstIndex(),
-                    bundle.header().entryCount()))
-            .stream()
-            .flatMap(List::stream)
-            .filter(entry -> entry.index() == message.index())
-            .anyMatch(entry -> TokenTransfer.hasRouteForm(message.stream().source(), entry));
   }
 
   /** Returns why the Inbox's outcome may not be the message's result. */

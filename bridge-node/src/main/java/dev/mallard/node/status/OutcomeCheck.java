@@ -18,7 +18,7 @@ public record OutcomeCheck(
   public static final OutcomeCheck DIVERGED =
       unknown(
           new Unknown(
-              Unknown.REMOTE_SILENT.reason(),
+              Unknown.DIVERGED_REASON,
               "the destination has executed other entries than the source has sent, so the outcome"
                   + " may be that of a forged message"));
 

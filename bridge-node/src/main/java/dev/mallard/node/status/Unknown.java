@@ -7,6 +7,9 @@ package dev.mallard.node.status;
  * @param detail the explanation, which the public may see
  */
 public record Unknown(String reason, String detail) {
+  /** The reason of a stream whose ends disagree. No other node's answer overrides it. */
+  public static final String DIVERGED_REASON = "diverged";
+
   /** The other chain's nodes have not responded yet. */
   public static final Unknown REMOTE_ASKED =
       of(

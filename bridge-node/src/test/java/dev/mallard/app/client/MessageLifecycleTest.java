@@ -149,6 +149,21 @@ final class MessageLifecycleTest {
   }
 
   @Test
+  void noOtherNodeOverridesADivergence() {
+    String executed = "'outcome': 'executed', 'stages': [{'stage': 'executed'}]";
+    String unknown = "{'status': 'unknown', 'unknown': {'reason': 'REASON'}, " + executed + "}";
+    JsonNode diverged = parse(unknown.replace("REASON", "diverged"));
+    for (JsonNode other :
+        List.of(
+            parse("{'status': 'delivered', " + executed + "}"),
+            parse(unknown.replace("REASON", "not-read")))) {
+      MessageLifecycle merged = MessageLifecycle.of("1-2-7", Map.of("a", diverged, "b", other));
+      assertEquals("unknown", merged.summary().status());
+      assertTrue(merged.isUnknownToNodes());
+    }
+  }
+
+  @Test
   void aRoutesRefundHasTheStatusThatNodesReport() {
     String report =
         "{'status': 'refunded', 'outcome': 'failed', 'stages': [{'stage': 'receipt'}],"

@@ -9,7 +9,6 @@ import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.Funds;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.GovernanceStatus;
@@ -20,7 +19,6 @@ import dev.mallard.node.status.NodeView;
 import dev.mallard.node.status.Overdue;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
-import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.c3b.base.PeerFault;
 import dev.mallard.picsou.internal.c3b.fixture.FakeStream;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
@@ -44,8 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 
 /**
  * A fake node of chain 1 with one stream in each direction to chain 2. Tests can make it unhealthy.
@@ -173,17 +169,6 @@ public final class FakeNodeView implements NodeView {
   }
 
   private volatile boolean hasPrivatePayloads;
-  private volatile Optional<CertifiedBundle> firstBundle = Optional.empty();
-
-  /** Makes the journal hold bundle 1 of each stream, with the entry that is made for each index. */
-  void setFirstEntries(LongFunction<OutboxEntry> entry) {
-    CertifiedBundle first = BUNDLES.get(1);
-    List<OutboxEntry> entries =
-        LongStream.rangeClosed(1, first.header().lastIndex()).mapToObj(entry).toList();
-    firstBundle =
-        Optional.of(
-            new CertifiedBundle(first.header(), EntriesCodec.encode(entries), first.proof()));
-  }
 
   /**
    * Returns the bundle if its number is 3 to 100 on the outgoing stream, or 6 to 9 on the incoming
@@ -191,9 +176,6 @@ public final class FakeNodeView implements NodeView {
    */
   @Override
   public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) {
-    if (sequence == 1) {
-      return firstBundle;
-    }
     if (stream.equals(OUT)) {
       return sequence < 3 || sequence > 100 ? Optional.empty() : Optional.of(BUNDLES.get(sequence));
     }

@@ -8,27 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.client.NodeApi;
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
-import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.status.IndexStatus.Gap;
 import dev.mallard.node.status.IndexStatus.Reason;
 import dev.mallard.node.status.IndexStatus.StreamIndex;
 import dev.mallard.node.status.NodeView.PeerReports;
-import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.stake.StreamId;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Function;
-import java.util.function.LongFunction;
-import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,38 +65,6 @@ final class UnknownAnswersTest {
     assertEquals("404", answer("messages/2-1-6"));
     NodeApi node = new NodeApi("http://127.0.0.1:" + rest.port());
     assertEquals("pruned", node.whyMissing("2-1-3").orElseThrow().reason());
-  }
-
-  @Test
-  void theJournalShowsARoutesTransferThatWasIndexedAsAPlainMessage() throws Exception {
-    Bytes sender = FakeMessageIndex.SENDER;
-    FakeMessageIndex index = rest.view().index();
-    index.add(OUT, 2, MessageStage.RECEIPT, Optional.of(Outcome.EXECUTED));
-    index.insert(
-        new MessageRecord(
-            OUT,
-            1,
-            1,
-            1,
-            sender,
-            sender,
-            OutboxEntry.RECEIPT,
-            0,
-            TokenTransfer.HEAD_BYTES,
-            Optional.empty(),
-            Optional.empty(),
-            index.find(OUT, 2).orElseThrow().status(),
-            TransferAccounts.NONE));
-    Function<Bytes, LongFunction<OutboxEntry>> entry =
-        payload ->
-            at ->
-                new OutboxEntry(
-                    at, sender, sender, 0, OutboxEntry.RECEIPT, 0, BigInteger.ONE, payload);
-
-    rest.view().setFirstEntries(entry.apply(Bytes.repeat((byte) 7, TokenTransfer.HEAD_BYTES)));
-    assertEquals("delivered", answer("messages/1-2-1"));
-    rest.view().setFirstEntries(entry.apply(FakeMessageIndex.TRANSFER.head()));
-    assertEquals("unknown remote", answer("messages/1-2-1"));
   }
 
   @Test

@@ -1,14 +1,18 @@
 package dev.mallard.node.outcome;
 
+import static dev.mallard.fixture.Waiter.waitFor;
+import static dev.mallard.node.status.OutcomeCheck.DIVERGED;
+import static dev.mallard.node.status.OutcomeCheck.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.History.GatewayResult;
+import dev.mallard.bridge.family.model.audit.StreamProgress;
 import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
-import dev.mallard.node.outcome.OutcomeWatch.Comparison;
 import dev.mallard.node.status.OutcomeCheck;
+import dev.mallard.node.status.Unknown;
 import dev.mallard.node.store.index.MessageIndex.Change;
 import dev.mallard.node.store.index.MessageOutcome;
 import dev.mallard.node.store.index.MessageRecord;
@@ -19,78 +23,128 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.tuweni.bytes.Bytes;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the checks of outcomes while the RPCs fail or lag. */
-@Timeout(60)
 final class OutcomeWatchTest {
   private static final StreamId STREAM = new StreamId(new RsmId(1), new RsmId(2));
   private static final BridgeAddress GATEWAY = BridgeAddress.fromHex("0x" + "ab".repeat(20));
-  private static final OutcomeCheck PROVISIONAL = OutcomeCheck.NONE.provisional();
+  private static final OutcomeCheck PROVISIONAL = NONE.provisional();
 
-  private final BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
+  private final Set<Change> changes = ConcurrentHashMap.newKeySet();
+  private final AtomicLong nanos = new AtomicLong();
 
   /** Empty while the RPCs are down. */
-  private volatile Optional<Comparison> ends = Optional.empty();
+  private volatile Optional<StreamProgress> ends = Optional.empty();
 
-  @AutoClose
+  private volatile Optional<GatewayResult> gatewayResult = Optional.empty();
+  private volatile boolean hasRpcs = true;
+
   private final OutcomeWatch watch =
-      new OutcomeWatch(Map.of(STREAM, new FakeChains()), changes::add);
+      new OutcomeWatch(Map.of(STREAM, new FakeChains()), changes::add, nanos::get);
 
   @Test
-  void aNodeThatHasNeverReadBothChainsReliesOnTheValidators() throws InterruptedException {
-    await(executed(1, BridgeAddress.ZERO), OutcomeCheck.NONE::equals);
+  void aNodeWithoutAnRpcReliesOnTheValidatorsAtOnce() {
+    hasRpcs = false;
+    assertEquals(NONE, check(1));
   }
 
   @Test
-  void anOutageKeepsOnlyUncomparedMessagesFromBeingFinal() throws InterruptedException {
-    ends = Optional.of(new Comparison(1, false));
-    await(executed(1, BridgeAddress.ZERO), OutcomeCheck.NONE::equals);
+  void anOutageFromTheStartDelaysFinalityForTheGracePeriod() {
+    assertChangesAfterGrace(() -> check(1), PROVISIONAL::equals, NONE::equals);
+  }
+
+  @Test
+  void aLaterOutageDelaysOnlyUncomparedMessagesForTheGracePeriod() {
+    show(1, 1, true);
+    await(1, NONE);
     ends = Optional.empty();
-    assertEquals(PROVISIONAL, watch.check(executed(2, BridgeAddress.ZERO)));
-    awaitChangeOf(2);
-    assertEquals(PROVISIONAL, watch.check(executed(2, BridgeAddress.ZERO)));
-    assertEquals(OutcomeCheck.NONE, watch.check(executed(1, BridgeAddress.ZERO)));
+    assertEquals(NONE, check(1));
+    assertChangesAfterGrace(() -> check(2), PROVISIONAL::equals, NONE::equals);
+    waitFor("a notification", () -> changes.contains(new Change(STREAM, 2, 2)));
 
-    ends = Optional.of(new Comparison(2, false));
-    await(executed(2, BridgeAddress.ZERO), OutcomeCheck.NONE::equals);
+    show(2, 2, false);
+    await(2, DIVERGED);
   }
 
   @Test
-  void aDivergenceLastsUntilTheEndsAgreeAgain() throws InterruptedException {
-    ends = Optional.of(new Comparison(0, true));
-    await(executed(1, BridgeAddress.ZERO), OutcomeCheck.DIVERGED::equals);
-    ends = Optional.of(new Comparison(1, false));
-    await(executed(1, BridgeAddress.ZERO), OutcomeCheck.NONE::equals);
+  void aDestinationRpcThatStandsStillCountsAsAnOutage() {
+    show(2, 1, true);
+    assertChangesAfterGrace(() -> check(2), PROVISIONAL::equals, NONE::equals);
   }
 
   @Test
-  void anUnreadableGatewayIsNoSuccess() throws InterruptedException {
-    ends = Optional.of(new Comparison(1, false));
-    assertTrue(watch.check(executed(1, GATEWAY)).gap().isPresent());
-    await(
-        executed(1, GATEWAY),
-        check -> check.gap().filter(gap -> !gap.resolvesItself()).isPresent());
-  }
+  void aDivergenceSparesConfirmedMessagesAndOutlastsAnOutage() {
+    show(1, 1, true);
+    await(1, NONE);
+    show(2, 2, false);
+    await(2, DIVERGED);
+    assertEquals(NONE, check(1));
+    assertEquals(NONE, watch.check(executed(1, BridgeAddress.ZERO), /* isContradicted= */ true));
 
-  private void awaitChangeOf(long index) throws InterruptedException {
-    Change change;
-    do {
-      change = changes.take();
-    } while (!change.contains(new MessageId(STREAM, index)));
-  }
-
-  private void await(MessageRecord message, Predicate<OutcomeCheck> condition)
-      throws InterruptedException {
-    while (!condition.test(watch.check(message))) {
-      Thread.sleep(50);
+    ends = Optional.empty();
+    for (int i = 0; i < 10; i++) {
+      nanos.addAndGet(OutcomeWatch.GRACE.toNanos() / 2);
+      assertEquals(DIVERGED, check(2));
     }
+    show(2, 2, true);
+    await(2, NONE);
+  }
+
+  @Test
+  void entriesThatTheSourceLacksAreADivergenceOnlyAfterTheGracePeriod() {
+    show(0, 1, false);
+    waitFor("the comparison", () -> check(1).gap().isPresent());
+    assertChangesAfterGrace(() -> check(1), OutcomeWatchTest::isAwaited, DIVERGED::equals);
+  }
+
+  @Test
+  void anUnreadableGatewayIsAwaitedForTheGracePeriod() {
+    show(1, 1, true);
+    Supplier<OutcomeCheck> check = () -> watch.check(executed(1, GATEWAY), false);
+    assertChangesAfterGrace(check, OutcomeWatchTest::isAwaited, found -> found.gap().isPresent());
+
+    gatewayResult = Optional.of(new GatewayResult(Optional.empty(), true));
+    waitFor("the result", () -> afterASecond(check).equals(NONE));
+  }
+
+  private static boolean isAwaited(OutcomeCheck check) {
+    return check.gap().filter(Unknown::resolvesItself).isPresent();
+  }
+
+  private void assertChangesAfterGrace(
+      Supplier<OutcomeCheck> check, Predicate<OutcomeCheck> before, Predicate<OutcomeCheck> after) {
+    long start = nanos.get();
+    waitFor("a change", () -> !before.test(afterASecond(check)));
+    assertTrue(nanos.get() - start >= OutcomeWatch.GRACE.toNanos());
+    assertTrue(after.test(check.get()));
+  }
+
+  private void await(long index, OutcomeCheck expected) {
+    waitFor(expected.toString(), () -> afterASecond(() -> check(index)).equals(expected));
+  }
+
+  private OutcomeCheck afterASecond(Supplier<OutcomeCheck> check) {
+    nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+    return check.get();
+  }
+
+  private OutcomeCheck check(long index) {
+    return watch.check(executed(index, BridgeAddress.ZERO), /* isContradicted= */ false);
+  }
+
+  private void show(long sent, long executed, boolean isGenuine) {
+    ends =
+        Optional.of(
+            new StreamProgress(
+                STREAM.source(), STREAM.destination(), sent, executed, 0, isGenuine, true));
   }
 
   private static MessageRecord executed(long index, BridgeAddress recipient) {
@@ -122,7 +176,12 @@ final class OutcomeWatchTest {
 
   private final class FakeChains implements OutcomeWatch.Chains {
     @Override
-    public Comparison compare(long wanted) throws IOException {
+    public boolean canCompare() {
+      return hasRpcs;
+    }
+
+    @Override
+    public StreamProgress compare(long index) throws IOException {
       return ends.orElseThrow(() -> new IOException("down"));
     }
 
@@ -133,7 +192,7 @@ final class OutcomeWatchTest {
 
     @Override
     public GatewayResult gatewayResult(MessageId id, Hash32 deliveredIn) throws IOException {
-      throw new IOException("down");
+      return gatewayResult.orElseThrow(() -> new IOException("down"));
     }
   }
 }

@@ -106,6 +106,11 @@ final class TrueStatusTest {
           source.start();
           assertNeverSucceeds(source, id);
         });
+    for (Node node : nodes) {
+      node.await(
+          "the verdict",
+          () -> message(node, id).at("/unknown/reason").asString("").equals("diverged"));
+    }
   }
 
   /** Asserts that a node reaches the conclusion that a message's stream may be forged. */

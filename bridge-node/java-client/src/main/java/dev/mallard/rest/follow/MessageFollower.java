@@ -97,7 +97,9 @@ public final class MessageFollower {
     if (best.isRefused()) {
       throw best.error().orElseThrow();
     }
-    for (int i = main + 1; i < nodes.size() && best.rank() != NodeReply.Rank.COMPLETE; i++) {
+    for (int i = main + 1;
+        i < nodes.size() && best.rank().compareTo(NodeReply.Rank.COMPLETE) > 0;
+        i++) {
       NodeReply reply = NodeReply.read(nodes.get(i), id);
       // A fallback that is unreachable, or has never heard of the message, gives no reason to wait.
       boolean isUsable = reply.message().isPresent() || reply.unknown().isPresent();

@@ -26,6 +26,7 @@ record NodeReply(
 
   /** How useful a response is, best first. */
   enum Rank {
+    DIVERGED,
     COMPLETE,
     STATUS_KNOWN,
     STATUS_AWAITED,
@@ -104,7 +105,9 @@ record NodeReply(
    * calls an unlisted route's transfer delivered, even while its payout waits.
    */
   boolean isBehind(NodeReply other) {
-    if (message.isEmpty() || other.message.map(Message::getOutcome).isEmpty()) {
+    if (message.isEmpty()
+        || rank() == Rank.DIVERGED
+        || other.message.map(Message::getOutcome).isEmpty()) {
       return false;
     }
     Message own = message.get();
@@ -114,6 +117,9 @@ record NodeReply(
   }
 
   Rank rank() {
+    if (unknown.filter(gap -> gap.getReason() == Unknown.ReasonEnum.DIVERGED).isPresent()) {
+      return Rank.DIVERGED;
+    }
     if (known().isPresent()) {
       return unknown.isPresent() ? Rank.STATUS_KNOWN : Rank.COMPLETE;
     }

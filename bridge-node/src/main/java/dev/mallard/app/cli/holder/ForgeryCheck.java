@@ -7,7 +7,9 @@ import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.flow.audit.StreamCheck;
+import dev.mallard.bridge.flow.guide.SharedRead;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.Printable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -15,7 +17,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -25,6 +29,7 @@ import java.util.function.Predicate;
  */
 public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration ONCE = Duration.ofNanos(Long.MAX_VALUE);
 
   public ForgeryCheck {
     files = List.copyOf(files);
@@ -98,20 +103,27 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   }
 
   private List<Doubt> of(List<StreamId> streams) throws InterruptedIOException {
-    record Started(TimedChecks checks, TimedChecks.Running<StreamFault> check) {}
-    List<Doubt> doubts = new ArrayList<>();
-    List<Started> started = new ArrayList<>();
+    Map<StreamId, SharedRead<Optional<StreamFault>>> reads = new LinkedHashMap<>();
     for (StreamId stream : streams) {
-      var checks =
-          new TimedChecks(
-              TIMEOUT, why -> doubts.add(new Doubt(stream, Warning.STREAM_UNCHECKED, why)));
-      started.add(new Started(checks, checks.start(stream, "forged entries", () -> read(stream))));
+      reads.put(
+          stream, new SharedRead<>(() -> read(stream), ONCE, Duration.ZERO, System::nanoTime));
     }
-    for (Started one : started) {
-      one.checks()
-          .await(one.check())
-          .ifPresent(fault ->
-              doubts.add(new Doubt(fault.stream(), Warning.STREAM_DIVERGED, fault.text())));
+    reads.values().forEach(SharedRead::start);
+    List<Doubt> doubts = new ArrayList<>();
+    reads.forEach((stream, read) -> {
+      try {
+        read.await(read.start(), TIMEOUT)
+            .ifPresent(
+                fault -> doubts.add(new Doubt(stream, Warning.STREAM_DIVERGED, fault.text())));
+      } catch (IOException unread) {
+        String why = Printable.of(String.valueOf(unread.getMessage()));
+        String text = "stream " + stream + " was not checked for forged entries: " + why;
+        doubts.add(new Doubt(stream, Warning.STREAM_UNCHECKED, text));
+      }
+      read.cancel();
+    });
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("interrupted");
     }
     return doubts;
   }

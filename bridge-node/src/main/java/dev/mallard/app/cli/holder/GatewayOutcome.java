@@ -3,11 +3,14 @@ package dev.mallard.app.cli.holder;
 import dev.mallard.app.client.MessageLifecycle;
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Families;
+import dev.mallard.bridge.family.History.GatewayResult;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.node.api.json.Json;
 import dev.mallard.node.status.MessageStatus;
+import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,9 +52,13 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
    * gateway, and returns {@link #NONE} otherwise.
    */
   static GatewayOutcome ofRecipient(
-      Chains chains, MessageId id, ChainDescriptor destination, String recipient) {
+      Chains chains,
+      MessageId id,
+      ChainDescriptor destination,
+      String recipient,
+      String deliveredIn) {
     return destination.gateway().filter(one -> one.toHex().equalsIgnoreCase(recipient)).isPresent()
-        ? ofChain(chains, id, destination, /* fromBlock= */ 0)
+        ? ofChain(chains, id, destination, deliveredIn)
         : NONE;
   }
 
@@ -59,16 +66,24 @@ record GatewayOutcome(Optional<String> failure, Optional<String> error) {
    * Reads whether a message failed in the ERC-7786 gateway that the destination's chain file names.
    * Returns {@link #NONE} if the file names no gateway.
    *
-   * @param fromBlock the first block to search, which must not be after the delivery
+   * @param deliveredIn the hash of the delivery transaction, or an empty text if it is unknown
    */
   static GatewayOutcome ofChain(
-      Chains chains, MessageId id, ChainDescriptor destination, long fromBlock) {
+      Chains chains, MessageId id, ChainDescriptor destination, String deliveredIn) {
     if (destination.gateway().isEmpty()) {
       return NONE;
     }
     try {
+      if (!deliveredIn.matches("0x\\p{XDigit}{64}")) {
+        throw new IOException("no node reports the transaction that delivered it");
+      }
       return new GatewayOutcome(
-          chains.openUnchecked(destination).history().gatewayFailure(id, fromBlock),
+          chains
+              .openUnchecked(destination)
+              .history()
+              .gatewayResult(id, destination.gateway().get(), Hash32.fromHex(deliveredIn))
+              .flatMap(GatewayResult::failure)
+              .map(stored -> Families.of(destination).explain(stored.reason()).text()),
           Optional.empty());
     } catch (IOException unreadable) {
       return new GatewayOutcome(

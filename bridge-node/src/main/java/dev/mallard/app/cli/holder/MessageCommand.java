@@ -240,7 +240,11 @@ public final class MessageCommand extends BaseCommand {
     return ChainDescriptor.find(bridge.findDescriptors(), id.stream().destination())
         .map(file ->
             GatewayOutcome.ofRecipient(
-                openChains(), id, file, lifecycle.field("recipient").orElse("")))
+                openChains(),
+                id,
+                file,
+                lifecycle.field("recipient").orElse(""),
+                lifecycle.field("deliveryTransaction").orElse("")))
         .orElse(GatewayOutcome.NONE);
   }
 
@@ -272,7 +276,7 @@ public final class MessageCommand extends BaseCommand {
         executed
             .filter(_ -> tokens.transfer().isEmpty() && !tokens.fromBridge())
             .map(arrived ->
-                GatewayOutcome.ofChain(openChains(), id, destination, arrived.mark().block()))
+                GatewayOutcome.ofChain(openChains(), id, destination, arrived.mark().transaction()))
             .orElse(GatewayOutcome.NONE);
     Settlement settlement =
         executed.isPresent()

@@ -171,8 +171,7 @@ public final class GatewayMessages {
    *     fail again
    */
   public Plan planRetry(Wallet payer, MessageId id) throws IOException {
-    List<Gateway.MessageFailedEventResponse> stored =
-        stored(id, deployment.file().deploymentBlock());
+    List<Gateway.MessageFailedEventResponse> stored = stored(id);
     if (stored.isEmpty()) {
       throw new IOException(
           "the gateway of "
@@ -194,26 +193,17 @@ public final class GatewayMessages {
   }
 
   /**
-   * Returns why a message failed, if the gateway stores it for a retry and it is not void;
-   * otherwise empty.
-   *
-   * @param fromBlock the first block to search, which must not be later than the message's delivery
-   */
-  public Optional<String> failure(MessageId id, long fromBlock) throws IOException {
-    return stored(id, fromBlock).stream().findFirst().map(event -> ERRORS.explain(event.reason));
-  }
-
-  /**
    * Returns the failure event of a message that can be retried, as a list of at most one element.
    * After a rewind, a forged and a genuine entry can have the same message ID, so the failures of
    * void entries are skipped.
    */
-  private List<Gateway.MessageFailedEventResponse> stored(MessageId id, long fromBlock)
-      throws IOException {
+  private List<Gateway.MessageFailedEventResponse> stored(MessageId id) throws IOException {
     BigInteger source = BigInteger.valueOf(id.stream().source().value());
     BigInteger index = BigInteger.valueOf(id.index());
     return newest(
-        deployment.events(contract, Gateway.MESSAGEFAILED_EVENT, source, index).since(fromBlock),
+        deployment
+            .events(contract, Gateway.MESSAGEFAILED_EVENT, source, index)
+            .since(deployment.file().deploymentBlock()),
         1,
         log -> {
           var failure = Gateway.getMessageFailedEventFromLog(log);

@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.bridge.family.History;
+import dev.mallard.bridge.family.History.GatewayResult;
 import dev.mallard.bridge.family.model.guide.AnswerPayload;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.family.model.guide.MessageDetails;
@@ -27,6 +28,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.protocol.core.DefaultBlockParameterNumber;
@@ -40,6 +42,8 @@ import org.web3j.protocol.core.methods.response.Log;
  */
 public final class MessageReceipts {
   private static final BigInteger NEVER = BigInteger.valueOf(Long.MAX_VALUE);
+
+  private static final long NO_BLOCK = -1;
 
   private static final ContractErrors ERRORS = new ContractErrors();
 
@@ -82,43 +86,60 @@ public final class MessageReceipts {
         deliveredIn.isEmpty()
             ? Optional.empty()
             : destination.chain().blocks().receipt(deliveredIn.get());
+    Optional<BridgeAddress> gateway = destination.file().gateway();
+    Optional<GatewayResult> behindGateway =
+        delivery.isEmpty() || gateway.isEmpty()
+            ? Optional.empty()
+            : gatewayResult(destination, id, gateway.get(), delivery.get(), NO_BLOCK);
     return sent.withDelivery(
         delivery.map(receipt -> cost(receipt, deliveredCount(receipt, destination))),
         delivery.flatMap(receipt -> result(id, receipt, destination)),
         entry.has(OutboxEntry.KEEP | OutboxEntry.SYSTEM)
             ? keptUntil(id.stream().source(), entry, destination)
             : OptionalLong.empty(),
-        delivery.isEmpty() ? Optional.empty() : gatewayFailure(id, delivery.get(), destination));
+        behindGateway.flatMap(GatewayResult::failure));
   }
 
   /** Implements {@link History#gatewayResult}. */
-  public static History.GatewayResult gatewayResult(
+  public static Optional<GatewayResult> gatewayResult(
       DeployedChain destination, MessageId id, BridgeAddress address, Hash32 deliveredIn)
       throws IOException {
-    long finalized = destination.finalizedHead().map(head -> head.ref().number()).orElse(-1L);
-    List<Log> logs =
-        destination.chain().blocks().receipt(deliveredIn).map(EvmReceipt::logs).orElse(List.of());
-    long from = id.stream().source().value();
-    List<Log> failed = EventLogs.of(logs, address, Gateway.MESSAGEFAILED_EVENT, from, id.index());
-    Log log =
-        Stream.concat(
-                failed.stream(),
-                EventLogs.of(logs, address, Gateway.MESSAGERECEIVED_EVENT, from, id.index())
-                    .stream())
-            .findFirst()
-            .orElseThrow(() -> new IOException("the RPC lacks the gateway's log of message " + id));
-    boolean isFinalized = log.getBlockNumber().longValueExact() <= finalized;
-    if (failed.isEmpty()) {
-      return new History.GatewayResult(Optional.empty(), isFinalized);
+    long finalized = destination.finalizedHead().map(head -> head.ref().number()).orElse(NO_BLOCK);
+    Optional<EvmReceipt> delivery = destination.chain().blocks().receipt(deliveredIn);
+    if (delivery.isEmpty()) {
+      throw new IOException("the RPC lacks the transaction that delivered message " + id);
     }
-    Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(log);
+    return gatewayResult(destination, id, address, delivery.get(), finalized);
+  }
+
+  private static Optional<GatewayResult> gatewayResult(
+      DeployedChain destination,
+      MessageId id,
+      BridgeAddress address,
+      EvmReceipt delivery,
+      long finalized)
+      throws IOException {
+    long from = id.stream().source().value();
+    List<Log> failed =
+        EventLogs.of(delivery.logs(), address, Gateway.MESSAGEFAILED_EVENT, from, id.index());
+    Predicate<Log> isFinalized = log -> log.getBlockNumber().longValueExact() <= finalized;
+    if (failed.isEmpty()) {
+      return EventLogs.of(delivery.logs(), address, Gateway.MESSAGERECEIVED_EVENT, from, id.index())
+          .stream()
+          .findFirst()
+          .map(log -> new GatewayResult(Optional.empty(), isFinalized.test(log)));
+    }
+    var event = Gateway.getMessageFailedEventFromLog(failed.getFirst());
     Gateway gateway = destination.load(Gateway::load, address);
     if (callView(gateway.isFailed(event.receiveId))) {
-      return new History.GatewayResult(Optional.of(Bytes.wrap(event.reason)), false);
+      var failure =
+          new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason));
+      return Optional.of(new GatewayResult(Optional.of(failure), false));
     }
     gateway.setDefaultBlockParameter(new DefaultBlockParameterNumber(finalized));
-    return new History.GatewayResult(
-        Optional.empty(), isFinalized && !callView(gateway.isFailed(event.receiveId)));
+    boolean isFinal =
+        isFinalized.test(failed.getFirst()) && !callView(gateway.isFailed(event.receiveId));
+    return Optional.of(new GatewayResult(Optional.empty(), isFinal));
   }
 
   private static Optional<BridgeAddress> transferSender(
@@ -161,26 +182,6 @@ public final class MessageReceipts {
     return AnswerPayload.resultOf(
         id.index(),
         SentSearch.in(delivery.logs(), destination.file(), back).stream().map(Sent::entry));
-  }
-
-  private static Optional<MessageDetails.GatewayFailure> gatewayFailure(
-      MessageId id, EvmReceipt delivery, DeployedChain destination) throws IOException {
-    long from = id.stream().source().value();
-    Optional<BridgeAddress> address = destination.file().gateway();
-    Optional<Log> failed =
-        address.flatMap(at ->
-            EventLogs.of(delivery.logs(), at, Gateway.MESSAGEFAILED_EVENT, from, id.index())
-                .stream()
-                .findFirst());
-    if (failed.isEmpty()) {
-      return Optional.empty();
-    }
-    Gateway.MessageFailedEventResponse event = Gateway.getMessageFailedEventFromLog(failed.get());
-    Gateway gateway = destination.chain().load(Gateway::load, failed.get().getAddress());
-    return callView(gateway.isFailed(event.receiveId))
-        ? Optional.of(
-            new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason)))
-        : Optional.empty();
   }
 
   /**

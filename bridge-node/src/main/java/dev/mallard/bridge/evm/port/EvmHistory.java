@@ -7,8 +7,6 @@ import dev.mallard.bridge.evm.claim.EvmDeliveryLog;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.client.SentSearch;
-import dev.mallard.bridge.evm.gateway.GatewayContract;
-import dev.mallard.bridge.evm.gateway.GatewayMessages;
 import dev.mallard.bridge.evm.message.CancelledMessage;
 import dev.mallard.bridge.evm.message.MessageLogs;
 import dev.mallard.bridge.evm.message.MessageReceipts;
@@ -152,15 +150,9 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   }
 
   @Override
-  public GatewayResult gatewayResult(MessageId id, BridgeAddress gateway, Hash32 deliveredIn)
-      throws IOException {
+  public Optional<GatewayResult> gatewayResult(
+      MessageId id, BridgeAddress gateway, Hash32 deliveredIn) throws IOException {
     return MessageReceipts.gatewayResult(chain, id, gateway, deliveredIn);
-  }
-
-  @Override
-  public Optional<String> gatewayFailure(MessageId id, long fromBlock) throws IOException {
-    return new GatewayMessages(GatewayContract.open(chain))
-        .failure(id, Math.max(fromBlock, chain.file().deploymentBlock()));
   }
 
   @Override

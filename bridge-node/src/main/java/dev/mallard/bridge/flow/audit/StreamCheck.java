@@ -39,17 +39,22 @@ public final class StreamCheck {
   public Optional<StreamFault> run() throws IOException {
     Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
     Snapshot sending = ConsistentCut.catchUp(source, executing);
-    Optional<StreamFault> mismatch = compare(sending, executing);
+    Optional<StreamFault> mismatch = faultIn(compare(sending, executing));
     return mismatch.isPresent() ? mismatch : sending.findReorg(executing).found();
   }
 
   /** Like {@link #run}, but leaves out the blocks, and so needs no search on an idle stream. */
   public Optional<StreamFault> compareEntries() throws IOException {
+    return faultIn(progress());
+  }
+
+  /** Like {@link #compareEntries}, but returns the counts of both ends too. */
+  public StreamProgress progress() throws IOException {
     Snapshot executing = destination.pin(source.id(), Snapshot.Scope.STREAMS);
     return compare(ConsistentCut.catchUp(source, executing), executing);
   }
 
-  private synchronized Optional<StreamFault> compare(Snapshot sending, Snapshot executing)
+  private synchronized StreamProgress compare(Snapshot sending, Snapshot executing)
       throws IOException {
     SentLog log = new SentLog(sending, executing.streams(), (_, _) -> {});
     known.forEach(log::addHash);
@@ -65,10 +70,12 @@ public final class StreamCheck {
     if (!progress.isCompared()) {
       throw new IOException(log.gap().orElseThrow());
     }
+    return progress;
+  }
+
+  private Optional<StreamFault> faultIn(StreamProgress progress) {
     return progress.isGenuine()
         ? Optional.empty()
-        : Optional.of(
-            StreamFault.ofEntries(
-                progress, sending.deployment().label(), executing.deployment().label()));
+        : Optional.of(StreamFault.ofEntries(progress, source.label(), destination.label()));
   }
 }

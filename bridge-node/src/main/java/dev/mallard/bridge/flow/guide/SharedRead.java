@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A slow read of the chains whose result serves all quotes for a while, so that its cost does not
+ * A slow read of the chains whose result serves all requests for a while, so that its cost does not
  * grow with their number ([G-4]). At most one read runs at a time. Thread-safe.
  */
-final class SharedRead<T> {
+public final class SharedRead<T> {
   private final ReadLimit.Read<T> read;
   private final Duration ttl;
   private final Duration fallbackTtl;
@@ -26,19 +26,24 @@ final class SharedRead<T> {
   private volatile @Nullable Result<T> completed;
   private volatile long endedNanos;
   private @Nullable Run<T> newest;
+  private volatile @Nullable Outage outage;
+
+  /** The ends of the first and the last of the reads that have failed since a success. */
+  private record Outage(long firstNanos, long lastNanos) {}
 
   private record Result<T>(T value, long atNanos) {}
 
   /** One read in the background. */
-  record Run<T>(FutureTask<T> task, long startedNanos) {}
+  public record Run<T>(FutureTask<T> task, long startedNanos) {}
 
   /**
    * Creates the read without starting it.
    *
-   * @param ttl how long a result, or a failure, serves further quotes
+   * @param ttl how long a result, or a failure, serves further requests
    * @param fallbackTtl how long a result stands in for later reads that fail or are slow
    */
-  SharedRead(ReadLimit.Read<T> read, Duration ttl, Duration fallbackTtl, LongSupplier nanoClock) {
+  public SharedRead(
+      ReadLimit.Read<T> read, Duration ttl, Duration fallbackTtl, LongSupplier nanoClock) {
     this.read = read;
     this.ttl = ttl;
     this.fallbackTtl = fallbackTtl;
@@ -46,9 +51,14 @@ final class SharedRead<T> {
   }
 
   /** Starts a read, unless one is running or has just ended. */
-  synchronized Run<T> start() {
+  public Run<T> start() {
+    return start(ttl);
+  }
+
+  /** Starts a read, unless one is running or has ended within {@code pause}. */
+  public synchronized Run<T> start(Duration pause) {
     long now = nanoClock.getAsLong();
-    if (newest == null || (newest.task().isDone() && now - endedNanos >= ttl.toNanos())) {
+    if (newest == null || (newest.task().isDone() && now - endedNanos >= pause.toNanos())) {
       newest = new Run<>(new FutureTask<>(ChainNames.inherit(this::run)), now);
       Thread.startVirtualThread(newest.task());
     }
@@ -59,7 +69,13 @@ final class SharedRead<T> {
     try {
       T value = read.run();
       completed = new Result<>(value, nanoClock.getAsLong());
+      outage = null;
       return value;
+    } catch (IOException | RuntimeException failure) {
+      long now = nanoClock.getAsLong();
+      Outage earlier = outage;
+      outage = new Outage(earlier == null ? now : earlier.firstNanos(), now);
+      throw failure;
     } finally {
       endedNanos = nanoClock.getAsLong();
     }
@@ -71,7 +87,7 @@ final class SharedRead<T> {
    * @param wait counts from the read's start
    * @throws IOException if there is no recent result either
    */
-  T await(Run<T> run, Duration wait) throws IOException {
+  public T await(Run<T> run, Duration wait) throws IOException {
     IOException failure;
     try {
       long left = run.startedNanos() + wait.toNanos() - nanoClock.getAsLong();
@@ -95,14 +111,22 @@ final class SharedRead<T> {
   }
 
   /** Returns the last result, unless it is too old to stand in for another. */
-  Optional<T> recent() {
+  public Optional<T> recent() {
     return Optional.ofNullable(completed)
         .filter(last -> nanoClock.getAsLong() - last.atNanos() < fallbackTtl.toNanos())
         .map(Result::value);
   }
 
+  /** Returns whether all reads have failed for {@code time}, the last one within that time. */
+  public boolean hasFailedFor(Duration time) {
+    Outage seen = outage;
+    return seen != null
+        && seen.lastNanos() - seen.firstNanos() >= time.toNanos()
+        && nanoClock.getAsLong() - seen.lastNanos() < time.toNanos();
+  }
+
   /** Interrupts a running read. */
-  synchronized void cancel() {
+  public synchronized void cancel() {
     if (newest != null) {
       newest.task().cancel(true);
     }

@@ -55,6 +55,10 @@ public final class WatchedChain implements AutoCloseable {
     return id;
   }
 
+  public boolean hasEndpoints() {
+    return !endpoints.isEmpty();
+  }
+
   /** Tries each endpoint until one succeeds. */
   public <T> T read(Reader<T> reader) throws IOException {
     IOException failure = new IOException("no RPC is configured");

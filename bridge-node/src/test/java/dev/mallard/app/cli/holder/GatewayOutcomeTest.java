@@ -25,6 +25,7 @@ final class GatewayOutcomeTest {
   private static final MessageId ID = MessageId.parse("1-2-7").orElseThrow();
   private static final BridgeAddress GATEWAY = BridgeAddress.fromHex("0x" + "ab".repeat(20));
   private static final BridgeAddress OTHER = BridgeAddress.fromHex("0x" + "cd".repeat(20));
+  private static final String DELIVERY = "0x" + "ef".repeat(32);
   private static final List<String> REPORT =
       List.of("message 1-2-7: executed", "  status: delivered");
 
@@ -37,8 +38,11 @@ final class GatewayOutcomeTest {
           new ChainFile(new RsmId(2), rpc, OTHER, OTHER, OTHER, OTHER, 1, List.of())
               .withGateway(GATEWAY);
       assertEquals(
-          GatewayOutcome.NONE, GatewayOutcome.ofRecipient(chains, ID, file, OTHER.toHex()));
-      GatewayOutcome unread = GatewayOutcome.ofRecipient(chains, ID, file, GATEWAY.toHex());
+          GatewayOutcome.NONE,
+          GatewayOutcome.ofRecipient(chains, ID, file, OTHER.toHex(), DELIVERY));
+      GatewayOutcome unread =
+          GatewayOutcome.ofRecipient(chains, ID, file, GATEWAY.toHex(), DELIVERY);
+      assertTrue(GatewayOutcome.ofChain(chains, ID, file, "").error().isPresent());
       assertEquals(
           Set.of("gatewayError"), new JsonObject(Json.write(unread.toJson(ID))).fieldNames());
       assertTrue(unread.addTo(ID, REPORT).getLast().contains("could not check"));
