@@ -16,15 +16,19 @@ import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.Credentials;
+import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Transaction;
 
 /** Tests how commands check the responses of remote signers and wallets. */
@@ -107,11 +111,26 @@ final class ExternalSignersTest extends OneChain {
       expect(1, line.replace(anvil.rpcUrl().toString(), failing.url()), "unconfirmed");
       chain.transfer(Wallet.open(chain, 1), PAYER.getAddress(), BigInteger.ONE);
       chain.awaitReceipt(chain.node().ask("eth_sendRawTransaction", held.getFirst()));
+      ageRecords();
       expect(1, line, "changed the transaction's nonce");
       expect(0, line, "has executed");
       assertEquals(1, frame.prompts.get());
       assertPaid(1);
     }
+  }
+
+  /** Makes the unfinished transactions so old that their checks are stale. */
+  private void ageRecords() throws Exception {
+    List<Path> records;
+    try (Stream<Path> files = Files.walk(folder)) {
+      records = files.filter(file -> file.getParent().endsWith("open")).toList();
+    }
+    assertEquals(1, records.size());
+    String body =
+        Files.readAllLines(records.getFirst()).getLast().replaceAll("(\"sentMillis\":)\\d+", "$11")
+            + "\n";
+    String digest = HexFormat.of().formatHex(Hash.sha256(body.getBytes(StandardCharsets.UTF_8)));
+    Files.writeString(records.getFirst(), "mallard-transactions 1 " + digest + "\n" + body);
   }
 
   @Test

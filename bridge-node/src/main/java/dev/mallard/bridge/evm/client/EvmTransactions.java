@@ -325,6 +325,11 @@ record EvmTransactions(
         : followNonce(transaction);
   }
 
+  @Override
+  public boolean mayHaveOtherNonce(TransactionRecord transaction) {
+    return WalletSending.mayHavePaid(transaction);
+  }
+
   boolean isOfOtherChain(TransactionRecord transaction) {
     for (Map.Entry<Long, String> checkpoint : transaction.checkpoints().entrySet()) {
       if (block(checkpoint.getKey())

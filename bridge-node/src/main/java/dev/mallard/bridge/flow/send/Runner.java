@@ -397,7 +397,10 @@ public final class Runner {
       return; // It waits behind another transaction, whose nonce this run may take.
     }
     boolean isStale =
-        hasNonces && open.status() == Status.MISSING && !tracker.isYounger(open, RESEND_AGE_MAX);
+        hasNonces
+            && !port.mayHaveOtherNonce(open)
+            && open.status() == Status.MISSING
+            && !tracker.isYounger(open, RESEND_AGE_MAX);
     if (open.kind() == Kind.GUARDED || isStale) {
       if (!invocation.isDryRun()) {
         tracker.await(port, place);

@@ -84,6 +84,11 @@ public interface TransactionPort<U> {
    */
   TransactionRecord lookUp(TransactionRecord transaction) throws IOException;
 
+  /** Returns whether a wallet may have sent a payment with another nonce than the recorded one. */
+  default boolean mayHaveOtherNonce(TransactionRecord transaction) {
+    return false;
+  }
+
   /**
    * An account on a network.
    *
