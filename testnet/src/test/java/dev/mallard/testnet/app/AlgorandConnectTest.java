@@ -310,7 +310,8 @@ final class AlgorandConnectTest {
     evm.deploy(2);
     algorand.register(2);
 
-    assertRefused(1, connect(RATE, "--limit=native:31441=1e-9"), "is below 0.000864,");
+    assertRefused(
+        1, connect(RATE, "--limit=native:31441=1e-9"), "is below its smallest amount, 0.00000001");
     assertRefused(
         1, connect(RATE, "--limit=ALGO=1e13"), "exceeds the maximum rate limit on chain 4160");
     assertRefused(

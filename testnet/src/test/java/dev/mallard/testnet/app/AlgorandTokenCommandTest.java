@@ -124,9 +124,13 @@ final class AlgorandTokenCommandTest {
 
     assertRefused(1, "token add " + asset, "give --name and --symbol");
     assertContains(
-        run("token add " + asset + " --name Lead --symbol PB --limit 86400" + admin),
+        run(
+            "token add "
+                + asset
+                + " --name Lead --symbol PB --limit 5 --accept fast-refill"
+                + admin),
         "frozen by default",
-        "to 86400 PB at once");
+        "to 5 PB at once");
 
     new TestAsset(issuer.algod(), issuer.signer(), asset).destroy();
     assertContains(run("token list"), "PB: ", "its manager has destroyed it");

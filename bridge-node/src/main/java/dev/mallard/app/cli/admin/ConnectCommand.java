@@ -119,7 +119,7 @@ public final class ConnectCommand extends BaseCommand {
       names = "--wait",
       description = {
         "Wait for the other chain's administrator, and finish in one run. The validators of both chains must have registered.",
-        "Shows both lists of validators at the start, and stops if either changes, also with --yes.  --leave-out may then name keys of either chain."
+        "Shows both lists of validators at the start, and stops if either changes, also with --yes. --leave-out may then name keys of either chain."
       })
   private boolean wait;
 
@@ -131,7 +131,7 @@ public final class ConnectCommand extends BaseCommand {
 
   @Mixin private AcceptOption risks = new AcceptOption();
 
-  @Mixin private LimitOptions limitOptions = new LimitOptions();
+  @Mixin private LimitOptions limitOptions = new LimitOptions(risks::accepts);
   @Mixin private TransactionOptions options = new TransactionOptions();
 
   @Override

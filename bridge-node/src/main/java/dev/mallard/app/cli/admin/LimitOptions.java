@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
@@ -56,6 +57,12 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
       description = "Set no rate limits, and record that choice on the chains.")
   private boolean isUnlimited;
 
+  private final Predicate<String> accepts;
+
+  LimitOptions(Predicate<String> accepts) {
+    this.accepts = accepts;
+  }
+
   /** Returns a phrase that says whether token rate limits will be set. */
   @Override
   public String describe() {
@@ -88,7 +95,7 @@ final class LimitOptions extends CommandSupport implements LimitChoices {
               ? Optional.of(BigInteger.ZERO)
               : (specific.isEmpty() ? general : specific)
                   .stream().findFirst().map(t -> capacity(t, asset));
-      choices.put(asset, new LimitChoice(capacity, Duration.ofHours(refillHours)));
+      choices.put(asset, new LimitChoice(capacity, Duration.ofHours(refillHours), accepts));
     }
     if (!unused.isEmpty()) {
       throw usageError(

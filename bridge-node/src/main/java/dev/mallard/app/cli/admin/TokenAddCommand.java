@@ -5,6 +5,7 @@ import dev.mallard.app.cli.BridgeOptions;
 import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.Converters;
 import dev.mallard.app.cli.TokenChoice;
+import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
@@ -79,7 +80,8 @@ final class TokenAddCommand extends BaseCommand {
   @Option(names = "--decimals", paramLabel = "N", description = IF_MISSING)
   private @Nullable Integer decimals;
 
-  @Mixin private LimitOptions limitOptions = new LimitOptions();
+  @Mixin private AcceptOption risks = new AcceptOption();
+  @Mixin private LimitOptions limitOptions = new LimitOptions(risks::accepts);
   @Mixin private BridgeOptions bridge = new BridgeOptions();
   @Mixin private AdminChanges changes = new AdminChanges();
 

@@ -13,6 +13,10 @@ import picocli.CommandLine.Mixin;
 final class LooseningGuard extends CommandSupport {
   @Mixin private AcceptOption accept = new AcceptOption();
 
+  boolean accepts(String code) {
+    return accept.accepts(code);
+  }
+
   /** Fails unless a contract on the chain {@code at} may pay more for a remote chain's messages. */
   void check(ChainOptions files, RsmId remote, RsmId at) throws IOException {
     new ForgeryCheck(openChains(), List.copyOf(files.chains().files()))

@@ -217,7 +217,7 @@ public final class RouteCommand extends CommandGroup {
   int limit(
       @Mixin RouteLimitOptions options, @Mixin LooseningGuard guard, @Mixin RouteOptions route)
       throws IOException {
-    RouteRequest.Limits limits = options.parse(route.files());
+    RouteRequest.Limits limits = options.parse(route.files(), guard);
     for (RsmId remote : limits.capacities().specific().keySet()) {
       route.requireLink("--limit", remote.value());
     }

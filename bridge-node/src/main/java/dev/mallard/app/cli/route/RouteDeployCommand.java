@@ -8,7 +8,6 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TokenChoice;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.admin.NomineeCheck;
-import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.issuer.LinkedRoute;
 import dev.mallard.bridge.evm.issuer.MintingRights;
@@ -28,6 +27,7 @@ import dev.mallard.config.input.PastedText;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -139,7 +139,7 @@ final class RouteDeployCommand extends BaseCommand {
           "Top up the guardian's and the verifier's accounts to this many native tokens on each chain, for gas. The issuer pays. With CHAIN, only there. May be repeated.")
   private List<String> funds = List.of();
 
-  @Mixin private AcceptOption accepted = new AcceptOption();
+  @Mixin private LooseningGuard guard = new LooseningGuard();
   @Mixin private NomineeCheck nominees = new NomineeCheck();
   @Mixin private ChainOptions files = new ChainOptions();
   @Mixin private TransactionOptions options = new TransactionOptions();
@@ -149,10 +149,12 @@ final class RouteDeployCommand extends BaseCommand {
     RouteRequest request = request();
     AccountKey key = files.account(options);
     RouteSetup setup =
-        RouteSetup.prepare(
-            files.chains(), request, key, accepted::accepts, this::println, this::warn);
+        RouteSetup.prepare(files.chains(), request, key, guard::accepts, this::println, this::warn);
     files.requireWritable(setup.routeChains());
     checkIssuers(setup.newRoles(), key.evmAddress());
+    for (StreamId stream : setup.newStreams()) {
+      guard.check(files, stream.source(), stream.destination());
+    }
     for (Map.Entry<RsmId, RouteRoles> one : setup.unfundedRoles().entrySet()) {
       RoleChecks.warnOfUnfunded(
           this,
@@ -309,7 +311,7 @@ final class RouteDeployCommand extends BaseCommand {
         selected.stream().filter(end -> typed.equalsIgnoreCase(end.address().toHex())).toList(),
         name,
         symbol,
-        limits.parseIfAny(files),
+        limits.parseIfAny(files, guard),
         files.accounts("--issuer", issuers),
         files.accounts("--guardian", guardians),
         files.accounts("--verifier", verifiers),

@@ -26,17 +26,18 @@ final class RouteLimitOptions extends CommandSupport {
       description = "Hours until an exhausted rate limit has refilled (default: ${DEFAULT-VALUE}).")
   private int refillHours = 24;
 
-  RouteRequest.Limits parse(ChainOptions files) throws IOException {
+  RouteRequest.Limits parse(ChainOptions files, LooseningGuard guard) throws IOException {
     require(!limits.isEmpty(), "give --limit");
-    return parseIfAny(files);
+    return parseIfAny(files, guard);
   }
 
-  RouteRequest.Limits parseIfAny(ChainOptions files) throws IOException {
+  RouteRequest.Limits parseIfAny(ChainOptions files, LooseningGuard guard) throws IOException {
     require(
         refillHours > 0 && refillHours <= REFILL_HOURS_MAX,
         "--limit-refill-hours " + refillHours + " is not between 1 and " + REFILL_HOURS_MAX);
     return new RouteRequest.Limits(
         files.perChain("--limit", limits, text -> files.amount("--limit", text)),
-        Duration.ofHours(refillHours));
+        Duration.ofHours(refillHours),
+        guard::accepts);
   }
 }

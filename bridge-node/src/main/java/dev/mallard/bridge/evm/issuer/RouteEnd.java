@@ -142,7 +142,8 @@ public record RouteEnd(
     BigInteger seconds = rate.capacity().divide(rate.perSecond()).max(BigInteger.ONE);
     Duration refill =
         Duration.ofSeconds(seconds.min(BigInteger.valueOf(Integer.MAX_VALUE)).longValue());
-    return new LimitChoice(Optional.empty(), refill).describe(this::format, rate.capacity());
+    return new LimitChoice(Optional.empty(), refill, _ -> false)
+        .describe(this::format, rate.capacity());
   }
 
   /** Returns all that was paid into a reserve. Transfers do not change it. */

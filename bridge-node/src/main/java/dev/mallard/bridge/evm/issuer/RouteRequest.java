@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * The route that an issuer asks for.
@@ -100,7 +101,8 @@ public record RouteRequest(
    *
    * @param capacities in whole tokens, by the chain that causes the payouts
    */
-  public record Limits(PerChain<BigDecimal> capacities, Duration refill) {
+  public record Limits(
+      PerChain<BigDecimal> capacities, Duration refill, Predicate<String> accepts) {
     /**
      * Returns the limit on what {@code source} causes on {@code chain}.
      *
@@ -134,7 +136,7 @@ public record RouteRequest(
                 + chainLabel(source)
                 + " would fail");
       }
-      return new LimitChoice(Optional.of(units), refill).rate(units, decimals, subject);
+      return new LimitChoice(Optional.of(units), refill, accepts).rate(units, decimals, subject);
     }
   }
 }

@@ -19,6 +19,7 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -110,6 +111,11 @@ public final class RouteSetup {
     request.requireUnchanged(route);
     setup.findFunding();
     return setup;
+  }
+
+  /** Returns the streams whose messages the new links would pay. */
+  public List<StreamId> newStreams() {
+    return links.stream().map(link -> new StreamId(link.remote(), link.chain())).toList();
   }
 
   private void inspectTokens() throws IOException {

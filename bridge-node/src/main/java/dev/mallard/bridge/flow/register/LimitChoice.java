@@ -9,6 +9,7 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The rate limit that a user has chosen for a token.
@@ -16,11 +17,14 @@ import java.util.function.Function;
  * @param capacity the capacity in the token's smallest unit on its origin chain; zero for no limit,
  *     and empty if the user has given none
  * @param refill the time in which an exhausted capacity refills
+ * @param accepts tells by its code whether the user accepts a risk
  */
-public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
+public record LimitChoice(
+    Optional<BigInteger> capacity, Duration refill, Predicate<String> accepts) {
   /** The number of bits in which the TokenBridge stores a capacity or a rate. */
   public static final int BITS_MAX = TokenRules.EVM.limitBits();
 
+  private static final String FAST_REFILL = "fast-refill";
   private static final long MINUTE_SECONDS = 60;
   private static final long HOUR_SECONDS = 3_600;
 
@@ -30,27 +34,33 @@ public record LimitChoice(Optional<BigInteger> capacity, Duration refill) {
   }
 
   /**
-   * Returns the limit with a capacity of {@code units}. Its rate is rounded down.
+   * Returns the limit with a capacity of {@code units}. Its rate is rounded down, but not to zero,
+   * which the contracts reject.
    *
    * @param subject names the limit in a refusal
-   * @throws Refusal if the rate would be zero, which the contracts reject
+   * @throws Refusal if the capacity is zero, or would refill sooner than the user accepts
    */
   public Rate rate(BigInteger units, int decimals, String subject) throws Refusal {
-    if (!isNone() && perSecond(units).signum() == 0) {
+    if (isNone()) {
+      return Rate.NONE;
+    }
+    if (units.signum() == 0) {
       throw new Refusal(
-          (subject
-                  + " is below "
-                  + Amounts.format(BigInteger.valueOf(refill.toSeconds()), decimals))
-              + (", the least that can take " + time(refill.toSeconds()) + " to refill, because a")
-              + " limit refills by at least one smallest unit a second. The smallest limit is "
-              + Amounts.format(BigInteger.valueOf(HOUR_SECONDS), decimals)
-              + " with --limit-refill-hours 1");
+          subject + " is below its smallest amount, " + Amounts.format(BigInteger.ONE, decimals));
+    }
+    if (units.compareTo(BigInteger.valueOf(refill.toSeconds())) < 0 && !accepts.test(FAST_REFILL)) {
+      throw new Refusal(
+          (subject + " would refill in " + time(units.longValueExact()) + " instead of ")
+              + (time(refill.toSeconds()) + ", because no limit refills by less than ")
+              + (Amounts.format(BigInteger.ONE, decimals)
+                  + " a second. Forgers could take that much")
+              + (" until a pause. To set it, add --accept " + FAST_REFILL));
     }
     return new Rate(units, perSecond(units));
   }
 
   private BigInteger perSecond(BigInteger units) {
-    return units.divide(BigInteger.valueOf(refill.toSeconds()));
+    return units.divide(BigInteger.valueOf(refill.toSeconds())).max(BigInteger.ONE);
   }
 
   /**

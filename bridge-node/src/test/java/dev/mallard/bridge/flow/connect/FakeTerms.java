@@ -22,7 +22,7 @@ final class FakeTerms {
         Map<BridgedAsset, LimitChoice> choices = new LinkedHashMap<>();
         for (BridgedAsset token : tokens) {
           BigInteger one = BigInteger.TEN.pow(token.decimals());
-          choices.put(token, new LimitChoice(Optional.of(one), Duration.ofDays(1)));
+          choices.put(token, new LimitChoice(Optional.of(one), Duration.ofDays(1), _ -> false));
         }
         return choices;
       };

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 /** Tests the registration of tokens between a chain with full decimals and one that drops ten. */
 final class TokenLinkTest {
   private static final LimitChoices UNCHOSEN =
-      tokens -> Map.of(tokens.getFirst(), new LimitChoice(Optional.empty(), Duration.ofDays(1)));
+      tokens ->
+          Map.of(
+              tokens.getFirst(), new LimitChoice(Optional.empty(), Duration.ofDays(1), _ -> false));
 
   private final FakeTokens wide = new FakeTokens(1);
   private final FakeTokens narrow = new FakeTokens(2);
@@ -60,15 +62,15 @@ final class TokenLinkTest {
   @Test
   void aChosenLimitThatAChainCannotHoldIsRefused() {
     narrow.limitBits = 30;
-    assertRefused(capacity("9999999999"), "is below 0.000864");
+    assertRefused(capacity("9999999999"), "is below its smallest amount, 0.00000001");
     assertRefused(capacity("11e18"), "exceeds the maximum rate limit on chain 2");
   }
 
   @Test
   void aLimitThatWouldRefillFasterThanAskedIsRefused() throws IOException {
     wrap(0, 18);
-    assertRefused(capacity("100e18"), "is below 86400");
-    assertRefused(capacity("86399e18"), "3600 with --limit-refill-hours 1");
+    assertRefused(capacity("100e18"), "would refill in about 2 minutes");
+    assertRefused(capacity("86399e18"), "--accept fast-refill");
     run(capacity("86400e18"));
     assertEquals(new Rate(units("86400"), BigInteger.ONE), wrappedLimit());
   }
@@ -161,7 +163,9 @@ final class TokenLinkTest {
 
   private static LimitChoices capacity(String units) {
     return tokens ->
-        Map.of(tokens.getFirst(), new LimitChoice(Optional.of(units(units)), Duration.ofDays(1)));
+        Map.of(
+            tokens.getFirst(),
+            new LimitChoice(Optional.of(units(units)), Duration.ofDays(1), _ -> false));
   }
 
   private void assertRefused(LimitChoices limits, String reason) {
