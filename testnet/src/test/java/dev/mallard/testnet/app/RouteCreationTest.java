@@ -275,6 +275,9 @@ final class RouteCreationTest {
       asAdmin(opening).expect(1, "--accept stream-diverged");
     }
     asAdmin("route limit --at 71 --limit 9").expect(0);
+    BridgeAddress token = IssuerTokens.xErc20(bridge.a.file(), 18).address();
+    asAdmin("route deploy --new 72 --limit 1 --lock 71=" + token.toHex())
+        .expect(1, "--accept stream-diverged");
   }
 
   @Test

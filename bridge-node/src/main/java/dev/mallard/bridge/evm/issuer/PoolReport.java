@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The state of one gas pool, in the form of {@code mallard gas-pool status --json}. All amounts are
@@ -55,6 +56,12 @@ public record PoolReport(
 
   /** Reads a pool, and checks it against its peers. */
   public static PoolReport read(KnownChains chains, PoolEnd pool) throws IOException {
+    return read(chains, pool, _ -> true);
+  }
+
+  /** Like {@link #read(KnownChains, PoolEnd)}, for the links with some chains. */
+  static PoolReport read(KnownChains chains, PoolEnd pool, Predicate<RsmId> isMeant)
+      throws IOException {
     StatusFindings findings = new StatusFindings();
     List<String> problems = findings.problems();
     List<String> warnings = findings.warnings();
@@ -65,6 +72,9 @@ public record PoolReport(
     List<Link> links = new ArrayList<>();
     for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
       RsmId remote = peer.getKey();
+      if (!isMeant.test(remote)) {
+        continue;
+      }
       PoolEnd.Caps caps = pool.caps(remote);
       links.add(
           new Link(

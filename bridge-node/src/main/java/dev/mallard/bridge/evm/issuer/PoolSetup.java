@@ -331,7 +331,7 @@ public final class PoolSetup {
     Set<String> problems = new LinkedHashSet<>();
     Set<String> others = new LinkedHashSet<>();
     for (RsmId chain : poolChains()) {
-      PoolReport report = PoolReport.read(chains, read(chain));
+      PoolReport report = PoolReport.read(chains, read(chain), poolChains()::contains);
       problems.addAll(report.problems());
       others.addAll(report.unverified());
       others.addAll(report.warnings());

@@ -239,9 +239,10 @@ public record Quote(
     /** The warning code for a destination that could not be read. */
     public static final String DESTINATION_UNCHECKED = "destination-unchecked";
 
-    /** The warning code for a stream whose two ends could not be compared. */
+    /** The warning code for a stream whose two ends differ. */
     public static final String STREAM_DIVERGED = "stream-diverged";
 
+    /** The warning code for a stream whose two ends could not be compared. */
     public static final String STREAM_UNCHECKED = "stream-unchecked";
 
     /** The warning code for a recipient that cannot be paid, or could never move the tokens. */
