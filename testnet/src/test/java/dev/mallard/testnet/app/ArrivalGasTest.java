@@ -186,7 +186,7 @@ final class ArrivalGasTest {
     String deploy =
         ROUTE + " --issuer 81=" + safe.address + " --issuer 82=" + recent.b.admin().address();
     assertContains(recent.run(deploy + " --dry-run"), "727520");
-    recent.run(deploy);
+    TestCli.runUnfinished(recent.line(deploy + " --yes --key " + recent.a.key));
     assertEquals(
         75,
         TestCli.execute(

@@ -306,7 +306,8 @@ final class RouteCommandsTest {
     }
     read(export).expect(0, "The route is linked");
     assertEquals(Collections.nCopies(4, tokens(2)), roleBalances());
-    asIssuer(NATIVE_ROUTE + " --limit 1 --fund 1 --dry-run --guardian " + safe)
+    asIssuer(
+            NATIVE_ROUTE + " --limit 1 --fund 1 --dry-run --accept second-route --guardian " + safe)
         .expect(0, "which is a contract");
   }
 

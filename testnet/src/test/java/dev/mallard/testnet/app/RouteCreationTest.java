@@ -200,7 +200,7 @@ final class RouteCreationTest {
         "on chain 72: broken",
         "is empty",
         "`mallard gas-pool fund --at 72 --pool " + payer + " --amount N`");
-    asAdmin(SALE).expect(0, "is empty");
+    asAdmin(SALE).expect(1, "is empty");
 
     asAdmin("gas-pool fund --at 72 --amount 1").expect(0);
     asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0 --daily-max 0").expect(0);
