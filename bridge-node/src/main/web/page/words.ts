@@ -113,6 +113,7 @@ export function storyOf(deployment: Deployment, message: Shown): Story {
 
 /** Says why the node does not know a message or its status, and what to do. */
 export function explain(id: string, unknown: Unknown): string {
+  if (unknown.reason === 'diverged') return `${sentence(unknown.detail)} To check the bridge: mallard audit`;
   const remedy = isLasting(unknown)
     ? `Use another node, or ask the chains: mallard message ${id}`
     : 'This page updates when the node knows more.';
@@ -123,7 +124,8 @@ export function explain(id: string, unknown: Unknown): string {
 function tellUnknown(message: Message, unknown: Unknown, destination: string, refusal: string): Omit<Story, 'steps'> {
   const { id, transfer, outcome } = message;
   let [reading, lasting, known] = ['Checking status', 'Status unknown', 'It may already have been delivered.'];
-  if (transfer && outcome === 'executed')
+  if (unknown.reason === 'diverged') known = 'It may not have been delivered.';
+  else if (transfer && outcome === 'executed')
     [reading, lasting, known] = ['Confirming payout', 'Payout unconfirmed', `${destination} has accepted the transfer.`];
   else if (transfer && refusal) [reading, lasting, known] = ['Confirming refund', 'Refund unconfirmed', refusal];
   else if (outcome === 'executed') known = `${destination} has accepted the message.`;

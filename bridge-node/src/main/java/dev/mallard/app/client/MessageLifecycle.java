@@ -318,6 +318,11 @@ public final class MessageLifecycle {
         Optional.of(new Unknown(Unknown.REMOTE_SILENT.reason(), "the nodes do not list its route"));
   }
 
+  /** Returns a node's report that the outcome may be that of a forged message. */
+  public Optional<Unknown> divergence() {
+    return gap.filter(why -> why.reason().equals(Unknown.DIVERGED_REASON));
+  }
+
   /** Returns whether no node knows the status or expects to learn it. */
   public boolean isUnknownToNodes() {
     return gap.filter(why -> !why.resolvesItself()).isPresent();

@@ -48,8 +48,11 @@ public final class OutcomeWatch {
   /** Requests earn each unit of waiting by this many units without waiting. */
   private static final int REST_FACTOR = 4;
 
-  /** Bounds the queued reads and notifications. A later request repeats one that is dropped. */
+  /** Bounds the queued notifications. A later request repeats one that is dropped. */
   private static final int QUEUED_MAX = 256;
+
+  /** A stream's comparison waits behind at most this many reads of the gateway. */
+  private static final int GATEWAY_READS_MAX = 8;
 
   private static final int GATEWAY_RESULTS_MAX = 4_096;
 
@@ -235,7 +238,7 @@ public final class OutcomeWatch {
       SharedRead<GatewayResult> read =
           gatewayResult(new MessageId(message.stream(), message.index()), deliveredIn.get());
       if (read.recent().filter(GatewayResult::isFinal).isEmpty()
-          && turn.getQueueLength() < QUEUED_MAX) {
+          && turn.getQueueLength() < GATEWAY_READS_MAX) {
         refresh(read, PAUSE, message);
       }
       return read.hasFailedFor(GRACE)

@@ -19,8 +19,8 @@ public record OutcomeCheck(
       unknown(
           new Unknown(
               Unknown.DIVERGED_REASON,
-              "the destination has executed other entries than the source has sent, so the outcome"
-                  + " may be that of a forged message"));
+              "this node sees entries on the destination that it does not find on the source, so the"
+                  + " outcome may be that of a forged message"));
 
   public static OutcomeCheck unknown(Unknown gap) {
     return new OutcomeCheck(Optional.of(gap), false, Optional.empty());

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,6 +47,7 @@ final class OutcomeWatchTest {
 
   private volatile Optional<GatewayResult> gatewayResult = Optional.empty();
   private volatile boolean hasRpcs = true;
+  private volatile CompletableFuture<Boolean> hang = CompletableFuture.completedFuture(true);
 
   private final OutcomeWatch watch =
       new OutcomeWatch(Map.of(STREAM, new FakeChains()), changes::add, nanos::get);
@@ -72,6 +74,15 @@ final class OutcomeWatchTest {
 
     show(2, 2, false);
     await(2, DIVERGED);
+  }
+
+  @Test
+  void aLongOutageStillCountsAfterATimeWithoutRequests() {
+    assertChangesAfterGrace(() -> check(1), PROVISIONAL::equals, NONE::equals);
+    hang = new CompletableFuture<>();
+    nanos.addAndGet(2 * OutcomeWatch.GRACE.toNanos());
+    assertEquals(NONE, check(1));
+    hang.complete(true);
   }
 
   @Test
@@ -182,6 +193,7 @@ final class OutcomeWatchTest {
 
     @Override
     public StreamProgress compare(long index) throws IOException {
+      boolean _ = hang.join();
       return ends.orElseThrow(() -> new IOException("down"));
     }
 

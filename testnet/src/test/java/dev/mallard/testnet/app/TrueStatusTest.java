@@ -121,13 +121,15 @@ final class TrueStatusTest {
           JsonNode seen = message(node, id);
           return seen.path("isFinal").asBoolean()
               || seen.has("awaitsOnlyReceipt")
-              || seen.at("/unknown/detail").asString("").contains("forged");
+              || seen.at("/unknown/reason").asString("").equals("diverged");
         });
     JsonNode message = message(node, id);
     assertEquals("unknown", message.path("status").asString(), message::toString);
     assertFalse(message.path("isFinal").asBoolean());
     assertContains(
-        TestCli.run("message", id, "--node=http://127.0.0.1:" + node.apiPort), "status: unknown");
+        TestCli.runFailing("message", id, "--node=http://127.0.0.1:" + node.apiPort),
+        "unknown",
+        "--accept stream-diverged");
   }
 
   private void awaitFinalDelivery(String id) throws IOException {

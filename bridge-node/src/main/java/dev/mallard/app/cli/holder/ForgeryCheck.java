@@ -72,7 +72,7 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
       throws IOException {
     Optional<Doubt> doubt = of(stream).filter(one -> !isAccepted.test(one.code()));
     if (doubt.isPresent()) {
-      throw new IOException("the setting was not changed, because " + doubt.get().refusal());
+      throw new IOException("nothing was changed, because " + doubt.get().refusal());
     }
   }
 

@@ -12,6 +12,7 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.message.Arrival;
 import dev.mallard.bridge.flow.message.MessageTrace;
 import dev.mallard.chain.MessageId;
@@ -76,15 +77,24 @@ public final class MessageCommand extends BaseCommand {
             + " explorer or /v1/messages?tx=; for a transfer, also `mallard transfer --follow`");
     MessageId id = messageId(text);
     Map<String, NodeApi> apis = nodes.nodesByName(bridge.folder());
-    for (ForgeryCheck.Doubt doubt : warnOfForgeries(id)) {
-      if (doubt.hidesOutcomeOf(id) && !accept.accepts(doubt.code())) {
-        return showMissing(
-            id,
-            Optional.of(new Unknown(Unknown.REMOTE_SILENT.reason(), doubt.text())),
-            ": unknown. To see what may be a forged copy, add --accept " + doubt.code());
-      }
+    Optional<Unknown> own =
+        warnOfForgeries(id).stream()
+            .filter(doubt -> doubt.hidesOutcomeOf(id))
+            .map(doubt -> new Unknown(Unknown.DIVERGED_REASON, doubt.text()))
+            .findFirst();
+    boolean hidesForgery = !accept.accepts(Warning.STREAM_DIVERGED);
+    Optional<MessageLifecycle> reported =
+        own.isPresent() && hidesForgery
+            ? Optional.empty()
+            : MessageLifecycle.read(apis, id.toString());
+    Optional<Unknown> diverged = own.or(() -> reported.flatMap(MessageLifecycle::divergence));
+    if (diverged.isPresent() && hidesForgery) {
+      return showMissing(
+          id,
+          diverged,
+          ": unknown, because its stream has diverged. To see what may be a forged copy, add --accept "
+              + Warning.STREAM_DIVERGED);
     }
-    Optional<MessageLifecycle> reported = MessageLifecycle.read(apis, id.toString());
     if (reported.isPresent()) {
       if (isUnrecognizedTransfer(id, reported.get())) {
         reported.get().markAsUnlistedRoute();

@@ -117,12 +117,10 @@ public final class SharedRead<T> {
         .map(Result::value);
   }
 
-  /** Returns whether all reads have failed for {@code time}, the last one within that time. */
+  /** Returns whether all reads have failed for {@code time}. */
   public boolean hasFailedFor(Duration time) {
     Outage seen = outage;
-    return seen != null
-        && seen.lastNanos() - seen.firstNanos() >= time.toNanos()
-        && nanoClock.getAsLong() - seen.lastNanos() < time.toNanos();
+    return seen != null && seen.lastNanos() - seen.firstNanos() >= time.toNanos();
   }
 
   /** Interrupts a running read. */
