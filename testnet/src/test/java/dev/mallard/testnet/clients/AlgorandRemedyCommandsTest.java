@@ -148,10 +148,13 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     cancelOnAlgorand(forged);
     assets.getLast().freeze(holder.address(), false);
 
-    cli.expect(1, "release" + asPayer, "has destroyed it", unfunded + " has its funds now");
+    cli.expect(1, "release" + asPayer, "--accept stream-diverged");
+    assertEquals(0, holding(holder, assets.getLast().id()));
+    String release = "release --accept stream-diverged" + asPayer;
+    cli.expect(1, release, "has destroyed it", unfunded + " has its funds now");
     assertEquals(ALGO, holding(holder, assets.getLast().id()));
     bridge.advanceTime(Duration.ofDays(8));
-    cli.expect(0, "release" + asPayer, "done: release payout " + unfunded);
+    cli.expect(0, release, "done: release payout " + unfunded);
     assertEquals(algo + ALGO, holder.spendable());
   }
 

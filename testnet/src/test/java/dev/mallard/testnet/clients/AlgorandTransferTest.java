@@ -258,6 +258,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     assertEquals(
         List.of(BridgeAddress.fromHex(find(TICKET, lost))), tokens.reader.tickets(Bytes.EMPTY));
     bridge.deliverToEvm();
+    bridge.makeFinal();
     cli.expect(0, "transfer --wait --follow " + find(TICKET, lost), "executed");
     cli.expect(1, "transfer --follow " + EVM_USER, "is at round " + lastRound());
   }
@@ -324,6 +325,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   private void follow(int exitCode, String output, String... parts) throws IOException {
     bridge.deliverToAlgorand();
     bridge.deliverToEvm();
+    bridge.makeFinal();
     cli.expect(
         exitCode, "transfer --wait --timeout 30 --follow " + find(TRANSACTION, output), parts);
   }

@@ -161,6 +161,11 @@ final class ManualBridge {
     anvil.makeFinal();
   }
 
+  /** Finalizes the EVM chain's blocks, which anvil does not do by itself. */
+  void makeFinal() throws IOException {
+    anvil.makeFinal();
+  }
+
   void passRounds(int rounds) throws IOException {
     for (int round = 0; round < rounds; round++) {
       algod.makeBlock();
