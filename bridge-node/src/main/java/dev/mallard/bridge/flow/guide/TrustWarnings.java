@@ -183,7 +183,7 @@ public final class TrustWarnings {
             + chainLabel(set.remote())
             + ", possible from "
             + readyAt
-            + (isFatal ? "; deposits are refused meanwhile." : "."),
+            + (isFatal ? "; Mallard accepts no deposits meanwhile." : "."),
         "Unless you trust that administrator, return your wrapped tokens to their origin chain"
             + " before then.",
         isFatal);
