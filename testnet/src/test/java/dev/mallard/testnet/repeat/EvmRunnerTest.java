@@ -565,6 +565,18 @@ final class EvmRunnerTest {
   }
 
   @Test
+  void aPaymentsPendingApprovalIsNotSentAgain() throws IOException {
+    Command approve = new Command("pay");
+    approve.isPayment = true;
+    Step.Check isDone = () -> chain.balance(PAYEE).signum() > 0;
+    approve.shape =
+        plan -> plan.with(List.of(new Step("approve", 0, isDone, plan.steps().getFirst().task())));
+    approve.strand();
+    approve.run();
+    assertPaid(1);
+  }
+
+  @Test
   void aCompletedKeyNeedsNoReceipt() throws IOException {
     payment("a").run();
     requests = body -> body.replaceAll("0x\\w{64}", "0x" + "1".repeat(64));

@@ -37,6 +37,11 @@ record RunRecord(
     return key.matches("run-[0-9a-f]{16}");
   }
 
+  /** Returns whether a payment without a key has got no further than a step such as an approval. */
+  boolean isOnlyPreparing() {
+    return hasRandomKey() && !has(one -> !one.label().isEmpty());
+  }
+
   RunRecord with(List<TransactionRecord> changed) {
     return new RunRecord(key, request, startedMillis, changed);
   }

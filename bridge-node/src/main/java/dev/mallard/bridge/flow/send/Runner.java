@@ -341,11 +341,12 @@ public final class Runner {
       repeated.resume(port);
       if (journal.isContinued()) {
         continueRun(port, journal.own());
+        return;
       }
-      return;
     }
     for (RunRecord run : journal.others(one -> one.sender().equals(port.sender()))) {
-      if (!run.request().equals(journal.own().request())) {
+      if (!run.request().equals(journal.own().request())
+          || (invocation.isPayment() && (port.exporter().isPresent() || !run.isOnlyPreparing()))) {
         continue;
       }
       if (journal.adopt(run.key())) {
