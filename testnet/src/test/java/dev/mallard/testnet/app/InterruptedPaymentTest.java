@@ -11,7 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.chain.TimedWait;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
@@ -108,6 +110,29 @@ final class InterruptedPaymentTest {
 
       assertContains(run(transfer + KEY + " --json").expect(0).out(), "71-72-2");
       assertContains(run(transfer + " --json").expect(0).out(), "71-72-1");
+    }
+  }
+
+  @Test
+  void aRepeatDoesNotPayAgainWhileARoutesRefundNeedsAClaim() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false);
+        TestRoute lock = TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute mint =
+            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
+      ListedContracts.link(lock, mint);
+      String transfer =
+          ("transfer --amount 1 --token RT --wait --timeout 2 "
+                  + String.join(" ", bridge.files("--chain")))
+              + payer;
+      run(transfer).expect(1);
+      mint.send(
+          BigInteger.ZERO, mint.wrapper().setLimit(chains.a.id, BigInteger.ZERO, BigInteger.ZERO));
+      bridge.deliver("71-72-1");
+      chains.b.anvil.makeFinal();
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertContains(run(transfer).expect(1).out(), "mallard claim 71-72-1");
+      }
+      assertEquals(tokens(1), lock.contract().balance());
     }
   }
 

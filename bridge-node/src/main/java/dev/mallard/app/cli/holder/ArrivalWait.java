@@ -171,7 +171,7 @@ final class ArrivalWait {
     }
     State state = printStatus(arrival, payout, destination, id, isRouted);
     TransferReport.printLink(destination, transaction, out);
-    Runner.setRefunded(state == State.FAILED || state == State.CANCELLED);
+    Runner.setRefunded(state == State.FAILED && !isRouted); // Other refunds need a claim.
     return new Result(state, transaction);
   }
 
@@ -200,7 +200,7 @@ final class ArrivalWait {
 
   private void printUnknown(String why) {
     out.println("  delivered, but its outcome is unknown: " + why);
-    out.println("Don't send it again before you have checked the recipient's balance.");
+    out.println("Make no new transfer before you have checked the recipient's balance.");
   }
 
   private State printStatus(
@@ -220,7 +220,7 @@ final class ArrivalWait {
         out.println(
             "  delayed: the recipient does not have the tokens yet; the payout waits on "
                 + (chain + " " + why));
-        out.println("Don't send it again. Nodes may release it once it is due.");
+        out.println("Make no new transfer. Nodes may release it once it is due.");
         out.println("To release it:  mallard release " + id);
         yield State.DELAYED;
       }

@@ -116,7 +116,7 @@ public record RouteRequest(
                   new Refusal(
                       "no --limit applies to "
                           + chainLabel(source)
-                          + ": add --limit "
+                          + ": add --limit N for all chains, or --limit "
                           + source
                           + "=N"));
       String subject = "the limit " + capacity.toPlainString() + " on " + chainLabel(chain);

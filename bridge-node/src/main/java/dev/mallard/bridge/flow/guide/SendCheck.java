@@ -115,7 +115,10 @@ public final class SendCheck implements AutoCloseable {
         : quote
             .plus(
                 new Warning(
-                    code, text, "If it cannot pay the recipient, the tokens are refunded.", false))
+                    code,
+                    text,
+                    "A failed payout is refunded, but tokens that are paid to a contract there may be lost.",
+                    false))
             .withOverrides();
   }
 

@@ -38,7 +38,7 @@ public record StreamWarning(StreamId stream) {
             + " are paused on "
             + chainLabel(stream.destination())
             + ".",
-        PAUSE_REMEDY,
+        isFatal ? PAUSE_REMEDY : "What you send now waits there until the pause ends.",
         isFatal);
   }
 
