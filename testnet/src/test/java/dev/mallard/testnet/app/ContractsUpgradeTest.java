@@ -187,7 +187,8 @@ final class ContractsUpgradeTest {
   }
 
   @Test
-  void anAnnouncementBetweenVersionsClosesDepositsOnlyOnItsOwnChain() throws Exception {
+  void anAnnouncementBetweenVersionsRefusesAllDepositsButNoReturn() throws Exception {
+    mixed.deliver(mixed.transfer("--amount 1 --from 71")).expect(0, "executed");
     announce(mixed.b, mixed.a);
     mixed.deliver(mixed.b.lastMessageId(mixed.a)).expect(0, "no message or transfer is affected");
     TestCli.assertContains(
@@ -196,14 +197,12 @@ final class ContractsUpgradeTest {
     TestCli.run(mixed.readOnlyCommand("audit"));
     TestCli.run(mixed.readOnlyCommand("recover", "status"));
     mixed.run("transfer --amount 1 --from 72").expect(1, "accepts no deposits");
-    Result deposit = mixed.run("transfer --amount 1 --from 71").expect(0, "chain 72 has announced");
-    mixed.deliver(deposit.find("sent (\\S+)")).expect(0, "executed");
+    mixed.run("transfer --amount 1 --from 71").expect(1, "chain 72 has announced");
 
     chains.b.asAdmin(mixed.b.outbox(), mixed.b.outbox().withdrawReplacement(chains.a.id));
     announce(mixed.a, mixed.b);
     mixed.run("transfer --amount 1 --from 71").expect(1, "accepts no deposits");
-    deposit = mixed.run("transfer --amount 1 --from 72").expect(0, "chain 71 has announced");
-    mixed.deliver(deposit.find("sent (\\S+)")).expect(0, "executed");
+    mixed.run("transfer --amount 1 --from 72").expect(1, "chain 71 has announced");
     mixed
         .deliver(mixed.transfer(returnOptions(mixed.b, mixed.a) + " --amount 1"))
         .expect(0, "executed");

@@ -332,7 +332,7 @@ final class ForgedValuesTest {
     bridge.run("claim " + id).expect(0, warning);
     bridge.run("retry " + id).expect(1, warning);
     JsonReport.assertHas(
-        JsonReport.of(1, command("message " + id)), "/known=false", "/unknown/reason='remote'");
+        JsonReport.of(1, command("message " + id)), "/known=false", "/unknown/reason='diverged'");
     assertContains(run("message --accept stream-diverged " + id), warning, "expired");
     bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
   }
