@@ -170,6 +170,11 @@ public final class OutcomeWatch {
     /** How many leading entries of the Inbox are known to be the Outbox's. It never falls. */
     private volatile long genuine;
 
+    /**
+     * The highest index whose own comparison has failed. An older outage excuses no later entry.
+     */
+    private volatile long failedUpTo;
+
     private volatile long wanted;
     private volatile boolean hasAdvanced;
     private volatile boolean hasDiverged;
@@ -189,7 +194,8 @@ public final class OutcomeWatch {
       if (message.index() <= genuine) {
         return OutcomeCheck.NONE;
       }
-      boolean isUnavailable = !chains.canCompare() || comparison.hasFailedFor(GRACE);
+      boolean isUnavailable =
+          !chains.canCompare() || (message.index() <= failedUpTo && comparison.hasFailedFor(GRACE));
       boolean hasMismatch = mismatchSinceNanos.isPresent();
       if (isContradicted || hasDiverged || (hasMismatch && isUnavailable)) {
         return OutcomeCheck.DIVERGED;
@@ -203,6 +209,15 @@ public final class OutcomeWatch {
 
     private StreamProgress compare() throws IOException {
       long index = wanted;
+      try {
+        return compare(index);
+      } catch (IOException | RuntimeException failure) {
+        failedUpTo = Math.max(failedUpTo, index);
+        throw failure;
+      }
+    }
+
+    private StreamProgress compare(long index) throws IOException {
       hasAdvanced = false;
       StreamProgress ends = chains.compare(index);
       if (!ends.isGenuine()) {

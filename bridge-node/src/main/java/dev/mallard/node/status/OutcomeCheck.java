@@ -4,10 +4,11 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * What a node knows about a message's outcome beyond the Inbox's report.
+ * The result of a node's own checks of the outcome that the Inbox has recorded for a message.
  *
- * @param gap why that report may not be the message's result
- * @param isProvisional whether a check or a finalized block is outstanding
+ * @param gap the reason why that outcome cannot be reported as the message's status, if any
+ * @param isProvisional true if the status may still change, because a check has not finished or a
+ *     block is not final yet
  * @param applicationFailure the revert data, while the ERC-7786 gateway stores the message
  */
 public record OutcomeCheck(

@@ -86,6 +86,15 @@ final class OutcomeWatchTest {
   }
 
   @Test
+  void anOldOutageMakesNoLaterMessageFinal() {
+    assertChangesAfterGrace(() -> check(1), PROVISIONAL::equals, NONE::equals);
+    hang = new CompletableFuture<>();
+    nanos.addAndGet(2 * OutcomeWatch.GRACE.toNanos());
+    assertEquals(PROVISIONAL, check(2));
+    hang.complete(true);
+  }
+
+  @Test
   void aDestinationRpcThatStandsStillCountsAsAnOutage() {
     show(2, 1, true);
     assertChangesAfterGrace(() -> check(2), PROVISIONAL::equals, NONE::equals);
