@@ -133,6 +133,12 @@ final class InterruptedPaymentTest {
         assertContains(run(transfer).expect(1).out(), "mallard claim 71-72-1");
       }
       assertEquals(tokens(1), lock.contract().balance());
+
+      bridge.run("claim 71-72-1").expect(0);
+      bridge.deliver(bridge.b.lastMessageId(bridge.a));
+      assertEquals(BigInteger.ZERO, lock.contract().balance());
+      assertContains(run(transfer).expect(1).out(), "has been refunded");
+      assertContains(run(transfer).expect(1).out(), "Nothing was sent");
     }
   }
 

@@ -124,7 +124,7 @@ final class ArrivalWait {
           isErrorPrinted = true;
           out.println("  " + unreachable.getMessage());
           out.println(
-              "  The transfer was sent and is not lost: don't send it again. Waiting until the"
+              "  The transfer was sent and is not lost: make no new transfer. Waiting until the"
                   + " chain responds …");
         }
         status = String.valueOf(unreachable.getMessage());
@@ -169,10 +169,26 @@ final class ArrivalWait {
                   ? routedPayout(chains, id)
                   : opened.open(destination).history().payout(id, arrival.mark()));
     }
+    boolean isUnpaid = payout.map(one -> one.state() == PayoutStatus.State.CANCELLED).orElse(true);
+    if (isRouted && isUnpaid && hasRoutedRefund(chains, id)) {
+      out.println("  the recipient was not paid, and the transfer has been refunded");
+      Runner.setRefunded(true);
+      return new Result(payout.isPresent() ? State.CANCELLED : State.FAILED, transaction);
+    }
     State state = printStatus(arrival, payout, destination, id, isRouted);
     TransferReport.printLink(destination, transaction, out);
     Runner.setRefunded(state == State.FAILED && !isRouted); // Other refunds need a claim.
     return new Result(state, transaction);
+  }
+
+  private boolean hasRoutedRefund(List<ChainDescriptor> chains, MessageId id) throws IOException {
+    try {
+      Optional<RoutedTransfer> routed =
+          RoutedTransfer.find(id, opened.open(chains.getFirst()), opened.open(chains.getLast()));
+      return routed.isPresent() && routed.get().stage() instanceof RoutedTransfer.Refunded;
+    } catch (Refusal unlisted) {
+      return false;
+    }
   }
 
   private PayoutStatus routedPayout(List<ChainDescriptor> chains, MessageId id) throws IOException {

@@ -350,6 +350,10 @@ public final class Runner {
         continue;
       }
       if (journal.adopt(run.key())) {
+        if (invocation.isPayment() && !journal.get(run.key()).isOnlyPreparing()) {
+          journal.release(run.key()); // It has paid before it was locked.
+          throw new IOException("an equal payment has just been made: repeat this to check it");
+        }
         continueRun(port, run);
       } else if (port.exporter().isPresent()) {
         throw new IOException(
