@@ -124,7 +124,7 @@ export function explain(id: string, unknown: Unknown): string {
 function tellUnknown(message: Message, unknown: Unknown, destination: string, refusal: string): Omit<Story, 'steps'> {
   const { id, transfer, outcome } = message;
   let [reading, lasting, known] = ['Checking status', 'Status unknown', 'It may already have been delivered.'];
-  if (unknown.reason === 'diverged') known = 'It may not have been delivered.';
+  if (unknown.reason === 'diverged') known = 'Its outcome cannot be confirmed.';
   else if (transfer && outcome === 'executed')
     [reading, lasting, known] = ['Confirming payout', 'Payout unconfirmed', `${destination} has accepted the transfer.`];
   else if (transfer && refusal) [reading, lasting, known] = ['Confirming refund', 'Refund unconfirmed', refusal];

@@ -88,11 +88,14 @@ public final class MessageCommand extends BaseCommand {
             ? Optional.empty()
             : MessageLifecycle.read(apis, id.toString());
     Optional<Unknown> diverged = own.or(() -> reported.flatMap(MessageLifecycle::divergence));
+    if (own.isEmpty()) {
+      diverged.ifPresent(why -> warn("a node reports that " + why.detail()));
+    }
     if (diverged.isPresent() && hidesForgery) {
       return showMissing(
           id,
           diverged,
-          ": unknown, because its stream has diverged. To see what may be a forged copy, add --accept "
+          ": unknown, because its stream may have diverged. To see what may be a forged copy, add --accept "
               + Warning.STREAM_DIVERGED);
     }
     if (reported.isPresent()) {

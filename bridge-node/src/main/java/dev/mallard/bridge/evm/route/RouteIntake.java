@@ -16,8 +16,9 @@ import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
- * What a route's contract has taken, less what it has paid, for all chains. Only its logs show
- * that. Each final block is read once. Thread-safe.
+ * Computes the amount that a route's contract has taken in, minus the amount that it has paid out.
+ * The contract does not store this total, so it is summed from the logs. The sum up to the last
+ * final block is kept between calls. Thread-safe.
  */
 public final class RouteIntake {
   /** The number of blocks whose logs are in memory at once. */
