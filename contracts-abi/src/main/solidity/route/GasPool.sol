@@ -3,6 +3,7 @@ pragma solidity 0.8.37;
 
 import {LowLevelCall} from "@openzeppelin/contracts/utils/LowLevelCall.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IGatewayBridge} from "../app/IGatewayBridge.sol";
 import {EXECUTED} from "../app/IMessageReceiver.sol";
 import {IOutbox} from "../app/IOutbox.sol";
@@ -30,9 +31,11 @@ contract GasPool is MallardApp {
     }
 
     /// @dev How much was paid on a day, which is counted from 1970.
+    /// @param held in a tally of refunds, the part of `held` that belongs to its chain
     struct Tally {
         uint128 amount;
-        uint64 day;
+        uint32 day;
+        uint96 held;
     }
 
     /// @notice The gas that a purchase gets on its destination, until the sponsor sets more.
@@ -82,6 +85,7 @@ contract GasPool is MallardApp {
     error PriceAbove(uint256 price, uint256 max);
     error AbovePurchaseCap(uint256 amount, uint256 max);
     error AboveDailyCap(uint256 amount, uint256 left);
+    error AboveRefundLimit(uint256 amount, uint256 max);
     error PoolTooSmall(uint256 amount, uint256 available);
     error PaymentFailed(address to);
 
@@ -155,6 +159,7 @@ contract GasPool is MallardApp {
         if (amount == 0) revert NothingSent();
         price = Math.mulDiv(amount, offer.rate, 1 ether, Math.Rounding.Ceil);
         _checkPurchaseCap(destination, price);
+        if (price > refundRoom(destination)) revert AboveRefundLimit(price, refundRoom(destination));
         fee = _quote(destination, new bytes(PAYLOAD_BYTES), arrivalGas(destination));
     }
 
@@ -172,6 +177,7 @@ contract GasPool is MallardApp {
         if (price > priceMax) revert PriceAbove(price, priceMax);
         if (msg.value < price + fee) revert ValueTooLow(msg.value, price, fee);
         held += price;
+        tallies[destination][true].held += SafeCast.toUint96(price);
         index = _send(destination, abi.encode(recipient, amount, msg.sender, price), arrivalGas(destination), 0);
         emit GasBought(destination, index, msg.sender, recipient, amount, price);
         // A buyer that refuses even an empty payment could not be refunded.
@@ -193,6 +199,11 @@ contract GasPool is MallardApp {
         return Math.saturatingSub(caps[other].dailyMax, _today(tallies[other][isRefund]));
     }
 
+    /// @notice Returns the highest price that this pool could still refund today, if all purchases in flight failed too.
+    function refundRoom(uint64 destination) public view returns (uint256) {
+        return Math.saturatingSub(leftToday(destination, true), tallies[destination][true].held);
+    }
+
     function _onMessage(uint64 source, uint64 index, bytes calldata payload) internal override returns (bytes memory) {
         (address recipient, uint256 amount) = abi.decode(payload, (address, uint256));
         _checkPurchaseCap(source, amount);
@@ -209,6 +220,7 @@ contract GasPool is MallardApp {
     {
         (,, address buyer, uint256 price) = abi.decode(payload, (address, uint256, address, uint256));
         held -= price;
+        tallies[destination][true].held -= uint96(price);
         if (outcome == EXECUTED) return;
         _count(destination, true, price);
         emit GasRefunded(destination, index, buyer, price);
@@ -234,7 +246,7 @@ contract GasPool is MallardApp {
         uint256 left = leftToday(other, isRefund);
         if (amount > left) revert AboveDailyCap(amount, left);
         Tally storage tally = tallies[other][isRefund];
-        (tally.amount, tally.day) = (uint128(_today(tally) + amount), uint64(block.timestamp / 1 days));
+        (tally.amount, tally.day) = (uint128(_today(tally) + amount), uint32(block.timestamp / 1 days));
     }
 
     function _today(Tally storage tally) private view returns (uint256) {

@@ -45,10 +45,7 @@ abstract contract RouteCustody {
     /// @notice The native tokens that a reserve has paid and not taken back. No more than that can leave the chain.
     uint256 public circulating;
 
-    event ReserveFunded(address indexed from, uint256 amount);
-
     error BadToken(address token);
-    error NoReserve();
     error NotBacked(uint256 asked, uint256 circulating);
     /// @notice The token has charged a fee or changed the balance otherwise, which a route does not support.
     error InexactTransfer(uint256 asked);
@@ -62,13 +59,6 @@ abstract contract RouteCustody {
         bool isNative = token_ == NATIVE;
         if (custody.mode != Mode.Lock && isNative != (custody.mode == Mode.Reserve)) revert BadToken(token_);
         (mode, token, decimals) = (custody.mode, token_, isNative ? 18 : IERC20Metadata(token_).decimals());
-    }
-
-    /// @notice Adds to a reserve, irreversibly: its native tokens leave only as payouts.
-    // solhint-disable-next-line no-complex-fallback
-    receive() external payable {
-        if (mode != Mode.Reserve) revert NoReserve();
-        emit ReserveFunded(msg.sender, msg.value);
     }
 
     /// Takes the caller's tokens. Native tokens have come with the call.

@@ -7,7 +7,7 @@ import {ERC20Bridgeable} from "@openzeppelin/contracts/token/ERC20/extensions/dr
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
 
 /// @title The token that a route creates for an issuer who has none on a chain
-/// @notice It follows ERC-7802 and ERC-2612. Only the route that created it can mint and burn.
+/// @notice It follows ERC-7802 and ERC-2612. Only its route can mint and burn.
 /// @dev OpenZeppelin's `ERC20Permit` needs Cancun, and this token also runs on older chains.
 contract RouteToken is ERC20Bridgeable, IERC20Permit {
     bytes32 private constant DOMAIN_TYPE =
@@ -15,19 +15,30 @@ contract RouteToken is ERC20Bridgeable, IERC20Permit {
     bytes32 private constant PERMIT_TYPE =
         keccak256("Permit(address owner,address spender,uint256 value,uint256 nonce,uint256 deadline)");
 
-    // solhint-disable-next-line immutable-vars-naming
-    address public immutable route;
+    /// @dev The first route mints and burns without a storage read. Its code does neither once it has a successor.
+    address private immutable CREATOR;
     uint8 private immutable DECIMALS;
 
     /// @inheritdoc IERC20Permit
     mapping(address owner => uint256) public nonces;
+    /// @notice The contract that has created this token, or its newest successor.
+    address public route;
+
+    event RouteSet(address route);
 
     error OnlyRoute(address caller);
     error ERC2612ExpiredSignature(uint256 deadline);
     error ERC2612InvalidSigner(address signer, address owner);
 
     constructor(string memory name_, string memory symbol_, uint8 decimals_) ERC20(name_, symbol_) {
-        (route, DECIMALS) = (msg.sender, decimals_);
+        (CREATOR, route, DECIMALS) = (msg.sender, msg.sender, decimals_);
+    }
+
+    /// @notice Passes the right to mint and burn to the route's successor. Only the route may call.
+    function setRoute(address successor) external {
+        if (msg.sender != route) revert OnlyRoute(msg.sender);
+        route = successor;
+        emit RouteSet(successor);
     }
 
     /// @inheritdoc IERC20Permit
@@ -52,6 +63,6 @@ contract RouteToken is ERC20Bridgeable, IERC20Permit {
     }
 
     function _checkTokenBridge(address caller) internal view override {
-        if (caller != route) revert OnlyRoute(caller);
+        if (caller != CREATOR && caller != route) revert OnlyRoute(caller);
     }
 }

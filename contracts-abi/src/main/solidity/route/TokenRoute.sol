@@ -9,13 +9,13 @@ import {IMessageReceiver, IReceiptReceiver} from "../app/IMessageReceiver.sol";
 import {FLAG_RECEIPT} from "../app/IOutbox.sol";
 import {RouteCustody} from "./RouteCustody.sol";
 import {RouteLinks} from "./RouteLinks.sol";
-import {RoutePayouts} from "./RoutePayouts.sol";
+import {RouteSuccession} from "./RouteSuccession.sol";
 
 /// @title Moves one issuer's token directly between any two of its chains
 /// @notice Each transfer is paid on its destination or rejected there, permanently, and only a rejection causes a refund.
 /// @dev A transfer's payload is a `TransferPayload` that names the source and the token there. A rejection's payload is
 /// the transfer's index (8 bytes), amount (32), refund address (20) and recipient (20). Amounts are in the source's unit.
-contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20Errors {
+contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC20Errors {
     using SafeCast for uint256;
 
     uint256 private constant REJECTION_BYTES = 80;
@@ -60,9 +60,11 @@ contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20E
     error AlreadyRejected(bytes32 transfer);
     error NotRefundable(bytes32 transfer);
 
-    constructor(Outbox outbox_, address issuer_, address guardian_, address verifier_, Custody memory custody)
-        RouteLinks(outbox_, custody.mode == Mode.Lock)
+    /// @param predecessor_ the contract whose token this one will take over; zero for a new route
+    constructor(Outbox outbox_, address issuer_, address guardian_, address verifier_, Custody memory custody, address predecessor_)
         RouteCustody(custody)
+        RouteLinks(outbox_, custody.mode == Mode.Lock)
+        RouteSuccession(predecessor_, custody.mode == Mode.Erc7802 && custody.token == NATIVE)
     {
         if (decimals > DECIMALS_MAX) revert BadToken(token);
         _setRoles(issuer_, guardian_, verifier_);
@@ -109,7 +111,7 @@ contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20E
         uint256 change = _change(token == NATIVE ? amount : 0, fee);
         _take(amount);
         index = _post(destination, fee, deadline, abi.encodePacked(chain, token, amount, refundTo, recipient));
-        records[transferId(chain, destination, index, amount, refundTo, recipient)] = Record(State.Sent, 0);
+        recordOf[transferId(chain, destination, index, amount, refundTo, recipient)] = Record(State.Sent, 0);
         emit TransferSent(destination, index, msg.sender, token, recipient, amount);
         sending = 0;
         // An account that refuses even an empty payment could not be refunded in the native token.
@@ -126,9 +128,9 @@ contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20E
         (uint64 count,,,) = inbox.stream(source);
         if (index > count) revert NotDelivered(index);
         bytes32 transfer = transferId(source, chain, index, amount, refundTo, recipient);
-        if (records[transfer].state == State.Paid) revert AlreadyPaid(transfer);
-        _requireNoneWaits(transfer);
-        records[transfer].state = State.Rejected;
+        if (recordOf[transfer].state == State.Paid) revert AlreadyPaid(transfer);
+        _requireNoneWaits(recordOf[transfer].payout);
+        recordOf[transfer].state = State.Rejected;
         uint256 fee = quoteRejection(source);
         uint256 change = _change(0, fee);
         uint64 message = _post(source, fee, 0, abi.encodePacked(index, amount, refundTo, recipient));
@@ -140,12 +142,14 @@ contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20E
     /// @dev Forgers can store failed entries in the Inbox and retry them later, when their validator set has expired.
     function onMessageDelivered(uint64 source, uint64 index, address sender, bytes calldata payload) external {
         if (msg.sender != address(inbox)) revert OnlyInbox(msg.sender);
-        if (sender != links[source].peer || sender == address(0)) revert NotFromPeer(source, sender);
+        Link storage link_ = linkWith[source];
+        if (sender != link_.peer || sender == address(0)) revert NotFromPeer(source, sender);
+        if (link_.stage < Stage.Used) _useFirst(source, link_);
         _checkRemoteSet(source);
         if (payload.length == TransferPayload.HEAD_BYTES) {
             _arrive(source, index, payload[TERMS_OFFSET:]);
         } else if (payload.length == REJECTION_BYTES) {
-            _refund(source, uint64(bytes8(payload)), payload[8:]);
+            _refund(source, index, uint64(bytes8(payload)), payload[8:]);
         } else {
             revert MalformedTransfer(payload.length);
         }
@@ -166,36 +170,37 @@ contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20E
         (uint256 sent, address refundTo, address recipient) = _decode(terms);
         bytes32 transfer = transferId(source, chain, index, sent, refundTo, recipient);
         // Before a rewind, a forged copy of this transfer may have been paid, or have caused its rejection.
-        if (records[transfer].state == State.Paid) return;
-        if (records[transfer].state == State.Rejected) revert AlreadyRejected(transfer);
-        _requireNoneWaits(transfer);
+        Record storage record = recordOf[transfer];
+        (State state, uint64 id) = (record.state, record.payout);
+        if (state == State.Paid) return;
+        if (state == State.Rejected) revert AlreadyRejected(transfer);
+        _requireNoneWaits(id);
         _checkRecipient(recipient);
-        uint128 amount = (sent * 10 ** decimals / 10 ** links[source].decimals).toUint128();
+        uint128 amount = (sent * 10 ** decimals / 10 ** linkWith[source].decimals).toUint128();
         if (amount == 0) revert NothingSent();
         uint256 readyAt = _admit(source, amount);
-        if (readyAt <= block.timestamp && !links[source].isPaused) {
+        if (readyAt <= block.timestamp && !linkWith[source].isPaused) {
             emit TransferReleased(source, index, recipient, token, amount);
             return _settle(transfer, recipient, amount);
         }
-        uint64 id;
-        (id, readyAt) = _delay(source, transfer, recipient, amount, readyAt);
+        (id, readyAt) = _delay(source, index, transfer, recipient, amount, readyAt);
         emit TransferDelayed(source, index, id, readyAt);
         // A recipient that refuses even an empty payment would never take the payout, so the transfer fails now.
         if (token == NATIVE) _payNative(recipient, 0);
     }
 
-    function _refund(uint64 destination, uint64 index, bytes calldata terms) private {
+    function _refund(uint64 destination, uint64 entryIndex, uint64 index, bytes calldata terms) private {
         (uint256 amount, address refundTo, address recipient) = _decode(terms);
         bytes32 transfer = transferId(chain, destination, index, amount, refundTo, recipient);
-        if (records[transfer].state != State.Sent) revert NotRefundable(transfer);
-        _requireNoneWaits(transfer);
+        if (recordOf[transfer].state != State.Sent) revert NotRefundable(transfer);
+        _requireNoneWaits(recordOf[transfer].payout);
         uint256 readyAt = _admit(destination, amount);
-        if (readyAt <= block.timestamp && !links[destination].isPaused && _tryRefund(transfer, refundTo, amount)) {
+        if (readyAt <= block.timestamp && !linkWith[destination].isPaused && _tryRefund(transfer, refundTo, amount)) {
             emit TransferRefunded(destination, index, refundTo, token, amount);
             return;
         }
         uint64 id;
-        (id, readyAt) = _delay(destination, transfer, refundTo, amount.toUint128(), readyAt);
+        (id, readyAt) = _delay(destination, entryIndex, transfer, refundTo, amount.toUint128(), readyAt);
         emit RefundDelayed(destination, index, id, readyAt);
     }
 
@@ -211,16 +216,16 @@ contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20E
     /// Returns the amount without the remainder that the destination cannot represent.
     function _checkTransfer(uint64 destination, address recipient, uint256 amount, address refundTo)
         private
-        returns (uint128)
+        returns (uint128 sent)
     {
         Link storage link_ = _link(destination);
-        _checkWay(destination, link_);
         if (recipient == address(0) || recipient == link_.peer) revert RecipientNotAllowed(recipient);
         if (refundTo == address(0)) revert RefundToMissing(msg.sender);
         _checkRecipient(refundTo);
         if (decimals > link_.decimals) amount -= amount % 10 ** (decimals - link_.decimals);
         if (amount == 0) revert NothingSent();
-        return amount.toUint128();
+        sent = amount.toUint128();
+        _checkWay(destination, link_, sent);
     }
 
     /// Tokens that these accounts get would be lost.
@@ -236,7 +241,7 @@ contract TokenRoute is RoutePayouts, IMessageReceiver, IReceiptReceiver, IERC20E
     }
 
     function _post(uint64 other, uint256 fee, uint64 deadline, bytes memory payload) private returns (uint64 index) {
-        Link storage link_ = links[other];
+        Link storage link_ = linkWith[other];
         uint32 gas = payload.length == REJECTION_BYTES ? 2 * link_.gas : link_.gas;
         // solhint-disable-next-line check-send-result
         return outbox.send{value: fee}(other, link_.peer, gas, FLAG_RECEIPT, deadline, payload);

@@ -339,7 +339,8 @@ final class RouteCreationTest {
                   Address.DEFAULT,
                   Address.DEFAULT,
                   new TokenRoute.Custody(
-                      BigInteger.valueOf(RouteMode.LOCK.code()), NONE, ZERO, "", "")));
+                      BigInteger.valueOf(RouteMode.LOCK.code()), NONE, ZERO, "", ""),
+                  Address.DEFAULT));
       list(bridge.a.file(), ListedApplications.NONE.withRoute(BridgeAddress.fromHex(own)));
       mint.send(
           ZERO, mint.wrapper().link(chains.a.id, own, BigInteger.valueOf(18), true, TEN, ONE));

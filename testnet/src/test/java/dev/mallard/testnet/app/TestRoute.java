@@ -4,6 +4,8 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.client.WritableChain;
+import dev.mallard.bridge.evm.code.Compilation;
+import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -12,11 +14,13 @@ import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Function;
+import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -31,6 +35,25 @@ record TestRoute(WritableChain chain, RouteContract contract) implements AutoClo
    */
   static TestRoute deploy(Path file, RouteMode mode, BridgeAddress token, int decimals)
       throws IOException {
+    return deploy(file, mode, token, decimals, TokenRoute.BINARY, List.of(Address.DEFAULT));
+  }
+
+  /** Like {@link #deploy}, with the contract of release 0.5.0. */
+  static TestRoute deploy050(Path file, RouteMode mode, BridgeAddress token, int decimals)
+      throws IOException {
+    var released = ContractBuild.find(new Compilation("0.5.0", "prague"), "TokenRoute");
+    return deploy(file, mode, token, decimals, released.orElseThrow().creation(), List.of());
+  }
+
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
+  private static TestRoute deploy(
+      Path file,
+      RouteMode mode,
+      BridgeAddress token,
+      int decimals,
+      String code,
+      List<Address> predecessor)
+      throws IOException {
     ChainFile known = ChainFile.read(file);
     ChainClient client = ChainClient.connect(known);
     Wallet issuer = Wallet.open(client, 0);
@@ -41,25 +64,31 @@ record TestRoute(WritableChain chain, RouteContract contract) implements AutoClo
             BigInteger.valueOf(decimals),
             "Routed",
             "RT");
-    BridgeAddress address =
-        BridgeAddress.fromHex(
-            client.deploy(
-                issuer,
-                TokenRoute.BINARY,
-                List.of(
-                    new Address(known.outbox().toHex()),
-                    new Address(issuer.address()),
-                    Address.DEFAULT,
-                    Address.DEFAULT,
-                    custody)));
+    List<Type> arguments =
+        new ArrayList<>(
+            List.of(
+                new Address(known.outbox().toHex()),
+                new Address(issuer.address()),
+                Address.DEFAULT,
+                Address.DEFAULT,
+                custody));
+    arguments.addAll(predecessor);
+    BridgeAddress address = BridgeAddress.fromHex(client.deploy(issuer, code, arguments));
     ChainFile listed = known.with(known.applications().withRoute(address));
     listed.write(file);
     WritableChain chain = new WritableChain(listed, client, issuer);
     return new TestRoute(chain, new RouteContract(chain, address));
   }
 
-  /** Links this contract with another. The limit is in this chain's unit. */
+  /** Links this contract with another, and opens the link. The limit is in this chain's unit. */
   void link(TestRoute other, BigInteger capacity, BigInteger perSecond) throws IOException {
+    linkClosed(other, capacity, perSecond);
+    if (!contract.isOf050()) {
+      send(BigInteger.ZERO, wrapper().setOpen(other.chain.number(), true));
+    }
+  }
+
+  void linkClosed(TestRoute other, BigInteger capacity, BigInteger perSecond) throws IOException {
     RouteCustody there = other.custody();
     send(
         BigInteger.ZERO,

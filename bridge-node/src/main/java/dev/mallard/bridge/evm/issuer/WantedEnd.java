@@ -52,7 +52,8 @@ record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRo
                 custody.token().toHex(),
                 BigInteger.valueOf(custody.decimals()),
                 createsToken() ? token.name() : "",
-                createsToken() ? token.symbol() : ""));
+                createsToken() ? token.symbol() : ""),
+            Address.DEFAULT);
     Step.Task deploy =
         () -> {
           String address = deployed.chain().deployOnce(wallet, TokenRoute.BINARY, arguments);

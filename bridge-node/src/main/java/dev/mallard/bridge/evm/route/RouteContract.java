@@ -51,7 +51,7 @@ public final class RouteContract implements RoutePort {
   private final CachedReads reads;
   private final CachedReads names;
   private final RouteIntake intake;
-  private volatile Optional<RouteCustody> verified = Optional.empty();
+  private volatile Optional<DeployedCode> verified = Optional.empty();
 
   /** Creates the reader without sending a request. */
   public RouteContract(DeployedChain chain, BridgeAddress address) {
@@ -104,6 +104,45 @@ public final class RouteContract implements RoutePort {
 
   @Override
   public Optional<RouteCustody> custody() throws IOException {
+    return code().flatMap(RouteContract::custodyIn);
+  }
+
+  /**
+   * Returns whether release 0.5.0 has deployed the contract. It then has no stages of links, no
+   * {@code cancelAll}, no {@code sendMax}, no record of refusals and no successor.
+   */
+  public boolean isOf050() throws IOException {
+    return code()
+        .filter(code -> code.contract().compilation().release().equals("0.5.0"))
+        .isPresent();
+  }
+
+  /** Returns the contract whose token this one has taken over, or will take over. */
+  public Optional<BridgeAddress> predecessor() throws IOException {
+    return isOf050() ? Optional.empty() : unlessZero(code().orElseThrow().address("predecessor"));
+  }
+
+  @Override
+  public Optional<BridgeAddress> successor() throws IOException {
+    return isOf050()
+        ? Optional.empty()
+        : unlessZero(BridgeAddress.fromHex(reads.call(contract.successor())));
+  }
+
+  @Override
+  public boolean awaitsHandOver() throws IOException {
+    return predecessor().isPresent() && reads.call(contract.awaitsHandOver());
+  }
+
+  /** Returns whether this contract or a predecessor has created the token. */
+  public boolean hasOwnToken() throws IOException {
+    DeployedCode code = code().orElseThrow();
+    return isOf050()
+        ? code.address("token").equals(createdToken(address))
+        : Numeric.toBigInt(code.encode("hasOwnToken")).signum() != 0;
+  }
+
+  private Optional<DeployedCode> code() throws IOException {
     if (verified.isEmpty()) {
       verified =
           ContractBuild.identify(
@@ -111,8 +150,7 @@ public final class RouteContract implements RoutePort {
               .stream()
               .filter(code -> code.address("outbox").equals(chain.file().outbox()))
               .filter(code -> code.address("inbox").equals(chain.file().inbox()))
-              .findFirst()
-              .flatMap(RouteContract::custodyIn);
+              .findFirst();
     }
     return verified;
   }
@@ -152,9 +190,7 @@ public final class RouteContract implements RoutePort {
   @Override
   public BigInteger issued() throws IOException {
     RouteCustody custody = custody().orElseThrow();
-    return custody.mode() == RouteMode.RESERVE || custody.token().equals(createdToken(address))
-        ? supply()
-        : intake.read().negate();
+    return custody.mode() == RouteMode.RESERVE || hasOwnToken() ? supply() : intake.read().negate();
   }
 
   @Override
@@ -181,14 +217,29 @@ public final class RouteContract implements RoutePort {
   @Override
   public Optional<RouteLink> link(RsmId remote) throws IOException {
     var values = reads.call(contract.links(BigInteger.valueOf(remote.value())));
-    return unlessZero(BridgeAddress.fromHex(values.component1()))
-        .map(peer ->
-            new RouteLink(
-                peer,
-                values.component2().intValue(),
-                values.component3(),
-                values.component4(),
-                values.component5().longValue()));
+    BridgeAddress peer = BridgeAddress.fromHex(values.component1());
+    if (peer.equals(BridgeAddress.ZERO)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new RouteLink(
+            peer,
+            values.component2().intValue(),
+            values.component3(),
+            values.component4(),
+            values.component5().longValue(),
+            stageOf(remote)));
+  }
+
+  private RouteLink.Stage stageOf(RsmId remote) throws IOException {
+    if (isOf050()) {
+      return RouteLink.Stage.USED;
+    }
+    int stage = reads.call(contract.stageOf(BigInteger.valueOf(remote.value()))).intValue();
+    if (stage >= RouteLink.Stage.values().length) {
+      throw new IOException(chain.rpcLabel() + " returned an invalid stage of a link");
+    }
+    return List.of(RouteLink.Stage.values()).get(stage);
   }
 
   @Override

@@ -260,8 +260,8 @@ public final class KnownErrors {
         "a replacement of a validator set is announced here or on chain {0}: deposits are closed");
     add(
         TokenBridge.PAYOUTVOID_ERROR,
-        "payout {0} is void: its entry was rewound, a rewind is not finished, or it repeats a"
-            + " refund");
+        "payout {0} is void: its entry was rewound, a rewind is not finished, it repeats a"
+            + " refund, or it was cancelled");
     add(
         TokenBridge.ALREADYANSWERED_ERROR,
         "a forged copy of this transfer has failed as entry {0}, so the other chain would skip it:"

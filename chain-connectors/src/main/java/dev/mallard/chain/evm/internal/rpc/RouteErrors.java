@@ -19,6 +19,7 @@ final class RouteErrors {
 
   static void addAll() {
     routeSetup();
+    routeSuccession();
     routeTransfers();
     gasPools();
     tokens();
@@ -68,6 +69,9 @@ final class RouteErrors {
     add(
         TokenRoute.NORESERVE_ERROR,
         "the route has no reserve on this chain, and takes no payments");
+    add(
+        TokenRoute.LINKISPERMANENT_ERROR,
+        "the route's link with chain {0} has carried a transfer, and is permanent");
     add(TokenRoute.ONLYROUTE_ERROR, "only the route may make this call, and not {0}");
     add(TokenRoute.SAFECASTOVERFLOWEDUINTDOWNCAST_ERROR, "the amount {1} does not fit in {0} bits");
     add(RouteToken.ECDSAINVALIDSIGNATURE_ERROR, "the permit's signature is invalid");
@@ -77,7 +81,24 @@ final class RouteErrors {
     add(RouteToken.ERC2612INVALIDSIGNER_ERROR, "the permit is signed by {0}, and not by {1}");
   }
 
+  private static void routeSuccession() {
+    add(TokenRoute.HASSUCCESSOR_ERROR, "the route has handed its token to its successor {0}");
+    add(TokenRoute.AWAITSHANDOVER_ERROR, "the route does not have its predecessor's token yet");
+    add(TokenRoute.BADPREDECESSOR_ERROR, "{0} cannot hand a token to this route");
+    add(
+        TokenRoute.BADSUCCESSOR_ERROR,
+        "{0} was not deployed as this route's successor, or has another issuer");
+    add(TokenRoute.LINKISOPEN_ERROR, "the route's link with chain {0} is still open");
+  }
+
   private static void routeTransfers() {
+    add(TokenRoute.LINKISCLOSED_ERROR, "the route's link with chain {0} is closed");
+    add(
+        TokenRoute.ABOVEREFUNDLIMIT_ERROR,
+        "this chain could refund only {1} of the {0} smallest units, so it does not take them");
+    add(
+        TokenRoute.NOTCANCELLABLE_ERROR,
+        "until {1 time}, only its recipient can cancel payout {0}");
     add(
         TokenRoute.NOTBACKED_ERROR,
         "only {1 native} have arrived through the route, so {0 native} cannot leave");
