@@ -2,6 +2,7 @@ package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteRoles;
@@ -45,6 +46,13 @@ public interface RoutePort {
    * created, the first call reads all of the contract's logs.
    */
   BigInteger issued() throws IOException;
+
+  /**
+   * Returns what a reserve lacks for its waiting refunds and payouts, or empty if nothing is
+   * missing. Those that await the verifier do not count, because they may be forged in any amount.
+   * For a reserve in which a payout has ever waited, it searches the contract's logs.
+   */
+  Optional<ReserveTopUp> topUp() throws IOException;
 
   RouteRoles roles() throws IOException;
 

@@ -5,7 +5,6 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
-import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.evm.route.RouteContract;
@@ -32,13 +31,21 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 
-/** A route's contract on one chain, with verified code, and its settings when it was read. */
+/**
+ * A route's contract on one chain, with verified code, and its settings when it was read.
+ *
+ * @param hasCreatedToken whether this contract or a predecessor has created the token
+ */
 public record RouteEnd(
     RouteContract contract,
     RouteCustody custody,
     TokenMetadata token,
     RouteRoles roles,
-    SequencedMap<RsmId, RouteLink> links) {
+    SequencedMap<RsmId, RouteLink> links,
+    boolean hasCreatedToken,
+    boolean isOf050,
+    boolean awaitsHandOver,
+    Optional<BridgeAddress> successor) {
   private static final long LINK_GAS = 220_000;
 
   /** Returns empty if the address is not a release's route on the chain's Outbox. */
@@ -51,11 +58,20 @@ public record RouteEnd(
     // An issuer's faulty token must not prevent a pause.
     BridgeAddress held = custody.get().token();
     TokenMetadata token =
-        held.equals(RouteContract.createdToken(address))
+        contract.hasOwnToken()
             ? Erc20Metadata.read(chain, held)
             : Erc20Metadata.readOrUnknown(chain, held);
     return Optional.of(
-        new RouteEnd(contract, custody.get(), token, contract.roles(), contract.links()));
+        new RouteEnd(
+            contract,
+            custody.get(),
+            token,
+            contract.roles(),
+            contract.links(),
+            contract.hasOwnToken(),
+            contract.isOf050(),
+            contract.awaitsHandOver(),
+            contract.successor()));
   }
 
   public DeployedChain chain() {
@@ -75,15 +91,21 @@ public record RouteEnd(
     return Eip55.checksummed(address()) + " on " + chainLabel(id());
   }
 
-  /** Returns whether the route's constructor has created its token. */
-  public boolean hasCreatedToken() {
-    return custody.token().equals(RouteContract.createdToken(address()));
-  }
-
   /** Returns whether this contract is linked with that one. */
   boolean names(RouteEnd other) {
     RouteLink link = links.get(other.id());
     return link != null && link.peer().equals(other.address());
+  }
+
+  /** Returns whether a link names this contract, with the right decimals and lock. */
+  boolean isDescribedBy(RouteLink link) {
+    return link.matches(address(), custody);
+  }
+
+  /** Returns whether this contract's link with that one exists and is right. */
+  boolean describes(RouteEnd other) {
+    RouteLink link = links.get(other.id());
+    return link != null && other.isDescribedBy(link);
   }
 
   public boolean isGuardian(BridgeAddress account) {
@@ -146,15 +168,7 @@ public record RouteEnd(
         .describe(this::format, rate.capacity());
   }
 
-  /** Returns all that was paid into a reserve. Transfers do not change it. */
-  BigInteger funded() throws IOException {
-    // Read at one block, because a transfer between the two reads would change their sum.
-    PinnedChain pinned = PinnedChain.newest(chain().file(), chain().chain(), chain().version());
-    return pinned
-        .balance(BridgeAddress.ZERO, address())
-        .add(callView(pinned.load(TokenRoute::load, address()).circulating()));
-  }
-
+  /** Returns a step that makes a link, or replaces a wrong one that has carried no transfer. */
   Step link(Wallet issuer, RouteEnd peer, Rate rate) {
     boolean isLocking = peer.custody.mode() == RouteMode.LOCK;
     var call =
@@ -166,14 +180,29 @@ public record RouteEnd(
                 isLocking,
                 rate.capacity(),
                 rate.perSecond());
-    return new Step(
-            "link " + chainLabel(peer.id()) + ", with the limit " + describe(rate),
+    Step step =
+        new Step(
+            (links.containsKey(peer.id()) ? "correct the link with " : "link ")
+                + (chainLabel(peer.id()) + ", with the limit " + describe(rate)),
             LINK_GAS,
-            () -> contract.link(peer.id()).isPresent(),
-            issuer.transaction(wrapper(), call))
-        .permanent(
-            ("the route trusts " + peer.label() + ", whose amounts have " + peer.custody.decimals())
-                + (" decimals" + (isLocking ? ", as the only contract that locks the token" : "")));
+            () -> contract.link(peer.id()).filter(peer::isDescribedBy).isPresent(),
+            issuer.transaction(wrapper(), call));
+    return isOf050 ? step.permanent(peer.describeTrust()) : step;
+  }
+
+  /** Says what a link with this contract commits another to. */
+  String describeTrust() {
+    return ("the route trusts " + label() + ", whose amounts have " + custody.decimals())
+        + " decimals"
+        + (custody.mode() == RouteMode.LOCK ? ", as the only contract that locks the token" : "");
+  }
+
+  /** Returns a step that opens or closes a link. A contract of release 0.5.0 cannot do either. */
+  public Step setOpen(Wallet issuer, RsmId remote, boolean isOpen) {
+    return new Step(
+        (isOpen ? "open" : "close") + " the link with " + chainLabel(remote),
+        () -> contract.link(remote).filter(RouteLink::isOpen).isPresent() == isOpen,
+        issuer.transaction(wrapper(), wrapper().setOpen(number(remote), isOpen)));
   }
 
   /**

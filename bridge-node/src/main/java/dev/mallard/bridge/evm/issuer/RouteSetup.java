@@ -564,7 +564,11 @@ public final class RouteSetup {
         if (asked instanceof RouteRequest.Reserve reserve && reserve.chain().equals(end.id())) {
           steps.add(
               SetupSteps.funding(
-                      wallet, end.address(), end::funded, reserve.wei(), "the route's reserve")
+                      wallet,
+                      end.address(),
+                      end.contract()::funded,
+                      reserve.wei(),
+                      "the route's reserve")
                   .permanent(
                       "a reserve cannot be withdrawn: its native tokens leave only as payouts"));
         }

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
+import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.code.DeployedCode;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
@@ -12,6 +13,7 @@ import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -191,6 +193,35 @@ public final class RouteContract implements RoutePort {
   public BigInteger issued() throws IOException {
     RouteCustody custody = custody().orElseThrow();
     return custody.mode() == RouteMode.RESERVE || hasOwnToken() ? supply() : intake.read().negate();
+  }
+
+  /** Returns all that was paid into a reserve. Transfers do not change it. */
+  public BigInteger funded() throws IOException {
+    // Read at one block, because a transfer between the two reads would change their sum.
+    PinnedChain pinned = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
+    return pinned
+        .balance(BridgeAddress.ZERO, address)
+        .add(callView(pinned.load(TokenRoute::load, address).circulating()));
+  }
+
+  @Override
+  public Optional<ReserveTopUp> topUp() throws IOException {
+    if (custody().orElseThrow().mode() != RouteMode.RESERVE
+        || payoutCount() == 0
+        || successor().isPresent()) {
+      return Optional.empty();
+    }
+    // In this order, a release or a top-up between the reads cannot raise the total.
+    BigInteger funded = funded();
+    BigInteger held = balance();
+    BigInteger missing =
+        payoutsOf(Payout.Selection.ALL).stream()
+            .filter(payout -> !payout.awaitsVerifier())
+            .map(Payout::amount)
+            .reduce(held.negate(), BigInteger::add);
+    return missing.signum() > 0
+        ? Optional.of(new ReserveTopUp(chain.id(), address, missing, funded.add(missing)))
+        : Optional.empty();
   }
 
   @Override
