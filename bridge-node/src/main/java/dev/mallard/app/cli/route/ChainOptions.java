@@ -117,15 +117,20 @@ final class ChainOptions extends CommandSupport {
   boolean update(RsmId chain, UnaryOperator<ListedApplications> change) throws IOException {
     boolean hasChanged = false;
     for (Path path : bridge.pathsOf(chain)) {
-      ListedApplications before = ChainFile.read(path).applications();
-      ListedApplications after = change.apply(before);
-      if (!after.equals(before)) {
-        new ListingFile(path).write(after);
-        changed.add(path);
-        hasChanged = true;
-      }
+      hasChanged |= update(path, change);
     }
     return hasChanged;
+  }
+
+  boolean update(Path path, UnaryOperator<ListedApplications> change) throws IOException {
+    ListedApplications before = ChainFile.read(path).applications();
+    ListedApplications after = change.apply(before);
+    if (after.equals(before)) {
+      return false;
+    }
+    new ListingFile(path).write(after);
+    changed.add(path);
+    return true;
   }
 
   /** Says which files have changed, and what follows from that. */

@@ -3,6 +3,7 @@ package dev.mallard.app.cli.route;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.app.cli.holder.ForgeryCheck;
+import dev.mallard.bridge.evm.issuer.KnownChains;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -19,7 +20,11 @@ final class LooseningGuard extends CommandSupport {
 
   /** Fails unless a contract on the chain {@code at} may pay more for a remote chain's messages. */
   void check(ChainOptions files, RsmId remote, RsmId at) throws IOException {
-    new ForgeryCheck(openChains(), List.copyOf(files.chains().files()))
+    check(files.chains(), remote, at);
+  }
+
+  void check(KnownChains chains, RsmId remote, RsmId at) throws IOException {
+    new ForgeryCheck(openChains(), List.copyOf(chains.files()))
         .requireSafeLoosening(new StreamId(remote, at), accept::accepts);
   }
 }

@@ -44,6 +44,7 @@ import picocli.CommandLine.Option;
     subcommands = {
       RouteDeployCommand.class,
       RouteStatusCommand.class,
+      RouteReplaceCommand.class,
       RoutePauseCommand.class,
       RouteCancelCommand.class,
       RouteRolesCommand.class
@@ -93,7 +94,7 @@ public final class RouteCommand extends CommandGroup {
     return ExitCode.OK;
   }
 
-  private static LinkedRoute find(ListingArguments given, RouteSearch search) throws IOException {
+  static LinkedRoute find(ListingArguments given, RouteSearch search) throws IOException {
     List<RouteEnd> found = new ArrayList<>();
     for (ChainFile file : given.candidates()) {
       search.read(file.id(), given.address()).ifPresent(found::add);

@@ -70,9 +70,7 @@ final class RouteHistory {
     this.records = new RouteRecords(bounds.records());
     this.waitingMax = bounds.waiting();
     this.nextBlock = file.deploymentBlock();
-    // These two change only the intake.
-    readers.put(topicOf(TokenRoute.TRANSFERSENT_EVENT), _ -> {});
-    readers.put(topicOf(TokenRoute.RESERVEFUNDED_EVENT), _ -> {});
+    RouteIntake.topics().forEach(topic -> readers.put(topic, _ -> {}));
     on(
         TokenRoute.TRANSFERRELEASED_EVENT,
         TokenRoute::getTransferReleasedEventFromLog,

@@ -39,8 +39,16 @@ record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRo
         : RouteEnd.describe(custody, token, /* isCreated= */ false);
   }
 
-  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   Step deployment(DeployedChain deployed, Wallet wallet, SetupSteps.Recorder recorder) {
+    return deployment(deployed, wallet, recorder, BridgeAddress.ZERO);
+  }
+
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
+  Step deployment(
+      DeployedChain deployed,
+      Wallet wallet,
+      SetupSteps.Recorder recorder,
+      BridgeAddress predecessor) {
     List<Type> arguments =
         List.of(
             new Address(deployed.file().outbox().toHex()),
@@ -53,7 +61,7 @@ record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRo
                 BigInteger.valueOf(custody.decimals()),
                 createsToken() ? token.name() : "",
                 createsToken() ? token.symbol() : ""),
-            Address.DEFAULT);
+            new Address(predecessor.toHex()));
     Step.Task deploy =
         () -> {
           String address = deployed.chain().deployOnce(wallet, TokenRoute.BINARY, arguments);

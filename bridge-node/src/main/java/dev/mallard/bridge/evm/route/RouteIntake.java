@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
@@ -30,6 +31,10 @@ public final class RouteIntake {
           log -> TokenRoute.getTransferSentEventFromLog(log).amount,
           topicOf(TokenRoute.RESERVEFUNDED_EVENT),
           log -> TokenRoute.getReserveFundedEventFromLog(log).amount,
+          topicOf(TokenRoute.INHERITED_EVENT),
+          log -> TokenRoute.getInheritedEventFromLog(log).amount,
+          topicOf(TokenRoute.HANDEDOVER_EVENT),
+          log -> TokenRoute.getHandedOverEventFromLog(log).amount.negate(),
           topicOf(TokenRoute.TRANSFERRELEASED_EVENT),
           log -> TokenRoute.getTransferReleasedEventFromLog(log).amount.negate(),
           topicOf(TokenRoute.TRANSFERREFUNDED_EVENT),
@@ -51,6 +56,11 @@ public final class RouteIntake {
   /** Returns the first topic of an event's logs. */
   public static Hash32 topicOf(Event event) {
     return Hash32.fromHex(EventEncoder.encode(event));
+  }
+
+  /** Returns the first topics of the logs that change the intake. */
+  public static Set<Hash32> topics() {
+    return CHANGES.keySet();
   }
 
   /** Returns by how much some logs of a route change its intake. */

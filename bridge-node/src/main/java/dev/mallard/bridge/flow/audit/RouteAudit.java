@@ -243,8 +243,8 @@ final class RouteAudit {
           }
         });
     peer.ifPresent(found -> checkLink(own, found));
-    Map<Payment, String> forged =
-        peer.map(found -> new RouteMatch(route, found.route()).forged()).orElse(Map.of());
+    Optional<RouteMatch> match = peer.map(found -> new RouteMatch(route, found.route()));
+    Map<Payment, String> forged = match.map(RouteMatch::forged).orElse(Map.of());
     if (route.omitted().count() > 0 && !own.side().unreadable().contains(route.address())) {
       own.findings()
           .unverified()
@@ -264,29 +264,37 @@ final class RouteAudit {
       complete.add(new TokenId(own.side().id(), route.address()));
     }
     checkAmounts(own, other, forged, isComplete);
-    reports.add(
-        new RouteReport(
-            own.side().id(),
-            route.address(),
-            route.custody().mode().word(),
-            route.custody().token(),
-            route.token().symbol(),
-            route.custody().decimals(),
-            route.roles(),
-            route.links().entrySet().stream()
-                .map(link ->
-                    new RouteReport.Link(
-                        link.getKey(),
-                        link.getValue().peer(),
-                        link.getValue().decimals(),
-                        link.getValue().isLocking(),
-                        link.getValue().isPaused(),
-                        link.getKey().equals(other.id()) && peer.isPresent()))
-                .toList(),
-            route.limit().map(limit -> new RouteReport.Limit(limit.capacity(), limit.perSecond())),
-            route.holding(),
-            waiting(own, other, forged),
-            peer.map(found -> awaitingRejection(own, found)).orElse(List.of())));
+    reports.add(report(own, other, match, forged));
+  }
+
+  private static RouteReport report(
+      End own, Side other, Optional<RouteMatch> match, Map<Payment, String> forged) {
+    RouteAccounts route = own.route();
+    long delivered = other.state().streams().accepted().last();
+    long received = own.side().state().streams().accepted().last();
+    return new RouteReport(
+        own.side().id(),
+        route.address(),
+        route.custody().mode().word(),
+        route.custody().token(),
+        route.token().symbol(),
+        route.custody().decimals(),
+        route.roles(),
+        route.links().entrySet().stream()
+            .map(link ->
+                new RouteReport.Link(
+                    link.getKey(),
+                    link.getValue().peer(),
+                    link.getValue().decimals(),
+                    link.getValue().isLocking(),
+                    link.getValue().isPaused(),
+                    link.getKey().equals(other.id()) && match.isPresent()))
+            .toList(),
+        route.limit().map(limit -> new RouteReport.Limit(limit.capacity(), limit.perSecond())),
+        route.holding(),
+        waiting(own, other, forged),
+        match.map(both -> both.awaitingRejection(delivered, received)).orElse(List.of()),
+        match.map(both -> both.inFlight(delivered, received)).orElse(List.of()));
   }
 
   private void checkLink(End own, End peer) {
@@ -469,12 +477,5 @@ final class RouteAudit {
                         held.readyAt(),
                         forged.containsKey(payment))))
         .toList();
-  }
-
-  private static List<RouteReport.Failed> awaitingRejection(End own, End peer) {
-    return new RouteMatch(own.route(), peer.route())
-        .awaitingRejection(
-            peer.side().state().streams().accepted().last(),
-            own.side().state().streams().accepted().last());
   }
 }

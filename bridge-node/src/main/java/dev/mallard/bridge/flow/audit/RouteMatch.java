@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Matches the records of a route's contract with those of its peer. It concludes nothing from the
@@ -83,19 +84,38 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
    * @param received the last entry that this chain's Inbox has accepted
    */
   List<RouteReport.Failed> awaitingRejection(long delivered, long received) {
+    return unsettled()
+        .filter(sent -> hasArrived(sent, delivered, received))
+        .map(Sent::transfer)
+        .map(one -> new RouteReport.Failed(one.id().toString(), one.refundTo(), one.amount()))
+        .toList();
+  }
+
+  /**
+   * Returns the unsettled transfers that do not {@linkplain #awaitingRejection await a rejection}.
+   */
+  List<String> inFlight(long delivered, long received) {
+    return unsettled()
+        .filter(sent -> !hasArrived(sent, delivered, received))
+        .map(sent -> sent.transfer().id().toString())
+        .toList();
+  }
+
+  private boolean hasArrived(Sent sent, long delivered, long received) {
+    return sent.transfer().id().index() <= delivered
+        && peer.rejections().getOrDefault(sent.key(), 0L) <= received;
+  }
+
+  private Stream<Sent> unsettled() {
     Set<Long> settled = new HashSet<>(settled(own, /* isRefund= */ true));
     settled.addAll(settled(peer, /* isRefund= */ false));
     long omitted =
         Math.max(
             own.omitted().refunded(), Math.max(peer.omitted().paid(), peer.omitted().rejected()));
     return own.sent().values().stream()
-        .filter(sent -> peer.rejections().getOrDefault(sent.key(), 0L) <= received)
-        .map(Sent::transfer)
-        .filter(one -> one.id().index() > omitted && one.id().index() <= delivered)
-        .filter(one -> !settled.contains(one.id().index()))
-        .sorted(Comparator.comparingLong(one -> one.id().index()))
-        .map(one -> new RouteReport.Failed(one.id().toString(), one.refundTo(), one.amount()))
-        .toList();
+        .filter(sent -> sent.transfer().id().index() > omitted)
+        .filter(sent -> !settled.contains(sent.transfer().id().index()))
+        .sorted(Comparator.comparingLong(sent -> sent.transfer().id().index()));
   }
 
   private static Optional<Sent> sent(RouteAccounts from, RouteAccounts to, long index) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The audit of a listed route's contract, for one connection. Amounts are in this chain's unit.
@@ -19,6 +20,7 @@ import java.util.OptionalInt;
  * @param holding empty unless the contract is a lock or a reserve
  * @param waiting the payouts and refunds that the other chain has caused
  * @param awaitingRejection the transfers to the other chain that have failed there
+ * @param inFlight the transfers to the other chain that are on their way, or whose rejections are
  */
 public record RouteReport(
     RsmId chain,
@@ -32,7 +34,8 @@ public record RouteReport(
     Optional<Limit> limit,
     Optional<RouteAccounts.Holding> holding,
     List<Waiting> waiting,
-    List<Failed> awaitingRejection) {
+    List<Failed> awaitingRejection,
+    List<String> inFlight) {
 
   /**
    * A link with another chain.
@@ -67,6 +70,16 @@ public record RouteReport(
 
   /** A transfer that is refunded only once an account has its destination send a rejection. */
   public record Failed(String transfer, BridgeAddress refundTo, BigInteger amount) {}
+
+  /** Returns the genuine transfers that this report shows as neither paid nor refunded. */
+  public List<String> openTransfers() {
+    return Stream.of(
+            inFlight.stream(),
+            waiting.stream().filter(one -> !one.forged()).map(Waiting::transfer),
+            awaitingRejection.stream().map(Failed::transfer))
+        .flatMap(ids -> ids)
+        .toList();
+  }
 
   public TokenMetadata metadata() {
     return new TokenMetadata("", symbol, OptionalInt.of(decimals));

@@ -1,0 +1,94 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.evm.port.EvmDeployment;
+import dev.mallard.bridge.evm.route.RouteIntake;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
+import dev.mallard.bridge.family.model.audit.RouteVerdict;
+import dev.mallard.bridge.flow.audit.Audit;
+import dev.mallard.bridge.flow.audit.SnapshotSeries;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.stream.Stream;
+
+/**
+ * What the audits of all of a route's connections show of its transfers.
+ *
+ * @param ids the transfers that are neither paid nor refunded
+ * @param flaws the audits' mismatches, and the checks that they could not decide
+ * @param notFinal the chains on which a reorg could still add an open transfer
+ */
+public record OpenTransfers(
+    SequencedSet<String> ids, SequencedSet<String> flaws, List<String> notFinal) {
+  /** The events that close a link, or end a transfer. */
+  private static final List<Hash32> ENDINGS =
+      Stream.of(
+              TokenRoute.OPENSET_EVENT,
+              TokenRoute.TRANSFERRELEASED_EVENT,
+              TokenRoute.TRANSFERREFUNDED_EVENT,
+              TokenRoute.DELAYEDRELEASED_EVENT)
+          .map(RouteIntake::topicOf)
+          .toList();
+
+  /** Audits the route, whether or not it is listed. */
+  public static OpenTransfers of(Chains chains, LinkedRoute route, RouteBounds bounds)
+      throws IOException {
+    OpenTransfers open =
+        new OpenTransfers(new LinkedHashSet<>(), new LinkedHashSet<>(), new ArrayList<>());
+    for (RouteEnd one : route.ends()) {
+      for (RouteEnd other : route.ends()) {
+        if (one.id().value() < other.id().value()
+            && (one.links().containsKey(other.id()) || other.links().containsKey(one.id()))) {
+          open.add(
+              Audit.run(
+                  series(chains, one, other, bounds),
+                  series(chains, other, one, bounds),
+                  Optional.empty(),
+                  List.of()));
+        }
+      }
+    }
+    for (RouteEnd end : route.ends()) {
+      if (!isFinal(end)) {
+        open.notFinal.add(chainLabel(end.id()));
+      }
+    }
+    return open;
+  }
+
+  private static SnapshotSeries series(
+      Chains chains, RouteEnd end, RouteEnd other, RouteBounds bounds) throws IOException {
+    var file = end.chain().file().with(ListedApplications.NONE.withRoute(end.address()));
+    return new SnapshotSeries(EvmDeployment.in(chains, file), other.id(), bounds);
+  }
+
+  private void add(AuditReport report) {
+    report.routes().forEach(route -> ids.addAll(route.openTransfers()));
+    for (RouteVerdict verdict : report.routeVerdicts()) {
+      flaws.addAll(verdict.mismatches());
+      flaws.addAll(verdict.unverified());
+    }
+  }
+
+  private static boolean isFinal(RouteEnd end) throws IOException {
+    var blocks = end.chain().chain().blocks();
+    long first =
+        end.chain()
+            .finalizedHead()
+            .map(head -> head.ref().number() + 1)
+            .orElse(end.chain().file().deploymentBlock());
+    long newest = blocks.blockNumber();
+    return first > newest
+        || blocks.logs(List.of(end.address()), List.of(ENDINGS)).all(first, newest).isEmpty();
+  }
+}

@@ -1,0 +1,157 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderChains.ADMIN;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TEN;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.app.HolderChains.Result;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code mallard route replace}, on chains whose newest blocks are not final. */
+@Tag("system")
+final class RouteReplaceTest {
+  private static HolderChains chains;
+  private static String admin;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws IOException {
+    chains = new HolderChains(folder);
+    admin = TestCli.account(folder, "admin", ADMIN);
+  }
+
+  @AfterAll
+  static void stop() {
+    chains.close();
+  }
+
+  private static Result asIssuer(HolderBridge bridge, String line) {
+    return chains.runWithKey(admin, line, bridge.files("--chain"));
+  }
+
+  private static List<BridgeAddress> listed(HolderBridge.Side side) throws IOException {
+    return ChainFile.read(side.file()).applications().routes();
+  }
+
+  private static String audit(HolderBridge bridge) {
+    return TestCli.run("audit", bridge.a.file().toString(), bridge.b.file().toString());
+  }
+
+  @Test
+  void aRouteFollowsItsBridgeToNewContractsOnceNoTransferIsOpen() throws Exception {
+    try (HolderBridge old = new HolderBridge(chains, false);
+        HolderBridge next = new HolderBridge(chains, false)) {
+      asIssuer(
+              old,
+              "route deploy --lock 71=native --new 72 --name N --symbol RT --limit 4 --guardian "
+                  + address(HOLDER))
+          .expect(0);
+      String route = listed(old.a).getFirst().toHex();
+      String replace =
+          "route replace " + route + " --at 71 " + String.join(" ", next.files("--successor"));
+      old.deliver(old.sendByRoute(tokens(3))).expect(0);
+      String open = old.sendByRoute(tokens(2));
+
+      asIssuer(old, replace + " --dry-run").expect(0);
+      assertEquals(List.of(), listed(next.a));
+      assertContains(
+          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
+      assertContains(audit(old), open + " is on its way");
+      old.deliver(open).expect(0);
+      assertContains(
+          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
+      asIssuer(old, "route cancel " + open).expect(0);
+      assertContains(
+          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
+      old.run("claim " + open).expect(0);
+      assertContains(
+          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
+      old.deliver(old.b.lastMessageId(old.a)).expect(0);
+      assertContains(asIssuer(old, replace).expect(75).text(), "are final on chain 71");
+      assertEquals(tokens(3), chains.a.client.balance(route));
+
+      chains.finalizeBlocks();
+      assertContains(old.run(replace).expect(75).text(), "Next: the issuer");
+      asIssuer(old, replace).expect(0);
+      asIssuer(old, replace).expect(0);
+      assertEquals(List.of(), listed(old.a));
+      assertEquals(1, listed(next.a).size());
+      assertEquals(ZERO, chains.a.client.balance(route));
+      assertContains(asIssuer(old, replace + " --abort").expect(1).text(), "handed over");
+
+      assertContains(
+          TestCli.run(next.readOnlyCommand("route", "status")),
+          "RT: ok",
+          "limit 4 RT",
+          "its own token");
+      next.deliver(next.transfer("--from 72 --to 71 --token RT --amount 1")).expect(0);
+      assertEquals(tokens(2), chains.a.client.balance(listed(next.a).getFirst().toHex()));
+      assertContains(audit(next), "and owes 2");
+    }
+  }
+
+  @Test
+  void aSuccessorRepairsAUsedLinkWithWrongDecimals() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false);
+        TestRoute lock = TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute mint =
+            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
+      String peer = mint.contract().address().toHex();
+      lock.send(ZERO, lock.wrapper().link(chains.b.id, peer, TEN, false, tokens(9), ONE));
+      lock.send(ZERO, lock.wrapper().setOpen(chains.b.id, true));
+      mint.link(lock, tokens(9), ONE);
+      bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
+      String lost = bridge.sendByRoute(tokens(1));
+      String replace = "route replace " + peer + " --at 72";
+
+      assertContains(
+          asIssuer(bridge, replace).expect(1).text(), "with 10 decimals", "--accept audit-failed");
+      replace += " --accept audit-failed";
+      chains.finalizeBlocks();
+      asIssuer(bridge, replace).expect(75);
+      asIssuer(bridge, replace + " --abandon " + lost).expect(0);
+
+      assertNotEquals(List.of(mint.contract().address()), listed(bridge.b));
+      assertContains(TestCli.run(bridge.readOnlyCommand("route", "status")), "RT: ok");
+      assertEquals(tokens(4), chains.a.client.balance(listed(bridge.a).getFirst().toHex()));
+    }
+  }
+
+  @Test
+  void anAbortedReplacementOpensTheRouteAgain() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+      asIssuer(bridge, "route deploy --lock 71=native --reserve 72=5 --limit 4").expect(0);
+      List<BridgeAddress> before = listed(bridge.a);
+      String replace = "route replace " + before.getFirst().toHex() + " --at 71";
+      bridge.sendByRoute(ONE);
+      asIssuer(bridge, replace).expect(75);
+      asIssuer(bridge, replace + " --abort").expect(0);
+      assertEquals(before, listed(bridge.a));
+      bridge.sendByRoute(ONE);
+      assertEquals(BigInteger.TWO, chains.a.client.balance(before.getFirst().toHex()));
+
+      try (TestRoute released =
+          TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18)) {
+        String refused = "route replace " + released.contract().address().toHex() + " --at 71";
+        assertContains(asIssuer(bridge, refused).expect(1).text(), "release 0.5.0");
+      }
+    }
+  }
+}
