@@ -244,8 +244,10 @@ async function compareWithRoute(chain) {
   const wrapped = await bridge.read('bridged', SOURCE, homeToken);
   for (const address of [token.address, wrapped]) await bridge.send('setLimit', address, SOURCE, 100n * AMOUNT, 1n);
   const deployRoute = async (mode, address) => {
-    const route = await deploy(chain, 'TokenRoute', outbox.address, owner, ZeroAddress, ZeroAddress, [mode, address, 18, 'Routed', 'R']);
+    const custody = [mode, address, 18, 'Routed', 'R'];
+    const route = await deploy(chain, 'TokenRoute', outbox.address, owner, ZeroAddress, ZeroAddress, custody, ZeroAddress);
     await route.send('link', SOURCE, peer, 18, mode !== MODE_LOCK, 100n * AMOUNT, 1n);
+    await route.send('setOpen', SOURCE, true);
     return route;
   };
   const [locking, minting] = [await deployRoute(MODE_LOCK, token.address), await deployRoute(MODE_ERC7802, ZeroAddress)];

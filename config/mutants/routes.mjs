@@ -24,44 +24,43 @@ const mutants = [
     file: 'route/TokenRoute.sol',
     from: 'function onReceipt(uint64, uint64, uint8, bytes calldata, bytes calldata) external {}',
     to: `function onReceipt(uint64 other, uint64 index, uint8 outcome, bytes calldata, bytes calldata payload) external {
-      if (outcome != 1 && payload.length == TransferPayload.HEAD_BYTES) _refund(other, index, payload[TERMS_OFFSET:]);
+      if (outcome != 1 && payload.length == TransferPayload.HEAD_BYTES) _refund(other, index, index, payload[TERMS_OFFSET:]);
     }`,
   },
   {
     name: 'a rejected transfer is paid',
     fails: { [supply]: 'no transfer is both paid and refunded' },
     file: 'route/TokenRoute.sol',
-    from: 'if (records[transfer].state == State.Rejected) revert AlreadyRejected(transfer);',
+    from: 'if (state == State.Rejected) revert AlreadyRejected(transfer);',
     to: '',
   },
   {
     name: 'a waiting transfer is rejected',
     fails: { [supply]: 'no transfer is both paid and refunded' },
     file: 'route/TokenRoute.sol',
-    from: '_requireNoneWaits(transfer);\n        records[transfer].state = State.Rejected;',
-    to: 'records[transfer].state = State.Rejected;',
+    from: '_requireNoneWaits(recordOf[transfer].payout);\n        recordOf[transfer].state = State.Rejected;',
+    to: 'recordOf[transfer].state = State.Rejected;',
   },
   {
     name: 'a transfer is paid again after a rewind',
     fails: { [supply]: 'a transfer is paid once' },
     file: 'route/TokenRoute.sol',
-    from: 'if (records[transfer].state == State.Paid) return;',
+    from: 'if (state == State.Paid) return;',
     to: '',
   },
   {
     name: 'a repeated rejection refunds again',
     fails: { [supply]: 'a transfer is refunded once' },
     file: 'route/TokenRoute.sol',
-    from: 'records[transfer].state != State.Sent',
-    to: 'records[transfer].state == State.Unknown',
+    from: 'recordOf[transfer].state != State.Sent',
+    to: 'recordOf[transfer].state == State.Unknown',
   },
   {
     name: 'a payout is deleted after its payment',
     fails: { [supply]: 'a transfer is (paid|refunded) once' },
     file: 'route/RoutePayouts.sol',
-    from: 'delete payouts[id];\n        emit DelayedReleased(id, payout.recipient, token, payout.amount);\n'
-      + '        _settle(payout.transfer, payout.recipient, payout.amount);',
-    to: '_settle(payout.transfer, payout.recipient, payout.amount); delete payouts[id];',
+    from: 'delete payouts[id];\n        emit DelayedReleased(id, to, token, amount);\n        _settle(transfer, to, amount);',
+    to: '_settle(transfer, to, amount); delete payouts[id];',
   },
   {
     name: 'a contract can reject',
@@ -81,7 +80,7 @@ const mutants = [
     name: 'a cancelled payout still blocks its rejection',
     fails: { [supply]: 'every transfer is paid or refunded in the end' },
     file: 'route/RoutePayouts.sol',
-    from: 'records[payout.transfer].payout = 0;',
+    from: 'recordOf[payout.transfer].payout = 0;',
     to: '',
   },
   {
@@ -100,9 +99,9 @@ const mutants = [
   },
   {
     name: 'a void payout is released',
-    fails: { [limit]: 'the limit bounds the loss' },
+    fails: { [limit]: 'a void payout never pays' },
     file: 'route/RoutePayouts.sol',
-    from: 'inbox.checkStanding(payout.chain, payout.cause);',
+    from: 'if (isVoid) revert PayoutVoid(id);',
     to: '',
   },
   {
@@ -130,7 +129,7 @@ const mutants = [
     name: 'with a verifier, a payout uses no capacity',
     fails: { [verifierLimit]: 'the free capacity bounds the loss' },
     file: 'route/RoutePayouts.sol',
-    from: 'if (verifier != address(0) && amount > limit.room()) return AWAITS_VERIFIER;',
+    from: 'if ((amount > limit.capacity || amount > limit.room()) && verifier != address(0)) return AWAITS_VERIFIER;',
     to: 'if (verifier != address(0)) return amount > limit.room() ? AWAITS_VERIFIER : block.timestamp;',
   },
   {

@@ -56,7 +56,9 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
 
     /// @notice The id of the newest payout that had to wait.
     /// @dev It shares the slot of `verifier`, which every waiting payout reads.
-    uint64 public delayedCount;
+    uint56 public delayedCount;
+    /// @dev Saves a release the read of `cancelledThrough`.
+    bool private hasCancelledAll;
     mapping(bytes32 transfer => Record) internal recordOf;
     mapping(uint256 id => Payout) private payouts;
     /// @dev The newest id at the last `cancelAll`.
@@ -170,7 +172,7 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
     function cancelAll(uint64 other) external {
         if (!_isGuardian(msg.sender)) revert OnlyGuardian(msg.sender);
         _link(other);
-        cancelledThrough[other] = delayedCount;
+        (hasCancelledAll, cancelledThrough[other]) = (true, delayedCount);
         emit AllCancelled(other, delayedCount);
     }
 
@@ -254,7 +256,7 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
         (uint64 other, uint48 index, uint32 former) = (payout.chain, payout.index, payout.replacements);
         (uint48 voidUntil, uint32 replacements) = (0, 0);
         (isUnwinding, count,, voidUntil, replacements) = inbox.recoveryOf(other);
-        isVoid = id <= cancelledThrough[other]
+        isVoid = (hasCancelledAll && id <= cancelledThrough[other])
             || (replacements != former && index <= voidUntil && (index > count || replacements > former + 1));
     }
 

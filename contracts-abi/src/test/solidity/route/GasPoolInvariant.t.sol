@@ -168,16 +168,20 @@ contract GasPoolInvariant is Campaign, PoolWorld, IPaymentHook {
     function invariant_theCapsBoundTheSponsorsLoss() public view {
         int256[3] memory expected = [funded[A], funded[B], funded[C]];
         uint256[3] memory held;
+        uint256[6] memory refundable;
         for (uint256 i = 0; i < purchases.length; i++) {
             Purchase storage p = purchases[i];
             assertTrue(p.buyer.balance == 0 || p.buyer.balance == p.price, "a purchase is refunded once");
             expected[p.source - A] += int256(p.price - p.buyer.balance);
-            if (pools[p.source].isUnderWay(p.to, p.index)) held[p.source - A] += p.price;
+            if (!pools[p.source].isUnderWay(p.to, p.index)) continue;
+            held[p.source - A] += p.price;
+            refundable[streamOf(p.to, p.source)] += p.price;
         }
         (uint256[6] memory paid, uint256[6] memory refunded) = totals();
         for (uint256 stream = 0; stream < 6; stream++) {
             assertLe(paid[stream] - paidBefore[stream], DAILY_MAX, "the daily cap bounds the payouts");
-            assertLe(refunded[stream] - refundedBefore[stream], DAILY_MAX, "the daily cap bounds the refunds");
+            uint256 refunds = refunded[stream] - refundedBefore[stream] + refundable[stream];
+            assertLe(refunds, DAILY_MAX, "the daily cap bounds the refunds, and covers each open purchase");
             (, uint64 to) = streamAt(stream);
             expected[to - A] -= int256(paid[stream]);
         }
@@ -197,8 +201,8 @@ contract GasPoolInvariant is Campaign, PoolWorld, IPaymentHook {
 
     function tryBuy(uint256 stream, uint256 seed) private returns (bool ok) {
         (uint64 source, uint64 to) = streamAt(stream);
-        if (pools[source].isPaused()) return false;
         uint256 amount = 1 ether - draw(seed, "amount", 0.5 ether);
+        if (pools[source].isPaused() || 2 * amount > pools[source].refundRoom(to)) return false;
         (uint256 price, uint256 fee) = pools[source].quote(to, amount);
         address buyer = address(uint160(0xacc000000 + ++nonce));
         vm.etch(buyer, address(account).code);

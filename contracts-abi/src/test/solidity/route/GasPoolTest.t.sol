@@ -126,6 +126,7 @@ contract GasPoolTest is PoolWorld {
 
     function test_theDailyCapRenewsAtMidnightForEachChain() public {
         vm.warp((time() / 1 days + 1) * 1 days - 1);
+        pools[A].setCaps(B, PURCHASE_MAX, 3 * DAILY_MAX);
         for (uint256 i = 0; i < 5; i++) buyForBob(1 ether);
         buyForBob(1);
         assertEq(relay(A, B), GasPool.AboveDailyCap.selector);
@@ -139,11 +140,27 @@ contract GasPoolTest is PoolWorld {
         assertEq(relay(A, B), bytes4(0));
     }
 
-    function test_aRefundAboveTheDailyCapIsRetriedLater() public {
+    function test_aPurchaseThatCouldNotBeRefundedIsRefused() public {
+        pools[B].setPaused(true);
+        buyForBob(1 ether);
+        failAndAnswer(GasPool.IsPaused.selector);
+        buyForBob(1 ether);
+        assertEq(pools[A].refundRoom(B), 1 ether, "one price is refunded, and one is held");
+        assertEq(pools[A].refundRoom(C), DAILY_MAX);
+        assertEq(tryBuy(B, BOB, 0.5 ether + 1, ALL), GasPool.AboveRefundLimit.selector);
+        pools[B].setPaused(false);
+        relay(A, B);
+        relay(B, A);
+        assertEq(pools[A].refundRoom(B), 3 ether, "a success frees its price");
+    }
+
+    function test_aRefundAboveALoweredDailyCapIsRetriedLater() public {
         pools[B].setPaused(true);
         Entry memory answer;
+        pools[A].setCaps(B, PURCHASE_MAX, 2 * DAILY_MAX);
         for (uint256 i = 0; i < 3; i++) {
             buyForBob(1 ether);
+            if (i == 2) pools[A].setCaps(B, PURCHASE_MAX, DAILY_MAX);
             answer = failAndAnswer(GasPool.IsPaused.selector);
         }
         assertEq(ALICE.balance, 4 ether);

@@ -2,11 +2,11 @@
 pragma solidity 0.8.37;
 
 import {Outbox} from "mallard/Outbox.sol";
-import {Replacements} from "mallard/Replacements.sol";
 import {Entry} from "mallard/Types.sol";
 import {FLAG_KEEP} from "mallard/app/IOutbox.sol";
 import {RouteCustody} from "mallard/route/RouteCustody.sol";
 import {RouteLinks} from "mallard/route/RouteLinks.sol";
+import {RoutePayouts} from "mallard/route/RoutePayouts.sol";
 import {TokenRoute} from "mallard/route/TokenRoute.sol";
 import {PoolWorld} from "./PoolWorld.sol";
 import {RouteWorld} from "./RouteWorld.sol";
@@ -86,7 +86,7 @@ contract ReleasedCoreTest is RouteWorld, PoolWorld {
         forge(A, B, e);
         confirmAs(VERIFIER, B, 2, hashOf(A, B, e));
         rewind(A, B);
-        assertEq(tryRelease(B, 2), Replacements.EntryIsVoid.selector);
+        assertEq(tryRelease(B, 2), RoutePayouts.PayoutVoid.selector);
         assertOk(tryCancel(B, 2));
     }
 

@@ -5,6 +5,7 @@ import {IERC20Errors} from "@openzeppelin/contracts/interfaces/draft-IERC6093.so
 import {RouteCustody} from "mallard/route/RouteCustody.sol";
 import {RouteLinks} from "mallard/route/RouteLinks.sol";
 import {RoutePayouts} from "mallard/route/RoutePayouts.sol";
+import {RouteSuccession} from "mallard/route/RouteSuccession.sol";
 import {TokenRoute} from "mallard/route/TokenRoute.sol";
 import {HookToken, IPaymentHook} from "./Callbacks.sol";
 import {FiatTokens, IFiatToken} from "./FiatTokens.sol";
@@ -127,7 +128,7 @@ contract RouteCustodyTest is RouteWorld, FiatTokens, IPaymentHook {
         linkAll();
         vm.deal(ALICE, 10 ether);
         checkRoundTrip(1e6);
-        assertEq(tryCall(A, 1, ""), RouteCustody.NoReserve.selector);
+        assertEq(tryCall(A, 1, ""), RouteSuccession.NoReserve.selector);
     }
 
     function test_aTokenGoesDirectlyBetweenAnyTwoChains() public {
@@ -328,7 +329,7 @@ contract RouteCustodyTest is RouteWorld, FiatTokens, IPaymentHook {
         assertEq(tryReleaseOrCancel(B, 1), RoutePayouts.NotReady.selector);
         pass(1000);
         assertEq(tryRelease(B, 1), FIAT_REFUSAL);
-        assertOk(tryReleaseOrCancel(B, 1));
+        cancelAsRecipient(B, 1);
         assertEq(waitingAmount(B, 1), 0);
         assertOk(refund(t));
         assertEq(balanceOn(A, ALICE), 1000 ether);

@@ -18,16 +18,19 @@ import {RouteWorld} from "./RouteWorld.sol";
 contract RouteGasTest is RouteWorld, FiatTokens {
     /// @dev A new storage slot: the destination's record of a transfer.
     uint256 private constant RECORD_GAS = 22_100;
-    /// @dev A cold read: whether the route has a verifier.
-    uint256 private constant VERIFIER_GAS = 2_100;
     /// @dev The share of each budget that the worst case must leave unused, in percent.
     uint256 private constant MARGIN_PERCENT = 10;
 
     uint256 private deliveryGas;
+    bool private isOf050;
 
     function setUp() public override {
         super.setUp();
         deployUsualRoute();
+    }
+
+    function shippedCode(string memory name) internal view override returns (bytes memory) {
+        return isOf050 ? releasedCode("0.5.0", name) : super.shippedCode(name);
     }
 
     function afterDelivery() internal override {
@@ -48,6 +51,50 @@ contract RouteGasTest is RouteWorld, FiatTokens {
         }
     }
 
+    function test_aTransferCostsNoMoreThanOnARouteOf050() public {
+        uint256[8] memory present = measureTransfers();
+        isOf050 = true;
+        uint256[8] memory released = measureTransfers();
+        for (uint256 i = 0; i < present.length; i++) {
+            emit log_named_string("now and in 0.5.0", string.concat(vm.toString(present[i]), " ", vm.toString(released[i])));
+        }
+        for (uint256 i = 0; i < present.length; i++) assertLe(present[i], released[i]);
+    }
+
+    /// Measures all transactions of a transfer in each direction: paid at once, delayed, paid at once under a verifier, and
+    /// confirmed by one.
+    function measureTransfers() private returns (uint256[8] memory gas) {
+        uint256 state = vm.snapshotState();
+        relink(RouteCustody.Mode.Erc7802, NATIVE);
+        move(A, B, 100 ether);
+        vm.prank(ALICE);
+        a.token.approve(address(routes[A]), ALL);
+        for (uint256 i = 0; i < gas.length; i++) {
+            (uint64 source, uint64 to) = i % 2 == 0 ? (A, B) : (B, A);
+            for (uint64 chain = A; chain <= B; chain++) {
+                uint128 one = uint128(10 ** routes[chain].decimals());
+                setVerifier(chain, i < 4 ? address(0) : VERIFIER);
+                routes[chain].setLimit(A + B - chain, [10 * one, 1, 10 * one, 0][i / 2], one);
+            }
+            // The first transfer fills each counter.
+            measureTransfer(source, to);
+            gas[i] = measureTransfer(source, to);
+        }
+        vm.revertToState(state);
+    }
+
+    function measureTransfer(uint64 source, uint64 to) private returns (uint256 gas) {
+        uint256 id = routes[to].delayedCount() + 1;
+        gas = sendByRoute(source, to, 1) + deliverAlone(source, to);
+        if (routes[to].delayedCount() < id) return gas;
+        if (routes[to].verifier() != address(0)) {
+            confirmAs(VERIFIER, to, id, routes[to].causeOf(id));
+            gas += vm.lastCallGas().gasTotalUsed;
+        }
+        assertOk(tryRelease(to, id));
+        gas += vm.lastCallGas().gasTotalUsed;
+    }
+
     function compare(uint64 source, uint64 to, uint256 tokens, bool isChecked) private {
         (uint256 bridgeSend, uint256 bridgeDelivery) = (sendByBridge(source, to, tokens), deliverAlone(source, to));
         (uint256 routeSend, uint256 routeDelivery) = (sendByRoute(source, to, tokens), deliverAlone(source, to));
@@ -58,7 +105,7 @@ contract RouteGasTest is RouteWorld, FiatTokens {
         emit log_named_uint("route: send", routeSend);
         emit log_named_uint("route: delivery", routeDelivery);
         emit log_named_uint("RouteToken's gas above the wrapped token's", tokenGas);
-        assertLe(routeSend + routeDelivery, bridgeSend + bridgeDelivery + tokenGas + RECORD_GAS + VERIFIER_GAS);
+        assertLe(routeSend + routeDelivery, bridgeSend + bridgeDelivery + tokenGas + RECORD_GAS);
     }
 
     function sendByBridge(uint64 source, uint64 to, uint256 tokens) private returns (uint256 gas) {

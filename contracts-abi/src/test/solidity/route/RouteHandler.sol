@@ -36,7 +36,12 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
 
     Entry[] private keptEntries;
     uint256[] private keptStreams;
+    mapping(uint256 stream => Entry[]) private forgeries;
     mapping(uint256 stream => uint256) private forgedSince;
+    /// @dev The destination's newest payout when the stream's present incident began.
+    mapping(uint256 stream => uint256) private lastGenuineId;
+    mapping(uint64 chain => mapping(uint256 id => bool)) private isVoid;
+    bool private hasVoidPaid;
     /// @dev The sum of the limit's bounds over the incidents that have ended, with 18 decimals.
     mapping(uint256 stream => uint256) private pastBound;
 
@@ -120,8 +125,11 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         uint64 chain = A + uint64(draw(seed, "chain", 3));
         for (uint256 id = routes[chain].delayedCount(); id > 0; id--) {
             if (waitingAmount(chain, id) == 0) continue;
+            (,,, uint64 other,) = routes[chain].delayed(id);
+            bool isAll = draw(seed, "all", 3) == 0;
+            if (isAll) markVoid(chain, other, 0);
             vm.prank(guardian);
-            routes[chain].cancel(id);
+            isAll ? routes[chain].cancelAll(other) : routes[chain].cancel(id);
             return record("cancel");
         }
     }
@@ -199,6 +207,21 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         record("forge a rejection");
     }
 
+    /// @dev Delivers the rewound forgeries again, at their former indices, which ends their void state in the Inbox.
+    function forgeAgain(uint256 seed) external action reentering(seed) {
+        for (uint256 stream = 0; stream < 6; stream++) {
+            (uint64 source, uint64 to) = streamAt(stream);
+            for (uint256 i = 0; i < forgeries[stream].length; i++) {
+                Entry memory e = forgeries[stream][i];
+                if (e.index <= acceptedCount(source, to)) continue;
+                beginIncident(stream);
+                while (acceptedCount(source, to) + 1 < e.index) forge(source, to, Entry(0, THIEF, THIEF, 0, 0, 0, 0, ""));
+                forge(source, to, e);
+                record("second forgery");
+            }
+        }
+    }
+
     function retryForgeries(uint256 seed) external action reentering(seed) {
         for (uint256 i = 0; i < keptEntries.length; i++) {
             (uint64 source, uint64 to) = streamAt(keptStreams[i]);
@@ -230,6 +253,8 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
             abi.encodeCall(RoutePayouts.releaseOrCancel, (releasingId))
         ];
         for (uint256 i = 0; i < calls.length; i++) {
+            (,, address recipient,,) = routes[t.to].delayed(releasingId);
+            if (i == 3 && recipient == address(account)) continue;
             if (tryFrom(account, t.to, i == 0 ? routes[t.to].quoteRejection(t.source) : 0, calls[i])) isGuardBroken = true;
         }
     }
@@ -245,6 +270,7 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
     /// @return open the number of transfers that are neither paid nor refunded
     function checkBooks() internal view returns (uint256[6] memory gains, uint256 open) {
         assertFalse(isGuardBroken, "a contract cannot make a guarded call");
+        assertFalse(hasVoidPaid, "a void payout never pays");
         uint256 claims = tokens[B].totalSupply() * scaleOf(B) + routes[C].circulating();
         for (uint256 i = 0; i < transfers.length; i++) {
             Transfer storage t = transfers[i];
@@ -322,10 +348,11 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         for (uint64 chain = A; chain <= C; chain++) {
             for (uint256 id = routes[chain].delayedCount(); id > 0; id--) {
                 bytes32 cause = routes[chain].causeOf(id);
-                if (cause == 0) continue;
+                if (cause == 0 && !isVoid[chain][id]) continue;
                 if (hasVerifier()) confirmAs(VERIFIER, chain, id, isGenuine[cause] ? cause : hashOf(A, B, sentEntry(A, B, 1)));
                 releasingId = id;
                 bytes4 failure = mayCancel ? tryReleaseOrCancel(chain, id) : tryRelease(chain, id);
+                if (failure == 0 && isVoid[chain][id]) hasVoidPaid = true;
                 recordIf(failure == 0, "release");
                 recordIf(failure == RoutePayouts.NotConfirmed.selector, "forged payout unconfirmed");
                 recordIf(failure == 0 && !isGenuine[cause], "forged payout released");
@@ -344,19 +371,35 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
     /// @dev The gas limit makes each forgery differ from all other entries.
     function forgeOn(uint256 stream, Entry memory e, bool isKept) private {
         (uint64 source, uint64 to) = streamAt(stream);
-        if (forgedSince[stream] == 0) forgedSince[stream] = time();
+        beginIncident(stream);
         e.gasLimit = uint32((isKept ? 1_000 : 2_000_000) + ++nonce);
         if (isKept) e.flags = FLAG_KEEP;
         forge(source, to, e);
+        forgeries[stream].push(e);
         if (!isKept) return;
         keptEntries.push(e);
         keptStreams.push(stream);
+    }
+
+    function beginIncident(uint256 stream) private {
+        if (forgedSince[stream] != 0) return;
+        (, uint64 to) = streamAt(stream);
+        (forgedSince[stream], lastGenuineId[stream]) = (time(), routes[to].delayedCount());
+    }
+
+    /// @dev Notes that the waiting payouts from a chain must never pay, if their ids are above `lastValid`.
+    function markVoid(uint64 chain, uint64 source, uint256 lastValid) private {
+        for (uint256 id = routes[chain].delayedCount(); id > lastValid; id--) {
+            (,,, uint64 other,) = routes[chain].delayed(id);
+            if (other == source) isVoid[chain][id] = true;
+        }
     }
 
     function rewindAll() private returns (bool isAnyRewound) {
         for (uint256 stream = 0; stream < 6; stream++) {
             if (forgedSince[stream] == 0) continue;
             (uint64 source, uint64 to) = streamAt(stream);
+            markVoid(to, source, lastGenuineId[stream]);
             rewind(source, to);
             (pastBound[stream], forgedSince[stream], isAnyRewound) = (boundOf(stream), 0, true);
         }

@@ -48,7 +48,7 @@ contract RouteSupplyInvariant is RouteHandler {
 /// Forgers invent transfers and rejections on any stream, and no guardian need notice them.
 abstract contract RouteForgeries is RouteHandler {
     string internal constant FORGERIES = "send,payout,reject,refund,release,cancel,forge a copy,forge an answer,forge a transfer,"
-        "forge a rejection,kept forgery retried,rewind,token re-entered,recipient re-entered";
+        "forge a rejection,kept forgery retried,rewind,second forgery,token re-entered,recipient re-entered";
 
     function setUp() public virtual override {
         super.setUp();
@@ -64,7 +64,8 @@ abstract contract RouteForgeries is RouteHandler {
         addAction(this.forgeTransfers.selector, 4);
         addAction(this.forgeRejections.selector, 2);
         addAction(this.retryForgeries.selector, 2);
-        addAction(this.recover.selector, 1);
+        addAction(this.recover.selector, 2);
+        addAction(this.forgeAgain.selector, 2);
     }
 }
 

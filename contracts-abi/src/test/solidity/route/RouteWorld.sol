@@ -45,8 +45,17 @@ abstract contract RouteWorld is ThreeChains {
     }
 
     /// @dev Reverts with the constructor's error.
-    function deployRouteOn(address outbox, RouteCustody.Custody memory custody) public returns (TokenRoute route) {
-        bytes memory code = bytes.concat(shippedCode("TokenRoute"), abi.encode(outbox, this, guardian, address(0), custody));
+    function deployRouteOn(address outbox, RouteCustody.Custody memory custody) public returns (TokenRoute) {
+        return deployRouteOn(outbox, custody, address(0));
+    }
+
+    /// @dev The constructor of 0.5.0 ignores the last argument.
+    function deployRouteOn(address outbox, RouteCustody.Custody memory custody, address predecessor)
+        public
+        returns (TokenRoute route)
+    {
+        bytes memory arguments = abi.encode(outbox, this, guardian, address(0), custody, predecessor);
+        bytes memory code = bytes.concat(shippedCode("TokenRoute"), arguments);
         assembly ("memory-safe") {
             route := create(0, add(code, 32), mload(code))
             if iszero(route) {
@@ -63,6 +72,11 @@ abstract contract RouteWorld is ThreeChains {
             TokenRoute peer = routes[there];
             if (address(routes[here]) == address(0) || address(peer) == address(0)) continue;
             routes[here].link(there, address(peer), peer.decimals(), peer.mode() == RouteCustody.Mode.Lock, UNLIMITED, 1);
+            // solhint-disable-next-line no-empty-blocks
+            try routes[here].setOpen(there, true) {}
+            catch (bytes memory reason) {
+                assertEq(reason, "", "only a route of 0.5.0, which has no such function, cannot be opened");
+            }
         }
     }
 
@@ -105,6 +119,15 @@ abstract contract RouteWorld is ThreeChains {
         if (!ok) return reason.length == 0 ? bytes4(0xffffffff) : bytes4(reason);
     }
 
+    /// @dev An EOA without a role sends to Bob. Only on A is it given the tokens.
+    function trySendAmount(uint64 source, uint64 to, uint256 amount) internal returns (bytes4 failure) {
+        a.token.mint(SUBMITTER, amount);
+        vm.prank(SUBMITTER);
+        a.token.approve(address(routes[A]), amount);
+        // solhint-disable-next-line check-send-result
+        return tryCall(source, 1 ether + amount, abi.encodeCall(TokenRoute.send, (to, BOB, amount, 0, ALICE)));
+    }
+
     function tryReject(Transfer memory t) internal returns (bytes4 failure) {
         bytes memory data = abi.encodeCall(TokenRoute.reject, (t.source, t.index, t.amount, t.refundTo, t.recipient));
         return tryCall(t.to, routes[t.to].quoteRejection(t.source), data);
@@ -116,6 +139,12 @@ abstract contract RouteWorld is ThreeChains {
 
     function tryReleaseOrCancel(uint64 chain, uint256 id) internal returns (bytes4 failure) {
         return tryCall(chain, 0, abi.encodeCall(RoutePayouts.releaseOrCancel, (id)));
+    }
+
+    function cancelAsRecipient(uint64 chain, uint256 id) internal {
+        (,, address recipient,,) = routes[chain].delayed(id);
+        vm.prank(recipient);
+        routes[chain].releaseOrCancel{gas: 2_100_000}(id);
     }
 
     function tryCancel(uint64 chain, uint256 id) internal returns (bytes4 failure) {

@@ -9,6 +9,7 @@ import {FLAG_KEEP, FLAG_RECEIPT, IOutboxErrors} from "mallard/app/IOutbox.sol";
 import {RouteCustody} from "mallard/route/RouteCustody.sol";
 import {RouteLinks} from "mallard/route/RouteLinks.sol";
 import {RoutePayouts} from "mallard/route/RoutePayouts.sol";
+import {RouteSuccession} from "mallard/route/RouteSuccession.sol";
 import {TokenRoute} from "mallard/route/TokenRoute.sol";
 import {HookAccount} from "./Callbacks.sol";
 import {RouteWorld} from "./RouteWorld.sol";
@@ -220,8 +221,8 @@ contract TokenRouteTest is RouteWorld {
     }
 
     function test_aRefundThatTheLimitRefusesCanBeRequestedAgain() public {
-        routes[A].setLimit(B, 0, 0);
         Transfer memory t = expired(1 ether);
+        routes[A].setLimit(B, 0, 0);
         assertEq(refund(t), RoutePayouts.AboveLimit.selector);
         routes[A].setLimit(B, 1 ether, 1);
         assertOk(refund(t));
@@ -238,7 +239,7 @@ contract TokenRouteTest is RouteWorld {
         vm.expectPartialRevert(RoutePayouts.OnlyPlainAccount.selector);
         account.execute(address(routes[B]), 0, abi.encodeCall(RoutePayouts.release, (1)));
         vm.expectPartialRevert(RoutePayouts.OnlyPlainAccount.selector);
-        account.execute(address(routes[B]), 0, abi.encodeCall(RoutePayouts.releaseOrCancel, (2)));
+        account.execute(address(routes[B]), 0, abi.encodeCall(RoutePayouts.releaseOrCancel, (1)));
         account.execute(address(routes[B]), 0, abi.encodeCall(RoutePayouts.release, (2)));
         assertEq(balanceOn(B, address(account)), 1e6);
         vm.startPrank(THIEF, THIEF);
@@ -256,7 +257,7 @@ contract TokenRouteTest is RouteWorld {
         relay(A, C);
         pass(1);
         vm.etch(BOB, hex"fe");
-        assertOk(tryReleaseOrCancel(C, 1));
+        cancelAsRecipient(C, 1);
         assertEq(routes[C].circulating(), 0);
         assertOk(refund(t));
     }
@@ -339,14 +340,16 @@ contract TokenRouteTest is RouteWorld {
     // Roles
 
     function test_onlyTheIssuerConfigures() public {
-        bytes[4] memory calls = [
+        bytes[6] memory calls = [
+            abi.encodeCall(RouteLinks.setOpen, (A, false)),
+            abi.encodeCall(RouteSuccession.handOver, (routes[A])),
             abi.encodeCall(RouteLinks.setRoles, (THIEF, THIEF, THIEF)),
             abi.encodeCall(RouteLinks.link, (7, THIEF, 18, false, 1, 1)),
             abi.encodeCall(RouteLinks.setLimit, (A, 1, 1)),
             abi.encodeCall(RouteLinks.setArrivalGas, (A, 300_000))
         ];
         routes[B].setRoles(address(this), SUBMITTER, SUBMITTER);
-        for (uint256 i = 0; i < 4; i++) assertEq(tryCall(B, 0, calls[i]), RouteLinks.OnlyIssuer.selector);
+        for (uint256 i = 0; i < calls.length; i++) assertEq(tryCall(B, 0, calls[i]), RouteLinks.OnlyIssuer.selector);
         vm.expectRevert(RouteLinks.IssuerMissing.selector);
         routes[B].setRoles(address(0), guardian, VERIFIER);
         routes[B].setRoles(BOB, guardian, VERIFIER);
@@ -354,9 +357,7 @@ contract TokenRouteTest is RouteWorld {
         routes[B].setLimit(A, 1, 1);
     }
 
-    function test_aLinkIsPermanentAndNeedsAConnectedChain() public {
-        vm.expectPartialRevert(RouteLinks.BadPeer.selector);
-        routes[B].link(A, THIEF, 18, false, 1, 1);
+    function test_aLinkNeedsAPeerOnAConnectedChain() public {
         deployRoute(B, RouteCustody.Mode.Erc7802, NATIVE);
         vm.expectPartialRevert(RouteLinks.BadPeer.selector);
         routes[B].link(A, address(0), 18, false, 1, 1);
@@ -514,24 +515,23 @@ contract TokenRouteTest is RouteWorld {
         routes[B].setLimit(A, 1, 1e6);
         assertOk(forge(A, B, theft(A, B, 1 ether)));
         beginRewind(A, B);
-        assertEq(tryRelease(B, 1), Replacements.Unwinding.selector);
-        assertEq(tryCancel(B, 1), RouteLinks.OnlyGuardian.selector);
+        assertEq(tryRelease(B, 1), RoutePayouts.PayoutVoid.selector);
         rewind(A, B);
-        assertEq(tryRelease(B, 1), Replacements.EntryIsVoid.selector);
-        assertEq(tryReleaseOrCancel(B, 1), Replacements.EntryIsVoid.selector);
+        assertEq(tryRelease(B, 1), RoutePayouts.PayoutVoid.selector);
+        assertEq(tryReleaseOrCancel(B, 1), RoutePayouts.PayoutVoid.selector);
         assertOk(tryCancel(B, 1));
     }
 
-    function test_aGenuinePayoutAmongForgedOnesIsPaidOnce() public {
+    function test_aGenuinePayoutAmongForgedOnesIsRefunded() public {
         sendAs(ALICE, Transfer(A, B, 0, 1 ether, ALICE, ALICE), 0);
         forge(A, B, theft(A, B, 1e12));
-        delayedTransfer();
+        Transfer memory t = delayedTransfer();
         rewind(A, B);
         pass(1000);
-        assertEq(tryRelease(B, 1), Replacements.EntryIsVoid.selector);
         assertOk(relay(A, B));
-        assertOk(tryRelease(B, 1));
-        assertEq(balanceOn(B, BOB), 2e6);
+        assertEq(tryRelease(B, 1), RoutePayouts.PayoutVoid.selector);
+        assertOk(refund(t));
+        assertEq(balanceOn(A, ALICE), 999 ether);
         assertEq(routes[B].delayedCount(), 2, "only Alice's displaced transfer has made a new payout");
     }
 
