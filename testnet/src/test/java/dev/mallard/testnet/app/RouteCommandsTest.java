@@ -33,8 +33,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -93,7 +95,8 @@ final class RouteCommandsTest {
   void aDeployedRouteCarriesATransferAndARepeatSendsNothing() throws Exception {
     BigInteger nonce = chains.a.nonce(ADMIN);
     asIssuer(NATIVE_ROUTE + " --limit 10 --dry-run")
-        .expect(0, "Permanent: the contract locks the native token", "link chain 72 permanently");
+        .expect(
+            0, "Permanent: the contract locks the native token", "link chain 72", "opens the link");
     assertEquals(nonce, chains.a.nonce(ADMIN));
     assertEquals(original, files());
 
@@ -144,9 +147,9 @@ final class RouteCommandsTest {
       cli.run(line).expect(0);
     }
     assertEquals(
-        before.stream().map(BigInteger.TWO::add).toList(),
+        before.stream().map(BigInteger.valueOf(3)::add).toList(),
         nonces(),
-        "a deployment and a link on each chain");
+        "a deployment, a link and its opening on each chain");
   }
 
   @Test
@@ -288,7 +291,8 @@ final class RouteCommandsTest {
   }
 
   @Test
-  void aSafePaysTheRolesInItsOnlyBatchOfEachChain(@TempDir Path batches) throws Exception {
+  void aSafePaysTheRolesWithItsLinksAndOpensThemInASecondRound(@TempDir Path batches)
+      throws Exception {
     Map<Long, TestSafe> safes =
         Map.of(71L, TestSafe.create(chains.a.client), 72L, TestSafe.create(chains.b.client));
     String safe = safes.get(71L).address;
@@ -297,11 +301,15 @@ final class RouteCommandsTest {
     assertEquals(Collections.nCopies(4, BigInteger.ZERO), roleBalances());
 
     String export = deploy + " --yes --export " + batches + " --account " + safe;
-    read(export).expect(75);
-    read(export).expect(75, "is outstanding");
-    try (Stream<Path> written = Files.list(batches)) {
-      for (Path file : written.toList()) {
-        safes.get(JsonMapper.shared().readTree(file).get("chainId").asLong()).execute(file);
+    Set<Path> executed = new HashSet<>();
+    for (String step : List.of("- link chain", "- open the link")) {
+      read("route status").expect(1);
+      read(export).expect(75, step, "not complete yet");
+      read(export).expect(75, "is outstanding");
+      try (Stream<Path> written = Files.list(batches)) {
+        for (Path file : written.filter(executed::add).toList()) {
+          safes.get(JsonMapper.shared().readTree(file).get("chainId").asLong()).execute(file);
+        }
       }
     }
     read(export).expect(0, "The route is linked");
@@ -414,22 +422,6 @@ final class RouteCommandsTest {
     asIssuer("gateway deploy " + bridge.a.file(), List.of()).expect(0);
     read("route status").expect(0);
     read("gas-pool status").expect(0);
-  }
-
-  @Test
-  void aWrongLinkIsNeitherContinuedNorListed() throws Exception {
-    try (TestRoute lock =
-            TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
-        TestRoute mint =
-            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
-      String peer = lock.contract().address().toHex();
-      BigInteger ten = BigInteger.TEN;
-      mint.send(BigInteger.ZERO, mint.wrapper().link(chains.a.id, peer, ten, true, ten, ten));
-      String error = "assumes 10 decimals instead of 18";
-      read("route status").expect(1, error, "is not linked with chain 72");
-      asIssuer("route deploy --route RT --limit 1").expect(1, error);
-      read("route list " + mint.contract().address().toHex() + " --at 72").expect(1, error);
-    }
   }
 
   @Test

@@ -188,7 +188,7 @@ final class RouteGrowthTest {
         new TokenRoute.Custody(BigInteger.ONE, HolderBridge.NATIVE, decimals, "Bridgeable", "BRG");
     assertEquals(
         FunctionEncoder.encodeConstructor(
-            List.of(outbox, owner, Address.DEFAULT, Address.DEFAULT, custody)),
+            List.of(outbox, owner, Address.DEFAULT, Address.DEFAULT, custody, Address.DEFAULT)),
         arguments.get("TokenRoute"));
     assertEquals(
         FunctionEncoder.encodeConstructor(

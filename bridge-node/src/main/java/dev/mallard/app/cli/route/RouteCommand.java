@@ -75,6 +75,7 @@ public final class RouteCommand extends CommandGroup {
                 "  It has " + RouteEnd.describe(end.roles()) + "."));
     println(route.describeTrust());
     route.unverified().forEach(this::warn);
+    route.closures().forEach(this::warn);
     LinkedRoute.partialVerification(route.roles()).ifPresent(this::warn);
     for (LinkedRoute other : RouteOptions.matching(search.listed(), route.token().symbol())) {
       if (route.ends().stream().noneMatch(other.ends()::contains)) {
@@ -111,7 +112,11 @@ public final class RouteCommand extends CommandGroup {
 
   private void requireSound(KnownChains chains, LinkedRoute route) throws IOException {
     Optional<String> flaw =
-        Stream.of(route.unproven(this::warn), route.errors(), route.missingLinks())
+        Stream.of(
+                route.unproven(this::warn),
+                route.successors(),
+                route.errors(),
+                route.missingLinks())
             .flatMap(List::stream)
             .findFirst();
     if (flaw.isPresent()) {

@@ -50,16 +50,22 @@ import picocli.CommandLine.Option;
 @Command(
     name = "deploy",
     description = {
-      "Deploy a route for one token, link its chains, and list it in their files.",
-      "Repeat the command to finish it, or with one more chain to add that chain."
+      "Deploy a route for one token, link its chains, open the links, and list it in their files.",
+      "Repeat the command to finish it, to correct a link that has carried no transfer, or with one more chain to add that chain."
     },
     footer = {
       "",
       "Give --lock, --mint, --new or --reserve once for each chain, as in:",
       "  mallard route deploy --lock 1=0xTOKEN --new 10 --limit 50000 --key FILE",
-      "Each new link needs a --limit. A repeat refuses another role or limit than the one that is set. For a Safe, run the command with --issuer SAFE and any --key, and then with --export FOLDER --account SAFE."
+      "Each new link needs a --limit. A repeat refuses another role or limit than the one that is set. For a Safe, run the command with --issuer SAFE and any --key, and then with --export FOLDER --account SAFE until it exits with 0."
     })
 final class RouteDeployCommand extends BaseCommand {
+  /** The rounds that correct a wrong lock, link, link a contract of release 0.5.0, and open. */
+  private static final int ROUNDS_MAX = 4;
+
+  private static final String OPENING =
+      "Last, it reads both ends of each link, and opens the link if they are right.";
+
   @Option(
       names = "--lock",
       paramLabel = "CHAIN=TOKEN",
@@ -94,7 +100,7 @@ final class RouteDeployCommand extends BaseCommand {
       description =
           RouteOptions.ROUTE_HELP
               + ", to which the chains are added (default: the issuer's listed route for the token)."
-              + " A contract that another issuer has handed over must be named by its own address.")
+              + " A contract that first had another issuer must be named by its own address.")
   private @Nullable String existing;
 
   @Option(
@@ -123,13 +129,15 @@ final class RouteDeployCommand extends BaseCommand {
   @Option(
       names = "--guardian",
       paramLabel = "[CHAIN=]ADDRESS",
-      description = "An account that may also pause the route and cancel its payouts.")
+      description =
+          "An account that may also pause the route and cancel its payouts, or none (default: the route's).")
   private List<String> guardians = List.of();
 
   @Option(
       names = "--verifier",
       paramLabel = "[CHAIN=]ADDRESS",
-      description = "The account with which `mallard watch` confirms the payouts above the limit.")
+      description =
+          "The account with which `mallard watch` confirms the payouts above the limit, or none (default: the route's).")
   private List<String> verifiers = List.of();
 
   @Option(
@@ -163,47 +171,87 @@ final class RouteDeployCommand extends BaseCommand {
           "add --fund AMOUNT to this command");
     }
     try {
-      return deploy(setup, key.evmAddress());
+      return deploy(setup, key.evmAddress(), request.onlyPays());
     } finally {
       files.reportChanges();
     }
   }
 
-  private int deploy(RouteSetup setup, BridgeAddress account) throws IOException {
+  private int deploy(RouteSetup setup, BridgeAddress account, boolean onlyPays) throws IOException {
     TransactionOptions.Result deployed = options.execute(setup.planDeployments(this::list));
     if (deployed == TransactionOptions.Result.ONLY_SHOWN) {
       println("The issuer then takes these steps:");
       setup.describeLaterSteps().forEach(step -> println("  - " + step));
+      if (!setup.newStreams().isEmpty()) {
+        println(OPENING);
+      }
     }
     if (!deployed.isDone()) {
       return deployed.exitCode();
     }
-    SequencedMap<RouteEnd, Plan> plans = setup.planLinks();
+    LinkedRoute route = setup.read();
+    SequencedMap<RouteEnd, Plan> plans = setup.planRound(route, /* fundsRoles= */ true);
     if (!options.isDryRun()) {
-      for (RouteEnd end : setup.read().ends()) {
+      for (RouteEnd end : route.ends()) {
         list(end.id(), end.address());
       }
     }
-    List<Plan> own = new ArrayList<>();
-    Map<BridgeAddress, List<RsmId>> others = new LinkedHashMap<>();
-    plans.forEach((end, plan) -> {
-      if (end.roles().issuer().equals(account)) {
-        own.add(plan);
-      } else {
-        others.computeIfAbsent(end.roles().issuer(), _ -> new ArrayList<>()).add(end.id());
+    // Only the first round funds roles, so a later one does not show what other issuers still pay.
+    Map<RsmId, BridgeAddress> turns = new LinkedHashMap<>();
+    plans.keySet().forEach(end -> turns.put(end.id(), end.roles().issuer()));
+    int code = ExitCode.OK;
+    for (int round = 0; !plansOf(account, plans).isEmpty(); round++) {
+      if (round == ROUNDS_MAX) {
+        throw new IOException("the chains do not show the executed steps yet: repeat the command");
       }
-    });
-    Set<RouteEnd> incomplete = plans.isEmpty() ? Set.of() : setup.incompleteEnds();
-    int code = ChainPlans.execute(options, own);
-    if (code != ExitCode.FAILED) {
-      LinkedRoute route = setup.read();
-      boolean hasExecuted = code == ExitCode.OK && !options.isDryRun();
-      describe(
-          route,
-          incomplete.stream().allMatch(end -> hasExecuted && end.roles().issuer().equals(account)));
-      ChainPlans.leaveTo("issuer", others, options);
+      code = ChainPlans.execute(options, plansOf(account, plans));
+      if (code != ExitCode.OK || options.isDryRun()) {
+        break;
+      }
+      route = setup.read();
+      plans = setup.planRound(route, /* fundsRoles= */ false);
+      plans.keySet().forEach(end -> turns.put(end.id(), end.roles().issuer()));
     }
-    return code;
+    if (code == ExitCode.FAILED) {
+      return code;
+    }
+    boolean mustReturn = !onlyPays && describe(setup, route, account);
+    Map<BridgeAddress, List<RsmId>> others = new LinkedHashMap<>();
+    turns.forEach(
+        (chain, issuer) -> others.computeIfAbsent(issuer, _ -> new ArrayList<>()).add(chain));
+    others.remove(account);
+    ChainPlans.leaveTo("issuer", others, options);
+    return mustReturn && !options.isDryRun() ? ExitCode.UNFINISHED : code;
+  }
+
+  private static List<Plan> plansOf(BridgeAddress account, SequencedMap<RouteEnd, Plan> plans) {
+    return plans.entrySet().stream()
+        .filter(one -> one.getKey().roles().issuer().equals(account))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** Describes the route, and returns whether the account must repeat the command to open it. */
+  private boolean describe(RouteSetup setup, LinkedRoute route, BridgeAddress account)
+      throws IOException {
+    boolean isLone = route.ends().size() + route.unread().size() < 2;
+    List<StreamId> closed = setup.remainingLinks(route);
+    describe(
+        route,
+        !isLone && closed.isEmpty() && setup.planRound(route, /* fundsRoles= */ false).isEmpty());
+    boolean hasClosed =
+        route.ends().stream()
+            .filter(end -> end.roles().issuer().equals(account))
+            .anyMatch(end -> closed.stream().anyMatch(link -> link.source().equals(end.id())));
+    if (isLone) {
+      println("Next: repeat this command with the route's other chains and a --limit.");
+    } else if (hasClosed) {
+      println(
+          options.isDryRun()
+              ? OPENING
+              : "A link opens only once both of its ends are right. Repeat this command after the pending steps, until it exits with 0.");
+    }
+    return isLone || hasClosed;
   }
 
   private void list(RsmId chain, BridgeAddress contract) throws IOException {
@@ -313,9 +361,19 @@ final class RouteDeployCommand extends BaseCommand {
         symbol,
         limits.parseIfAny(files, guard),
         files.accounts("--issuer", issuers),
-        files.accounts("--guardian", guardians),
-        files.accounts("--verifier", verifiers),
+        holders("--guardian", guardians),
+        holders("--verifier", verifiers),
         files.perChain("--fund", funds, text -> wei("--fund", text)));
+  }
+
+  private PerChain<BridgeAddress> holders(String option, List<String> values) throws IOException {
+    return files.perChain(
+        option,
+        values,
+        text ->
+            PastedText.trim(text).equalsIgnoreCase(RouteRolesCommand.NONE)
+                ? BridgeAddress.ZERO
+                : address(option, text));
   }
 
   private RsmId chainOf(String option, String text) throws IOException {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
     name = "roles",
     description = "Change a route's issuer, guardian or verifier, as its issuer.")
 final class RouteRolesCommand extends BaseCommand {
-  private static final String NONE = "none";
+  static final String NONE = "none";
 
   @Option(
       names = "--issuer",

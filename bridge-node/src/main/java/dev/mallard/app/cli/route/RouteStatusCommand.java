@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +30,8 @@ import picocli.CommandLine.Option;
       "Exits with 1 if a route is broken, unfinished or unverified, as when a chain's file is missing, or a chain or a contract's creation cannot be read, or if its messages may be forged. A pause is only a warning."
     })
 final class RouteStatusCommand extends BaseCommand {
+  private static final Set<String> STOPPED = Set.of("closed", "draining");
+
   @Option(
       names = "--route",
       paramLabel = "ROUTE",
@@ -114,7 +117,10 @@ final class RouteStatusCommand extends BaseCommand {
                         .orElse("")));
     for (RouteReport.Link link : state.links()) {
       lines.add(
-          ("link with " + chainLabel(link.chain()) + (link.paused() ? " (paused)" : ""))
+          ("link with "
+                  + chainLabel(link.chain())
+                  + (STOPPED.contains(link.stage()) ? " (" + link.stage() + ")" : ""))
+              + (link.paused() ? " (paused)" : "")
               + (": limit " + end.describe(new Rate(link.capacity(), link.perSecond())))
               + (link.capacity().signum() == 0 ? "" : "; " + end.format(link.free()) + " free")
               + ("; arrival gas " + link.arrivalGas()));

@@ -16,6 +16,7 @@ import dev.mallard.bridge.flow.route.RouteTrust;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,15 +27,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * A route's contracts on all its chains, as far as their links lead.
  *
  * @param unread the linked contracts that could not be verified
+ * @param correctable the wrong links that can still be replaced, each from its own chain to the
+ *     linked one
  */
-public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unread> unread) {
+public record LinkedRoute(
+    SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unread> unread, Set<StreamId> correctable) {
   /**
    * A linked contract that could not be verified.
    *
@@ -88,14 +94,14 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
   /** Returns the chains that lock the token, by their contracts or else by the links to them. */
   List<RsmId> lockingChains() {
     return chains().stream()
-        .filter(chain ->
-            ends().stream()
-                .anyMatch(end ->
-                    end.id().equals(chain)
-                        ? end.custody().mode() == RouteMode.LOCK
-                        : Optional.ofNullable(end.links().get(chain))
-                            .filter(RouteLink::isLocking)
-                            .isPresent()))
+        .filter(chain -> {
+          RouteEnd known = byChain.get(chain);
+          return known != null
+              ? known.custody().mode() == RouteMode.LOCK
+              : ends().stream()
+                  .flatMap(end -> Stream.ofNullable(end.links().get(chain)))
+                  .anyMatch(RouteLink::isLocking);
+        })
         .toList();
   }
 
@@ -104,10 +110,18 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
     return Stream.concat(readFailures().stream(), provenErrors().stream()).toList();
   }
 
+  /** Returns the {@link #errors} without those of the {@link #correctable} links. */
+  List<String> uncorrectableErrors() {
+    return Stream.concat(readFailures().stream(), provenErrors(correctable).stream()).toList();
+  }
+
   /** Returns the {@link #errors} without the {@link #readFailures}. */
   List<String> provenErrors() {
+    return provenErrors(Set.of());
+  }
+
+  private List<String> provenErrors(Set<StreamId> ignored) {
     List<String> errors = new ArrayList<>();
-    unread.values().stream().filter(Unread::isForeign).forEach(one -> errors.add(one.reason()));
     for (RouteEnd end : ends()) {
       if (!end.token().decimals().equals(OptionalInt.of(end.custody().decimals()))) {
         errors.add(
@@ -117,7 +131,14 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
                 + end.custody().decimals()
                 + " decimals that the route assumes");
       }
-      end.links().forEach((remote, link) -> linkError(end, remote, link).ifPresent(errors::add));
+      end.links()
+          .forEach((remote, link) -> {
+            if (!ignored.contains(new StreamId(end.id(), remote))) {
+              faultOf(end, remote, link)
+                  .ifPresent(fault ->
+                      errors.add(subject(end, remote) + fault + ": " + correction(end, remote)));
+            }
+          });
     }
     if (lockingChains().size() > 1) {
       errors.add("more than one chain locks the token");
@@ -125,30 +146,109 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
     return errors;
   }
 
-  private Optional<String> linkError(RouteEnd end, RsmId remote, RouteLink link) {
-    String subject = "the permanent link of " + end.label() + " with " + chainLabel(remote);
+  private Optional<String> faultOf(RouteEnd end, RsmId remote, RouteLink link) {
+    String names = " names " + Eip55.checksummed(link.peer());
     BridgeAddress expected = addressOn(remote).orElse(link.peer());
     if (!link.peer().equals(expected)) {
-      return Optional.of(
-          subject
-              + " names "
-              + Eip55.checksummed(link.peer())
-              + ", and not "
-              + Eip55.checksummed(expected));
+      return Optional.of(names + ", and not " + Eip55.checksummed(expected));
     }
     RouteEnd peer = byChain.get(remote);
-    if (peer == null || link.matches(peer.address(), peer.custody())) {
+    if (peer == null) {
+      Unread named = unread.get(remote);
+      if (named == null) {
+        return Optional.of(names + ", which is not this route's contract");
+      }
+      return named.isForeign()
+          ? Optional.of(names + ", which is not a release's token route for that chain's Outbox")
+          : Optional.empty();
+    }
+    if (end.describes(peer)) {
       return Optional.empty();
     }
     return Optional.of(
-        subject
-            + (link.decimals() == peer.custody().decimals()
-                ? " is wrong about whether that chain locks the token"
-                : " assumes "
-                    + link.decimals()
-                    + " decimals instead of "
-                    + peer.custody().decimals()
-                    + ", so it pays wrong amounts"));
+        link.decimals() == peer.custody().decimals()
+            ? " is wrong about whether that chain locks the token"
+            : (" assumes " + link.decimals() + " decimals instead of " + peer.custody().decimals())
+                + ", so it pays wrong amounts");
+  }
+
+  private String correction(RouteEnd end, RsmId remote) {
+    if (correctable.contains(new StreamId(end.id(), remote))) {
+      return "it has carried no transfer, so "
+          + issuerOf(end)
+          + " corrects it by repeating `mallard route deploy`";
+    }
+    String pause = "run `mallard route pause --at " + end.id() + " --with " + remote + "`";
+    return ends().stream().anyMatch(RouteEnd::isOf050)
+        ? "a route with a contract of release 0.5.0 cannot correct it, so " + pause
+        : "it can no longer be corrected, so " + pause + ", and then `mallard route replace`";
+  }
+
+  private static String subject(RouteEnd end, RsmId remote) {
+    return "the link of " + end.label() + " with " + chainLabel(remote);
+  }
+
+  private static String issuerOf(RouteEnd end) {
+    return "its issuer " + Eip55.checksummed(end.roles().issuer());
+  }
+
+  /** Returns a sentence for each contract that has handed its token to a successor. */
+  public List<String> successors() {
+    List<String> found = new ArrayList<>();
+    for (RouteEnd end : ends()) {
+      end.successor()
+          .map(Eip55::checksummed)
+          .ifPresent(next ->
+              found.add(
+                  (end.label() + " has handed its token to the successor " + next)
+                      + (": once `mallard route replace` has finished, run `mallard route list "
+                          + next
+                          + " --at "
+                          + end.id()
+                          + "`")));
+    }
+    return found;
+  }
+
+  /** Returns the {@link #successors}, and a sentence for each contract that awaits its token. */
+  List<String> handOvers() {
+    return Stream.concat(
+            successors().stream(),
+            ends().stream()
+                .filter(RouteEnd::awaitsHandOver)
+                .map(end ->
+                    (end.label() + " is a successor that awaits its hand-over: ")
+                        + (issuerOf(end) + " finishes `mallard route replace`")))
+        .toList();
+  }
+
+  List<String> drainingLinks() {
+    return linksIn(
+        RouteLink.Stage.DRAINING,
+        end ->
+            (" is draining, and takes no new transfer: " + issuerOf(end))
+                + " finishes `mallard route replace`, or reopens it with `mallard route replace --abort`");
+  }
+
+  /** Returns why some links take no transfer, apart from pauses. A replacement explains all. */
+  public List<String> closures() {
+    List<String> replacement =
+        Stream.concat(handOvers().stream(), drainingLinks().stream()).toList();
+    return replacement.isEmpty()
+        ? linksIn(
+            RouteLink.Stage.CLOSED,
+            end -> " is closed: " + issuerOf(end) + " opens it by repeating `mallard route deploy`")
+        : replacement;
+  }
+
+  private List<String> linksIn(RouteLink.Stage stage, Function<RouteEnd, String> predicate) {
+    return ends().stream()
+        .filter(RouteEnd::isInService)
+        .flatMap(end ->
+            end.links().entrySet().stream()
+                .filter(one -> one.getValue().stage() == stage)
+                .map(one -> subject(end, one.getKey()) + predicate.apply(end)))
+        .toList();
   }
 
   /**
@@ -186,9 +286,10 @@ public record LinkedRoute(SequencedMap<RsmId, RouteEnd> byChain, Map<RsmId, Unre
     List<String> missing = new ArrayList<>();
     for (RouteEnd end : ends()) {
       String remedy =
-          ": its issuer "
-              + Eip55.checksummed(end.roles().issuer())
-              + " runs `mallard route deploy`";
+          (": " + issuerOf(end))
+              + (end.isInService()
+                  ? " runs `mallard route deploy`"
+                  : " runs `mallard route replace`");
       List<RouteEnd> waiting =
           ends().stream()
               .filter(peer -> peer.names(end) && !end.links().containsKey(peer.id()))

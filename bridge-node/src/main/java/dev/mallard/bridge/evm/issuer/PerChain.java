@@ -10,6 +10,10 @@ public record PerChain<T>(Optional<T> general, Map<RsmId, T> specific) {
     specific = Map.copyOf(specific);
   }
 
+  boolean isEmpty() {
+    return general.isEmpty() && specific.isEmpty();
+  }
+
   public Optional<T> on(RsmId chain) {
     return Optional.ofNullable(specific.get(chain)).or(() -> general);
   }

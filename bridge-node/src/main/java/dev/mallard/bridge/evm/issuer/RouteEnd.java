@@ -108,6 +108,25 @@ public record RouteEnd(
     return link != null && other.isDescribedBy(link);
   }
 
+  /** Returns whether the contract has its token: it neither awaits nor has made a hand-over. */
+  boolean isInService() {
+    return !awaitsHandOver && successor.isEmpty();
+  }
+
+  /** Returns whether this contract has sent a transfer to that one. */
+  boolean hasSentTo(RouteEnd other) throws IOException {
+    RouteLink link = links.get(other.id());
+    // Every link of release 0.5.0 is permanent, so only the logs show its use.
+    return link != null
+        && names(other)
+        && link.isPermanent()
+        && (!isOf050
+            || chain()
+                .events(wrapper(), TokenRoute.TRANSFERSENT_EVENT, number(other.id()))
+                .newest()
+                .isPresent());
+  }
+
   public boolean isGuardian(BridgeAddress account) {
     return roles.issuer().equals(account) || roles.guardian().equals(Optional.of(account));
   }

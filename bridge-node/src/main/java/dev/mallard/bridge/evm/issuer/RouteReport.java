@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.message.Lookup;
+import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -20,6 +21,7 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +50,7 @@ public record RouteReport(
    * @param token zero for the native token
    * @param held the tokens that a lock or a reserve can pay
    * @param circulating the native tokens that a reserve has paid and not taken back
+   * @param topUp what a reserve lacks for its waiting refunds and payouts
    * @param waiting the number of waiting payouts, of which {@code payouts} has the oldest
    */
   public record End(
@@ -62,6 +65,9 @@ public record RouteReport(
       Optional<BridgeAddress> verifier,
       Optional<BigInteger> held,
       Optional<BigInteger> circulating,
+      Optional<ReserveTopUp> topUp,
+      Optional<BridgeAddress> successor,
+      boolean awaitsHandOver,
       Optional<MintingRights> minting,
       List<Link> links,
       int waiting,
@@ -70,11 +76,13 @@ public record RouteReport(
   /**
    * A link, with the limit on the payouts and refunds that its chain causes.
    *
+   * @param stage closed, open, used or draining
    * @param free the part of the capacity that would be paid now without a wait
    */
   public record Link(
       RsmId chain,
       BridgeAddress peer,
+      String stage,
       boolean paused,
       long arrivalGas,
       BigInteger capacity,
@@ -105,6 +113,7 @@ public record RouteReport(
     unverified.addAll(route.readFailures());
     problems.addAll(route.provenErrors());
     problems.addAll(route.missingLinks());
+    problems.addAll(route.closures());
     LinkedRoute.partialVerification(route.roles()).ifPresent(warnings::add);
     List<End> ends = new ArrayList<>();
     for (RouteEnd end : route.ends()) {
@@ -142,6 +151,7 @@ public record RouteReport(
           new Link(
               one.getKey(),
               link.peer(),
+              link.stage().name().toLowerCase(Locale.ROOT),
               link.isPaused(),
               link.arrivalGas(),
               limit.map(LimitBucket::capacity).orElse(BigInteger.ZERO),
@@ -167,7 +177,12 @@ public record RouteReport(
         isReserve
             ? Optional.of(callView(end.contract().wrapper().circulating()))
             : Optional.empty(),
-        MintingRights.of(end).filter(rights -> isProven || rights.remedy().isEmpty()),
+        end.contract().topUp(),
+        end.successor(),
+        end.awaitsHandOver(),
+        MintingRights.of(end)
+            .filter(_ -> end.successor().isEmpty())
+            .filter(rights -> isProven || rights.remedy().isEmpty()),
         links,
         payouts.size(),
         payouts.stream().limit(PAYOUTS_MAX).map(RouteReport::waiting).toList());
@@ -212,7 +227,15 @@ public record RouteReport(
     if (state.minting().flatMap(MintingRights::available).equals(Optional.of(BigInteger.ZERO))) {
       warnings.add("the token's own minting limit on " + chain + " is used up");
     }
-    if (state.circulating().isPresent() && state.held().equals(Optional.of(BigInteger.ZERO))) {
+    if (state.topUp().isPresent()) {
+      problems.add(
+          ("the reserve on " + chain + " lacks " + end.format(state.topUp().get().missing()))
+              + (" for its waiting refunds and payouts: its issuer runs `"
+                  + state.topUp().get().command()
+                  + "`"));
+    } else if (end.isInService()
+        && state.circulating().isPresent()
+        && state.held().equals(Optional.of(BigInteger.ZERO))) {
       problems.add(
           "the reserve on " + chain + " is empty: fund it with `mallard route deploy --reserve`");
     }
@@ -224,7 +247,7 @@ public record RouteReport(
                 + chainLabel(link.chain())
                 + ", whose transfers therefore fail: see `mallard route limit`");
       }
-      if (link.paused()) {
+      if (link.paused() && end.successor().isEmpty()) {
         warnings.add(chain + " has paused the transfers to and from " + chainLabel(link.chain()));
       }
     }

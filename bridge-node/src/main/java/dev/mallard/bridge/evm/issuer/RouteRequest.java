@@ -2,14 +2,17 @@ package dev.mallard.bridge.evm.issuer;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.flow.register.LimitChoice;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -27,6 +31,7 @@ import java.util.function.Predicate;
  * @param namedByAddress those of its contracts whose own address the user has given
  * @param name that of new tokens; empty for the existing token's
  * @param issuers without a value, the acting account
+ * @param guardians like {@code verifiers}, zero for none
  * @param funds the balance in wei to which the guardian and the verifier are topped up
  */
 public record RouteRequest(
@@ -40,6 +45,75 @@ public record RouteRequest(
     PerChain<BridgeAddress> guardians,
     PerChain<BridgeAddress> verifiers,
     PerChain<BigInteger> funds) {
+
+  /** Returns whether the request only tops up an existing route's reserves or roles. */
+  public boolean onlyPays() {
+    List<RsmId> chains = existing.stream().map(RouteEnd::id).toList();
+    return limits.capacities().isEmpty()
+        && !(ends.isEmpty() && funds.isEmpty())
+        && ends.stream().allMatch(end -> end instanceof Reserve && chains.contains(end.chain()));
+  }
+
+  /** Returns whether the request is for an ERC-20 lock without links, which is to back a supply. */
+  boolean onlyLocks() {
+    return limits.capacities().isEmpty()
+        && ends.size() == 1
+        && ends.getFirst() instanceof Lock lock
+        && !lock.token().equals(BridgeAddress.ZERO);
+  }
+
+  /** Returns the roles that the options name for a chain. */
+  RouteRoles rolesOn(RsmId chain, BridgeAddress account) {
+    return new RouteRoles(
+        issuers.on(chain).orElse(account), holder(guardians, chain), holder(verifiers, chain));
+  }
+
+  /** Returns a new contract's roles, with the route's guardian and verifier as the defaults. */
+  RouteRoles inherit(KnownChains chains, LinkedRoute route, WantedEnd added) throws IOException {
+    DeployedChain chain = chains.open(added.chain());
+    return new RouteRoles(
+        added.roles().issuer(),
+        inherit(route, chain, "guardian", guardians, RouteRoles::guardian),
+        inherit(route, chain, "verifier", verifiers, RouteRoles::verifier));
+  }
+
+  private static Optional<BridgeAddress> inherit(
+      LinkedRoute route,
+      DeployedChain added,
+      String role,
+      PerChain<BridgeAddress> given,
+      Function<RouteRoles, Optional<BridgeAddress>> holderIn)
+      throws IOException {
+    // An interrupted first run must end with the same roles as one without an interruption.
+    List<RouteEnd> ends =
+        route.ends().stream()
+            .filter(end -> !end.links().isEmpty() || !given.specific().containsKey(end.id()))
+            .toList();
+    if (given.on(added.id()).isPresent() || ends.isEmpty()) {
+      return holder(given, added.id());
+    }
+    String remedy = ": give --" + role + " " + added.id() + "=ADDRESS, or " + added.id() + "=none";
+    Optional<BridgeAddress> holder = holderIn.apply(ends.getFirst().roles());
+    for (RouteEnd end : ends) {
+      if (!holderIn.apply(end.roles()).equals(holder)) {
+        throw new Refusal(
+            ("the route's " + role + " differs between " + chainLabel(ends.getFirst().id()))
+                + (" and " + chainLabel(end.id()) + remedy));
+      }
+      if (holder.isPresent()
+          && end.chain().chain().isContract(holder.get().toHex())
+          && !added.chain().isContract(holder.get().toHex())) {
+        throw new Refusal(
+            ("the route's " + role + " " + Eip55.checksummed(holder.get()) + " is a contract on ")
+                + (chainLabel(end.id()) + ", but not on " + chainLabel(added.id()) + remedy));
+      }
+    }
+    return holder;
+  }
+
+  private static Optional<BridgeAddress> holder(PerChain<BridgeAddress> given, RsmId chain) {
+    return given.on(chain).filter(account -> !account.equals(BridgeAddress.ZERO));
+  }
 
   /**
    * Refuses a role or a limit that differs from an existing contract's. If the request names
@@ -55,6 +129,7 @@ public record RouteRequest(
       for (RsmId remote : end.links().keySet()) {
         if ((named.isEmpty() || named.contains(end.id()) || named.contains(remote))
             && limits.capacities().on(remote).isPresent()
+            && !route.correctable().contains(new StreamId(end.id(), remote))
             && !limits
                 .rate(end.id(), end.custody().decimals(), roles, remote)
                 .equals(end.rate(remote))) {
@@ -70,7 +145,7 @@ public record RouteRequest(
   private static void requireRole(
       RouteEnd end, String option, PerChain<BridgeAddress> given, Optional<BridgeAddress> holder)
       throws Refusal {
-    if (given.on(end.id()).isPresent() && !given.on(end.id()).equals(holder)) {
+    if (given.on(end.id()).isPresent() && !holder(given, end.id()).equals(holder)) {
       throw new Refusal(
           (end.label() + " has " + RouteEnd.describe(end.roles()))
               + (": change that with `mallard route roles`, or give " + option)

@@ -3,19 +3,23 @@ package dev.mallard.bridge.evm.issuer;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /** Finds routes by following their links. It reads each contract once. Not thread-safe. */
 public final class RouteSearch {
@@ -100,13 +104,15 @@ public final class RouteSearch {
     SequencedMap<RsmId, RouteEnd> ends = new LinkedHashMap<>();
     Map<RsmId, LinkedRoute.Unread> unread = new LinkedHashMap<>();
     first.forEach(end -> ends.putIfAbsent(end.id(), end));
+    Set<StreamId> correctable = new LinkedHashSet<>();
     Deque<RouteEnd> pending = new ArrayDeque<>(ends.values());
     while (!pending.isEmpty()) {
-      pending
-          .removeFirst()
-          .links()
+      RouteEnd end = pending.removeFirst();
+      end.links()
           .forEach((remote, link) -> {
-            if (!ends.containsKey(remote) && !unread.containsKey(remote)) {
+            if (!ends.containsKey(remote) && isAstray(end, remote, link)) {
+              correctable.add(new StreamId(end.id(), remote));
+            } else if (!ends.containsKey(remote) && !unread.containsKey(remote)) {
               follow(remote, link.peer(), unread)
                   .ifPresent(peer -> {
                     ends.put(remote, peer);
@@ -115,7 +121,68 @@ public final class RouteSearch {
             }
           });
     }
-    return new LinkedRoute(ends, unread);
+    for (RouteEnd end : ends.values()) {
+      for (RouteEnd peer : ends.values()) {
+        if (end.describes(peer)) {
+          correctable.remove(new StreamId(end.id(), peer.id()));
+        } else if (isReplaceable(end, peer.id())) {
+          correctable.add(new StreamId(end.id(), peer.id()));
+        }
+      }
+    }
+    return new LinkedRoute(ends, unread, correctable);
+  }
+
+  /** Returns whether any of a contract's links belongs to its route. */
+  boolean hasPeer(RouteEnd end) {
+    return end.links().entrySet().stream()
+        .anyMatch(one -> !isAstray(end, one.getKey(), one.getValue()));
+  }
+
+  /**
+   * Returns whether an unused link leads out of its route: to other code, to a contract that is
+   * paired with another, or past a listed contract that links back.
+   */
+  private boolean isAstray(RouteEnd end, RsmId remote, RouteLink link) {
+    if (link.isPermanent()) {
+      return false;
+    }
+    try {
+      Optional<RouteEnd> named = read(remote, link.peer());
+      if (named.isEmpty() || named.get().names(end)) {
+        return named.isEmpty();
+      }
+      RouteLink back = named.get().links().get(end.id());
+      if (back != null && names(end.id(), back.peer(), named.get())) {
+        return true;
+      }
+      for (BridgeAddress listed : chains.file(remote).applications().routes()) {
+        if (names(remote, listed, end)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException unknown) {
+      return false; // An unread chain proves nothing.
+    }
+  }
+
+  private boolean names(RsmId chain, BridgeAddress address, RouteEnd other) throws IOException {
+    return read(chain, address).filter(one -> one.names(other)).isPresent();
+  }
+
+  /** A transfer that the named contract has sent can be refunded only over this very link. */
+  private boolean isReplaceable(RouteEnd end, RsmId remote) {
+    RouteLink link = end.links().get(remote);
+    if (link == null || link.isPermanent()) {
+      return false;
+    }
+    try {
+      Optional<RouteEnd> named = read(remote, link.peer());
+      return named.isEmpty() || !named.get().hasSentTo(end);
+    } catch (IOException unknown) {
+      return false; // It may have sent one.
+    }
   }
 
   private Optional<RouteEnd> follow(

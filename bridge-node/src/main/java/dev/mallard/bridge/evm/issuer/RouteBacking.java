@@ -1,0 +1,109 @@
+package dev.mallard.bridge.evm.issuer;
+
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a route's lock backs the supply on its other chains. The holders of an unbacked
+ * supply could take the tokens that others have locked.
+ */
+final class RouteBacking {
+  private RouteBacking() {}
+
+  /**
+   * Refuses an unbacked supply, if the lock or an existing supply is about to join the route.
+   *
+   * @param planned all of the route's chains whose files the command has
+   */
+  static void require(KnownChains chains, LinkedRoute route, Collection<WantedEnd> planned)
+      throws IOException {
+    Optional<WantedEnd> lock = planned.stream().filter(WantedEnd::locks).findFirst();
+    if (lock.isEmpty() && route.lockingChains().isEmpty()) {
+      return;
+    }
+    boolean isJoining = lock.filter(end -> isUnused(route, end)).isPresent();
+    BigDecimal supply = BigDecimal.ZERO;
+    List<String> holding = new ArrayList<>();
+    for (WantedEnd end : planned) {
+      BigInteger units = end.locks() ? BigInteger.ZERO : supplyOf(chains, route, end);
+      if (units.signum() > 0) {
+        supply = supply.add(new BigDecimal(units, end.custody().decimals()));
+        holding.add(chainLabel(end.chain()));
+        isJoining |= isUnused(route, end);
+      }
+    }
+    if (!isJoining) {
+      return;
+    }
+    if (!route.unverified().isEmpty()) {
+      throw new Refusal(
+          "the backing of the token's supply cannot be checked: " + route.unverified().getFirst());
+    }
+    WantedEnd locking = lock.orElseThrow();
+    RouteEnd deployed = route.byChain().get(locking.chain());
+    int decimals = locking.custody().decimals();
+    BigInteger missing =
+        supply
+            .setScale(decimals, RoundingMode.UP)
+            .unscaledValue()
+            .subtract(deployed == null ? BigInteger.ZERO : deployed.contract().balance());
+    if (missing.signum() > 0) {
+      throw new Refusal(
+          ("the token on " + String.join(" and ", holding) + " already has a supply, of which no")
+              + (" locked token backs " + Amounts.format(missing, decimals))
+              + ". Its holders could take the locked tokens of others. "
+              + remedy(locking, deployed));
+    }
+  }
+
+  private static boolean isUnused(LinkedRoute route, WantedEnd end) {
+    RouteEnd deployed = route.byChain().get(end.chain());
+    return deployed == null || deployed.links().values().stream().noneMatch(RouteLink::isPermanent);
+  }
+
+  private static BigInteger supplyOf(KnownChains chains, LinkedRoute route, WantedEnd end)
+      throws IOException {
+    RouteEnd deployed = route.byChain().get(end.chain());
+    if (deployed != null) {
+      return deployed.contract().supply();
+    }
+    return end.holdsExistingToken()
+        ? callView(chains.open(end.chain()).token(end.custody().token()).totalSupply())
+        : BigInteger.ZERO;
+  }
+
+  private static String remedy(WantedEnd lock, @Nullable RouteEnd deployed) {
+    if (lock.custody().isNative()) {
+      return "A lock of the native token cannot be funded, so use --reserve in place of --lock";
+    }
+    if (deployed != null) {
+      return "To back it, send that many tokens irreversibly to the lock "
+          + deployed.label()
+          + ", and repeat this command";
+    }
+    RouteRoles roles = lock.roles();
+    return "Use --mint on every chain, or back the supply. For that, first deploy only the lock with"
+        + (" `mallard route deploy --lock " + lock.chain() + "=")
+        + (Eip55.checksummed(lock.custody().token())
+            + " --issuer "
+            + Eip55.checksummed(roles.issuer()))
+        + roles.guardian().map(one -> " --guardian " + Eip55.checksummed(one)).orElse("")
+        + roles.verifier().map(one -> " --verifier " + Eip55.checksummed(one)).orElse("")
+        + "`, and then repeat this command";
+  }
+}
