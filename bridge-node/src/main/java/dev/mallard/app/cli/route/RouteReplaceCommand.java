@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -220,7 +221,7 @@ final class RouteReplaceCommand extends BaseCommand {
         given.files().update(old.id(), listed -> listed.withoutRoute(old.address()));
       }
     }
-    LinkedRoute route = new LinkedRoute(state.next(), Map.of());
+    LinkedRoute route = new LinkedRoute(state.next(), Map.of(), Set.of());
     println("The successor has taken over:");
     route.ends().forEach(end -> println("  " + end.label() + " " + end.describeCustody()));
     if (route.ends().stream()
