@@ -14,7 +14,7 @@ import type { QuoteWarning, Unknown } from './types.js';
  * - `unknown`: the call may or may not have been sent; look it up before you repeat it
  * - `status-unknown`: no node knows what became of a message; the field `unknown` says why
  * - `refused`: the quote or a contract refuses it; nothing was sent, or the transaction reverted
- * - `payout-refused`: the token or the recipient refuses a route's due payout; `releaseOrCancel` ends it
+ * - `payout-refused`: the token or the recipient refuses a route's due payout; see `releaseOrCancel`
  * - `chain-away`: the wallet can't reach its chain
  * - `unexpected`: anything else, such as an exception in a callback; see `cause`
  */
@@ -46,6 +46,8 @@ export interface ErrorDetails {
   unknown?: Unknown | undefined;
   /** The wei that the account should add, with a margin, for a route's call that it cannot pay. */
   shortfall?: bigint;
+  /** When an account other than its recipient can cancel a route's refused payout. */
+  cancellableAt?: Date;
   /** The quote's warning that refuses the call. */
   warning?: QuoteWarning;
   /** The exception behind it. */
@@ -61,17 +63,18 @@ export class MallardError extends Error {
   readonly data: Hex | undefined;
   readonly unknown: Unknown | undefined;
   readonly shortfall: bigint | undefined;
+  readonly cancellableAt: Date | undefined;
   readonly warning: QuoteWarning | undefined;
 
   constructor(
     readonly kind: ErrorKind,
     message: string,
     readonly remedy: string,
-    { status, problem, contractError, data, unknown, shortfall, warning, cause }: ErrorDetails = {},
+    { status, problem, contractError, data, unknown, shortfall, cancellableAt, warning, cause }: ErrorDetails = {},
   ) {
     super(message, cause === undefined ? {} : { cause });
     [this.status, this.problem, this.contractError, this.data] = [status, problem, contractError, data];
-    [this.unknown, this.shortfall, this.warning] = [unknown, shortfall, warning];
+    [this.unknown, this.shortfall, this.cancellableAt, this.warning] = [unknown, shortfall, cancellableAt, warning];
   }
 }
 

@@ -1,7 +1,7 @@
 import { type Address, type Hex, isHex, stringToHex, zeroAddress } from 'viem';
 import type { Call, Entry } from './calls.js';
 import { entryIn, gatewayRetryCall, messageCall, releaseCall, retryCall, transferCall } from './calls.js';
-import { guardMethods, MallardError, rethrow, toMallardError } from './errors.js';
+import { guardMethods, MallardError, rethrow, toMallardError, unknownOutcome } from './errors.js';
 import { isEvm, readParty } from './families.js';
 import {
   type CheckedTransfer,
@@ -21,7 +21,7 @@ import { endsOf, isToGateway, namesAsSender, SentMessage, sleep } from './messag
 import { NodeApi, noNode } from './node.js';
 import { obey, readQuote } from './quote.js';
 import { purchaseCall, routeTransferCall } from './route-calls.js';
-import { RouteTransfer } from './route-transfer.js';
+import { notCancellable, RouteTransfer } from './route-transfer.js';
 import { findPair, isPurchase, isUnrecognizedTransfer, purchaseIn, requirePool } from './routes.js';
 import { withStatus } from './status.js';
 import { decimalsOn, roundDown, routeToken, smallestAmount } from './tokens.js';
@@ -374,24 +374,26 @@ export class Mallard {
     const call = await transfer.release(wallet);
     const refusal = await simulateWhenDue(wallet, account, call);
     if (refusal) throw transfer.explainRelease(refusal);
-    // Another account may pay a smart account's gas.
-    if ((await wallet.ask<Hex>('eth_getCode', account, 'latest')) === '0x') await wallet.requireFunds(account, call);
+    await requireFundsOfEoa(wallet, account, call);
     return (await wallet.send(account, [], call)).transaction;
   }
 
   /**
    * Ends a route's due payout: pays it or, if the token or the recipient refuses, cancels it. `requestRefund` then
-   * returns the tokens. Only an externally owned account may.
+   * returns the tokens. The recipient cancels at once. For any other externally owned account, the call throws until
+   * the error's `cancellableAt`, and the first one records the refusal.
    */
   async releaseOrCancel(message: Message | SentMessage): Promise<{ transaction: Hex; isPaid: boolean }> {
     const transfer = new RouteTransfer(this.deployment, await newest(message));
     const { wallet, account } = await this.#open(transfer.holder.chain);
-    await wallet.comeHereAsEoa(account);
-    const call = await transfer.releaseOrCancel(wallet);
-    await simulateWhenDue(wallet, account, call);
-    await wallet.requireFunds(account, call);
+    await (transfer.isFor(account) ? wallet.comeHere() : wallet.comeHereAsEoa(account));
+    const release = await transfer.release(wallet);
+    const refusal = await simulateWhenDue(wallet, account, release);
+    const call = refusal ? await transfer.cancel(wallet, account, refusal) : release;
+    await requireFundsOfEoa(wallet, account, call);
     const { transaction, name } = await wallet.send(account, [], call);
-    return { transaction, isPaid: name === 'released' };
+    if (!refusal || name === 'released' || name === 'cancelled') return { transaction, isPaid: name !== 'cancelled' };
+    throw name ? notCancellable(BigInt(name), true) : unknownOutcome('Its receipt shows no event of the route.');
   }
 
   /**
@@ -572,6 +574,11 @@ async function simulateWhenDue(wallet: WalletChain, account: Address, call: Call
     if (refusal?.contractError !== 'NotReady' || seconds === CLOCK_SECONDS_MAX) return refusal;
     await sleep(1_000);
   }
+}
+
+/** Another account may pay a smart account's gas. */
+async function requireFundsOfEoa(wallet: WalletChain, account: Address, call: Call): Promise<void> {
+  if ((await wallet.ask<Hex>('eth_getCode', account, 'latest')) === '0x') await wallet.requireFunds(account, call);
 }
 
 async function newest(message: Message | SentMessage): Promise<Message> {

@@ -1,8 +1,13 @@
 // Builds the calls of token routes and gas pools.
-import { type Address, encodeFunctionData, encodePacked, type Hex, keccak256 } from 'viem';
+import { type Address, encodeFunctionData, encodePacked, type Hex, keccak256, parseAbi } from 'viem';
 import { type Call, events, type Log, withRetryGas } from './calls.js';
 import { type CheckedPurchase, type CheckedTransfer, isSame } from './input.js';
 import type { Deployment } from './types.js';
+
+export const REFUSAL_ABI = parseAbi([
+  'function cancellableAt(uint256 id) view returns (uint256)',
+  'event PayoutRefused(uint256 indexed id, uint256 cancellableAt)',
+]);
 
 /** The values that identify a route's transfer on both of its chains. The amount is in the source's unit. */
 export interface Terms {
@@ -61,14 +66,20 @@ export function rejectCall(
   return { to: route, data, value, needsEoa: true, effect: { filter: rejected.filter, find } };
 }
 
-/** The effect's name is `released` or `cancelled`. The route demands as much gas as the Inbox does for a retry. */
+/**
+ * The effect's name is `released`, `cancelled` or, for a recorded refusal, the second from which any EOA may cancel. The
+ * route demands as much gas as the Inbox does for a retry.
+ */
 export function releaseOrCancelCall({ abi: { route: abi = [] } }: Deployment, route: Address, id: bigint): Call {
   const released = events(route, abi, 'DelayedReleased', { id });
   const cancelled = events(route, abi, 'DelayedCancelled', { id });
-  const topics = [[released.filter.topics[0], cancelled.filter.topics[0]], released.filter.topics[1]];
+  // A node of 0.5.0 serves an ABI without this event.
+  const refused = events<{ cancellableAt: bigint }>(route, REFUSAL_ABI, 'PayoutRefused', { id });
+  const topics = [[released, cancelled, refused].map(({ filter }) => filter.topics[0]), released.filter.topics[1]];
   const find = (logs: Log[]) => [
     ...released.in(logs).map(() => 'released'),
     ...cancelled.in(logs).map(() => 'cancelled'),
+    ...refused.in(logs).map(({ cancellableAt }) => `${cancellableAt}`),
   ];
   const data = encodeFunctionData({ abi, functionName: 'releaseOrCancel', args: [id] });
   return { ...withRetryGas(route, data), effect: { filter: { address: route, topics }, find } };

@@ -1,9 +1,9 @@
-import { type Address, decodeFunctionResult, encodeFunctionData } from 'viem';
-import { type Call, releaseCall } from './calls.js';
+import { type Address, decodeFunctionResult, encodeFunctionData, type Hex } from 'viem';
+import { type Call, events, releaseCall } from './calls.js';
 import { MallardError } from './errors.js';
-import { readAddress } from './input.js';
+import { isSame, readAddress } from './input.js';
 import { endsOf } from './message.js';
-import { rejectCall, releaseOrCancelCall, type Terms, transferId } from './route-calls.js';
+import { REFUSAL_ABI, rejectCall, releaseOrCancelCall, type Terms, transferId } from './route-calls.js';
 import { requirePair, type RoutePair } from './routes.js';
 import type { Deployment, Message } from './types.js';
 import type { WalletChain } from './wallet.js';
@@ -12,6 +12,8 @@ import type { WalletChain } from './wallet.js';
 const [REFUNDED, PAID, REJECTED] = [2, 3, 4];
 /** The margin for a rising fee, in percent. The route returns the excess. */
 const FEE_MARGIN = 25n;
+/** The value of `RoutePayouts.REFUSAL_SECONDS`. */
+const REFUSAL_SECONDS = 7n * 86_400n;
 /** The errors with which `release` reverts before it pays. Any other error comes from the token or the payee. */
 const NOT_DUE = [
   'NotDelayed',
@@ -19,6 +21,7 @@ const NOT_DUE = [
   'NotConfirmed',
   'NotReady',
   'EntryIsVoid',
+  'PayoutVoid',
   'Unwinding',
   'OnlyPlainAccount',
   'TooLittleGas',
@@ -64,8 +67,45 @@ export class RouteTransfer {
     return releaseCall(this.#deployment.abi.route ?? [], this.holder.address, await this.#payoutId(wallet));
   }
 
-  async releaseOrCancel(wallet: WalletChain): Promise<Call> {
-    return releaseOrCancelCall(this.#deployment, this.holder.address, await this.#payoutId(wallet));
+  isFor(account: Address): boolean {
+    return isSame(account, this.#terms.recipient);
+  }
+
+  /**
+   * Returns the call that cancels a payout, or records its refusal. It throws while only the recipient may cancel.
+   *
+   * @param refusal the error of a plain release
+   */
+  async cancel(wallet: WalletChain, account: Address, refusal: MallardError): Promise<Call> {
+    if (NOT_DUE.includes(refusal.contractError ?? '')) throw refusal;
+    const id = await this.#payoutId(wallet);
+    const earliest = this.isRefund || this.isFor(account) ? 0n : await this.#cancellableAt(wallet, id);
+    if (earliest > Date.now() / 1000 && earliest > (await timeOf(wallet, 'latest'))) throw notCancellable(earliest, false);
+    return releaseOrCancelCall(this.#deployment, this.holder.address, id);
+  }
+
+  async #cancellableAt(wallet: WalletChain, id: bigint): Promise<bigint> {
+    try {
+      return await this.#view<bigint>(wallet, 'cancellableAt', id);
+    } catch (error) {
+      if (!(error instanceof MallardError) || error.kind !== 'refused') throw error;
+    }
+    // A route of 0.5.0 records no refusal, so the wait counts from when the payout last became due.
+    let [, due] = await this.#view<[Address, bigint]>(wallet, 'delayed', id);
+    const { address } = this.holder;
+    const abi = this.#deployment.abi.route ?? [];
+    for (const { filter } of [
+      events(address, abi, 'PayoutConfirmed', { id }),
+      events(address, abi, 'Paused', { chain: BigInt(this.#terms.source) }),
+    ]) {
+      const logs = await wallet
+        .ask<{ blockNumber: Hex }[]>('eth_getLogs', { ...filter, fromBlock: '0x0' })
+        .catch(withoutLogs);
+      const last = logs.at(-1);
+      const time = last ? await timeOf(wallet, last.blockNumber) : 0n;
+      if (time > due) due = time;
+    }
+    return due > 0n ? due + REFUSAL_SECONDS : withoutLogs();
   }
 
   /** @param again whether an earlier rejection may be sent again */
@@ -90,7 +130,8 @@ export class RouteTransfer {
       const remedy = 'It stays claimable. Ask the token’s issuer, then release it again.';
       return new MallardError('refused', `The refund cannot be paid now. ${error.message}`, remedy, details);
     }
-    const remedy = 'Try again later, or cancel the payout and request a refund.';
+    const remedy =
+      'Try again later, or cancel the payout and request a refund. Its recipient can cancel now, and others after seven days.';
     return new MallardError('payout-refused', `The payout cannot be paid now. ${error.message}`, remedy, details);
   }
 
@@ -108,7 +149,7 @@ export class RouteTransfer {
   }
 
   async #view<T>(wallet: WalletChain, functionName: string, ...args: unknown[]): Promise<T> {
-    const call = { abi: this.#deployment.abi.route ?? [], functionName };
+    const call = { abi: [...REFUSAL_ABI, ...(this.#deployment.abi.route ?? [])], functionName };
     const to: Address = this.holder.address;
     const data = await wallet.ask<`0x${string}`>(
       'eth_call',
@@ -117,4 +158,24 @@ export class RouteTransfer {
     );
     return decodeFunctionResult({ ...call, data }) as T;
   }
+}
+
+/** For a refused payout that still waits, because only its recipient may cancel it before the given second. */
+export function notCancellable(seconds: bigint, isJustRecorded: boolean): MallardError {
+  const cancellableAt = new Date(Number(seconds) * 1000);
+  return new MallardError(
+    'payout-refused',
+    `${isJustRecorded ? 'The refusal is recorded, but the' : 'The'} payout still waits, and is neither paid nor cancelled.`,
+    `Its recipient can cancel it now. From ${cancellableAt.toUTCString()} on, you can cancel it and request a refund.`,
+    { contractError: 'NotCancellable', cancellableAt },
+  );
+}
+
+function withoutLogs(cause?: unknown): never {
+  const text = 'The wallet’s RPC does not show for how long this payout has been due. Nothing was sent.';
+  throw new MallardError('chain-away', text, 'Use `mallard claim`, or ask the recipient to cancel it.', { cause });
+}
+
+async function timeOf(wallet: WalletChain, block: Hex | 'latest'): Promise<bigint> {
+  return BigInt((await wallet.ask<{ timestamp: Hex }>('eth_getBlockByNumber', block, false)).timestamp);
 }

@@ -4,7 +4,7 @@ import type { Chain, Deployment, NativeToken } from '../client/index.js';
 import { parseAddress, trim } from '../client/input.js';
 import { endOn } from '../client/routes.js';
 import { assetOn, type ListedToken } from '../client/tokens.js';
-import { addressOn, count, nameOf, symbolOf, tokensOf } from './format.js';
+import { addressOn, count, isClosed, nameOf, symbolOf, tokensOf } from './format.js';
 
 /** The transfer form's state, which the URL holds. */
 export interface Fields {
@@ -48,7 +48,7 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
       (one) =>
         one.route &&
         crosses(one, from, to) &&
-        (!wantedRoute || namesRoute(wantedRoute, one, from)) &&
+        (wantedRoute ? namesRoute(wantedRoute, one, from) : !isClosed(one, from, to)) &&
         (!wanted || isWanted(one, from)),
     );
   // A link that names a token but no route means the TokenBridge: an issuer can choose any symbol.
@@ -57,7 +57,13 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
   const way = isIncomplete && !wanted && !wantedRoute ? ways[0] : (ways.find(tokenOn) ?? ways[0]);
   const [from = 0, to = 0] = way ?? chains.map(({ id }) => id);
   const best = way && tokenOn(way);
-  const token = best && crosses(best, from, to) ? best : undefined;
+  const isAmbiguous =
+    best &&
+    wanted &&
+    !wantedRoute &&
+    wanted !== addressOn(best, from)?.toLowerCase() &&
+    tokensOf(deployment, from).some((one) => one.route && crosses(one, from, to) && isWanted(one, from));
+  const token = best && !isAmbiguous && crosses(best, from, to) ? best : undefined;
   const onward = tokens.find((one) => ![from, to].includes(one.home.chain) && addressOn(one, from) && isWanted(one, from));
   const missing = onward && !wantedRoute
     ? `The requested token must first return to ${nameOf(deployment, onward.home.chain)}, its origin chain.`
@@ -70,9 +76,11 @@ export function readFields(deployment: Deployment, query: URLSearchParams): Fiel
     token,
     unknown: !way
       ? 'The requested route is not supported.'
-      : !token && (wanted || wantedRoute)
-        ? missing
-        : undefined,
+      : isAmbiguous
+        ? 'The TokenBridge and a token route both have a token with the requested symbol. Choose one.'
+        : !token && (wanted || wantedRoute)
+          ? missing
+          : undefined,
     amount: query.get('amount') ?? '',
     recipient: query.get('recipient') ?? '',
   };

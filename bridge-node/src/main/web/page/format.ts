@@ -157,6 +157,12 @@ export function tokensOf({ tokens, routes = [] }: Deployment, from: number): Lis
   return [...tokens, ...routes.map((route) => routeToken(route, from))];
 }
 
+/** Whether a token's route takes no new transfer to a chain or, without one, to any. */
+export function isClosed({ route }: ListedToken, from: number, to?: number): boolean {
+  const end = route && endOn(route, from);
+  return !!end?.closed && (to ? [to] : end.destinations).every((chain) => end.closed?.includes(chain));
+}
+
 export function symbolOf(deployment: Deployment, token: ListedToken): string {
   return namesOf(deployment, token).symbol;
 }
@@ -166,7 +172,10 @@ export function labelOf(deployment: Deployment, token: ListedToken, from: number
   const symbol = symbolOf(deployment, token);
   if (token.route) {
     const alike = tokensOf(deployment, from).filter(
-      (one) => one.route && addressOn(one, from) && symbolOf(deployment, one) === symbol,
+      (one) =>
+        (one.route === token.route || (one.route && !isClosed(one, from))) &&
+        addressOn(one, from) &&
+        symbolOf(deployment, one) === symbol,
     );
     return `${symbol} (route${alike.length > 1 ? ` ${shorten(endOn(token.route, from)?.address ?? '')}` : ''})`;
   }

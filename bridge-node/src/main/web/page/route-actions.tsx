@@ -78,7 +78,8 @@ function Release({ message, isFunded, onShortfall }: Props): JSX.Element {
       {isRefused && (
         <>
           <p class="soft">
-            Cancelling is irreversible. If the token accepts the payout after all, the recipient is paid instead.
+            Cancelling is irreversible. If the token accepts the payout after all, the recipient is paid instead. Only
+            the recipient can cancel at once. For any other account, the button starts or shows a wait of seven days.
           </p>
           <Ask
             isAside

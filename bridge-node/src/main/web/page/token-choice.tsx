@@ -6,7 +6,7 @@ import type { ListedToken } from '../client/tokens.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
 import { crosses, routeName } from './fields.js';
-import { addressOn, labelOf, nameOf, tokensOf, withChainNames } from './format.js';
+import { addressOn, isClosed, labelOf, nameOf, tokensOf, withChainNames } from './format.js';
 import { Hex } from './parts.js';
 
 interface Chosen {
@@ -24,7 +24,9 @@ export function TokenField({
 }: Chosen & { onChange: (token: ListedToken | undefined) => void }): JSX.Element {
   const { deployment } = useCell(bridge);
   const valueOf = (one: ListedToken) => (one.route ? `route:${routeName(one, from)}` : addressOn(one, from));
-  const tokens = tokensOf(deployment, from).filter((one) => crosses(one, from, to));
+  const tokens = tokensOf(deployment, from).filter(
+    (one) => crosses(one, from, to) && (!isClosed(one, from, to) || (token && valueOf(one) === valueOf(token))),
+  );
   const [bridged = [], routed = []] = [false, true].map((isRouted) =>
     tokens
       .filter(({ route }) => !!route === isRouted)

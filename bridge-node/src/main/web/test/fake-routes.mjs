@@ -26,6 +26,8 @@ export const OFFER = {
   total: '3300000000000000',
 };
 export const REJECTION_FEE = 40_000n;
+export const WEEK_SECONDS = 7n * 86_400n;
+export const nowSeconds = () => BigInt(Math.floor(Date.now() / 1000));
 
 const [PAID, REJECTED] = [3, 4];
 const AGE_MILLIS = 10_000;
@@ -152,8 +154,13 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
 
   /** Every waiting payout has the id 1, and the last one whose record was read is meant. */
   let selected;
+  const isProtected = (caller) =>
+    !settings.isOf050 &&
+    selected.whole === 3000n &&
+    !isSame(caller, selected.transfer.recipient) &&
+    !(selected.cancellableAt <= nowSeconds());
 
-  function call(chain, { to, data }) {
+  function call(chain, { from, to, data }) {
     const ownAbi = abiAt(chain, to);
     if (!ownAbi) return undefined;
     const { functionName, args } = decodeFunctionData({ abi: ownAbi, data });
@@ -166,6 +173,11 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
       selected = transfers.find(({ key }) => key === args[0]);
       return result([selected?.state ?? 0, selected?.payout ?? 0n]);
     }
+    if (functionName === 'cancellableAt')
+      return settings.isOf050 ? { error: { code: 3, message: 'execution reverted' } } : result(selected.cancellableAt ?? 0n);
+    if (functionName === 'delayed') return result([zeroAddress, selected.readyAt, selected.transfer.recipient, 0n, 1n]);
+    if (functionName === 'releaseOrCancel' && isProtected(from) && selected.cancellableAt)
+      return revert('NotCancellable', [...args, selected.cancellableAt]);
     if (functionName.startsWith('release') && !selected.isConfirmed) return revert('NotConfirmed', args);
     if (functionName === 'release' && selected.whole === 3000n)
       return revert('Error', ['blocked'], parseAbi(['error Error(string)']));
@@ -238,7 +250,11 @@ export function fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, 
       buy: () => buy(chain, from, args, hash),
       reject: () => reject(chain, to, args, hash),
       release: ([id]) => release(id),
-      releaseOrCancel: ([id]) => release(id),
+      releaseOrCancel([id]) {
+        if (!isProtected(from)) return release(id);
+        selected.cancellableAt = nowSeconds() + WEEK_SECONDS;
+        return ['PayoutRefused', { id, cancellableAt: selected.cancellableAt }];
+      },
     };
     return [logOf(to, ownAbi, ...actions[functionName](args))];
   }

@@ -6,10 +6,11 @@ import { privateKeyToAddress } from 'viem/accounts';
 import { importClient } from './browser.mjs';
 import { checked } from './checked-wallet.mjs';
 import { startFakeNode } from './fake-node.mjs';
-import { OFFER, REJECTION_FEE } from './fake-routes.mjs';
+import { nowSeconds, OFFER, REJECTION_FEE, WEEK_SECONDS } from './fake-routes.mjs';
 
 const KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
 const ME = privateKeyToAddress(KEY);
+const OTHER = '0x70997970C51812dc3A010C7d01b50e0d17dc79C8';
 const [NORTH, SOUTH] = [31337, 31338];
 const ATOMIC = () => ({ '0x0': { atomic: { status: 'supported' } } });
 const refuseSending = () => assert.fail('the wallet was asked to send');
@@ -47,7 +48,7 @@ const over = ({ chain, destinations, token, address }, amount) => ({
   route: address,
   amount,
 });
-const earlier = (mallard, whole) => mallard.message(node.routes.sendEarlier(whole, ME).id);
+const earlier = (mallard, whole, account = ME) => mallard.message(node.routes.sendEarlier(whole, account).id);
 const lastCall = () => node.routes.calls.at(-1);
 
 test('a locking route gets an approval for the amount without its dust', async () => {
@@ -214,7 +215,7 @@ test('a smart account is told that only an EOA can request a refund or cancel', 
     const mallard = await connect({ eth_getCode: onlyOn(id), eth_sendTransaction: refuseSending });
     const expected = { contractError: 'OnlyPlainAccount', message: /smart account/ };
     await assert.rejects(mallard.requestRefund(earlier(mallard, 13)), expected);
-    await assert.rejects(mallard.releaseOrCancel(earlier(mallard, 3000)), expected);
+    await assert.rejects(mallard.releaseOrCancel(earlier(mallard, 3000, OTHER)), expected);
   }
   const delegated = await connect({ eth_getCode: () => `0xef0100${'11'.repeat(20)}` });
   await delegated.requestRefund(earlier(delegated, 13));
@@ -253,6 +254,50 @@ test('a payout that the token refuses is cancelled, and one that it accepts is p
   assert.ok(lastCall().gas > 2_000_000n);
   assert.ok(client.needsRejection(await message.now()));
   assert.equal((await mallard.releaseOrCancel(earlier(mallard, 1000))).isPaid, true);
+});
+
+test('a recipient with code cancels its own refused payout', async () => {
+  const mallard = await connect({ eth_getCode: () => '0x60' });
+  assert.equal((await mallard.releaseOrCancel(earlier(mallard, 3000))).isPaid, false);
+});
+
+test('another account records a refusal once, and cancels after seven days', async () => {
+  const mallard = await connect();
+  const { id, change } = node.routes.sendEarlier(3000, OTHER);
+  const earliest = Number(nowSeconds() + WEEK_SECONDS) * 1000;
+  for (const message of [/^The refusal is recorded, but the payout still waits/, /^The payout still waits/]) {
+    await assert.rejects(mallard.releaseOrCancel(mallard.message(id)), (error) => {
+      assert.match(error.message, message);
+      assert.match(error.remedy, /recipient can cancel it now/);
+      return error.kind === 'payout-refused' && error.cancellableAt.getTime() >= earliest;
+    });
+  }
+  assert.equal(mallard.sent.length, 1);
+  change({ cancellableAt: 1n });
+  assert.equal((await mallard.releaseOrCancel(mallard.message(id))).isPaid, false);
+});
+
+test('on a route of 0.5.0, another account cancels only a payout that has been due for seven days', async (t) => {
+  t.after(() => (node.settings.isOf050 = false));
+  node.settings.isOf050 = true;
+  const cancel = async (whole, readyAt, responses) => {
+    const mallard = await connect(responses);
+    const { id, change } = node.routes.sendEarlier(whole, OTHER);
+    change({ readyAt });
+    return mallard.releaseOrCancel(mallard.message(id));
+  };
+  const [recent, old] = [nowSeconds() - 60n, nowSeconds() - WEEK_SECONDS - 60n];
+  const calls = node.routes.calls.length;
+  await assert.rejects(cancel(3000, recent), { cancellableAt: new Date(Number(recent + WEEK_SECONDS) * 1000) });
+  // The newest block has a confirmation, or the end of the route's pause.
+  const eth_getLogs = () => [{ blockNumber: '0x1' }];
+  await assert.rejects(cancel(3000, old, { eth_getLogs }), { contractError: 'NotCancellable' });
+  await assert.rejects(cancel(3000, 0n), { kind: 'chain-away' });
+  await assert.rejects(cancel(3000, old, { eth_getLogs: () => Promise.reject(new Error('too wide')) }), /for how long/);
+  assert.equal(node.routes.calls.length, calls);
+  assert.equal((await cancel(1000, recent)).isPaid, true);
+  assert.equal(lastCall().functionName, 'release');
+  assert.equal((await cancel(3000, old)).isPaid, false);
 });
 
 test('gas is bought at no more than the offer’s price', async (t) => {

@@ -405,6 +405,29 @@ test('an executed transfer of an unlisted route is not described as refused', as
   assert.match(await page.locator('.state p').textContent(), /^Southchain has accepted the message\. This node no/);
 });
 
+test('another account’s refused payout is not shown as ended when its refusal is recorded', async () => {
+  await page.goto(`${node.url}/#/message/${node.routes.sendEarlier(3000, OTHER).id}`);
+  await press(page, 'Release tokens');
+  await press(page, 'Cancel the payout');
+  await page.getByText(/^The refusal is recorded, but the payout still waits/).waitFor();
+  await page.getByText(/^Its recipient can cancel it now\. From .* GMT on/).waitFor();
+  assert.deepEqual(await buttons(), ['Release tokens', 'Cancel the payout']);
+});
+
+test('the form offers an open route in place of a closed one, and no token for an ambiguous symbol', async () => {
+  const deployment = await (await fetch(`${node.url}/v1/deployment`)).json();
+  const old = structuredClone(deployment.routes[0]);
+  old.at.forEach((end) => Object.assign(end, { address: OTHER, closed: end.destinations }));
+  deployment.routes.unshift(old);
+  await page.route('**/v1/deployment', (route) => route.fulfill({ json: deployment }));
+  await page.reload();
+  await fill(page, { token: 'T31337', amount: '1' });
+  await page.getByText('both have a token with the requested symbol').waitFor();
+  assert.equal(await tokenField().inputValue(), '');
+  await tokenField().selectOption({ label: 'T31337 (route)' });
+  assert.equal(await tokenField().inputValue(), `route:${lock.address}`);
+});
+
 test('a refused payout is cancelled and refunded, but not by a smart account', async () => {
   await show(3000);
   await press(page, 'Release tokens');

@@ -164,34 +164,6 @@ test('the page approves a locking route for exactly the amount of an ERC-20 toke
   await closePage(page);
 });
 
-test('the client releases a payout, and cancels and refunds one that is refused', async () => {
-  const holder = await newHolder();
-  await call(rpcOf(mint), 'anvil_setBalance', [holder.address, numberToHex(parseEther('10'))]);
-  const mallard = await client.connect(url, { wallet: holder });
-  holder.beforeSending = () => asIssuer(mint, 'setPaused', true);
-  const delayed = await mallard.transfer(over(lock, parseEther('1')));
-  const { transfer } = await follow(delayed, ({ status }) => status === 'payout-delayed');
-  // Release 0.4.0 passes `id` to the TokenBridge, whose payouts count from 1.
-  assert.deepEqual([transfer.waits.id, transfer.waits.routePayout], ['0', '1']);
-  await assert.rejects(mallard.release(delayed), { contractError: 'IsPaused' });
-  await asIssuer(mint, 'setPaused', false);
-  await mallard.release(delayed);
-  assert.equal(await tokensOf(holder.address), 1_000_000n);
-
-  const recipient = privateKeyToAddress(generatePrivateKey());
-  holder.beforeSending = () => asIssuer(lock, 'setPaused', true);
-  const refused = await mallard.transfer({ ...over(mint, 1_000_000n), recipient });
-  await follow(refused, ({ status }) => status === 'payout-delayed');
-  await call(rpcOf(lock), 'anvil_setCode', [recipient, REVERTS]);
-  await asIssuer(lock, 'setPaused', false);
-  await assert.rejects(mallard.release(refused), { kind: 'payout-refused', contractError: 'PaymentFailed' });
-  assert.equal((await mallard.releaseOrCancel(refused)).isPaid, false);
-  assert.ok(client.needsRejection(await refused.outcome()));
-  await mallard.requestRefund(refused);
-  assert.equal((await refused.awaitRefund()).transfer.claim, 'refunded');
-  assert.equal(await tokensOf(holder.address), 1_000_000n);
-});
-
 test('a purchase that the pool cannot pay is refunded', async () => {
   const holder = await newHolder();
   const mallard = await client.connect(url, { wallet: holder });
@@ -213,4 +185,39 @@ test('a purchase that the pool cannot pay is refunded', async () => {
   assert.ok(spent < BigInt(offer.price), `${spent} wei are spent`);
   await checkLayout(page, 'real-purchase');
   await closePage(page);
+});
+
+// This test is last, because the pools' rates expire while it waits.
+test('the client releases a payout, and cancels and refunds one that is refused', async () => {
+  const holder = await newHolder();
+  await call(rpcOf(mint), 'anvil_setBalance', [holder.address, numberToHex(parseEther('10'))]);
+  const mallard = await client.connect(url, { wallet: holder });
+  holder.beforeSending = () => asIssuer(mint, 'setPaused', true);
+  const delayed = await mallard.transfer(over(lock, parseEther('1')));
+  const { transfer } = await follow(delayed, ({ status }) => status === 'payout-delayed');
+  // Release 0.4.0 passes `id` to the TokenBridge, whose payouts count from 1.
+  assert.deepEqual([transfer.waits.id, transfer.waits.routePayout], ['0', '1']);
+  await assert.rejects(mallard.release(delayed), { contractError: 'IsPaused' });
+  await asIssuer(mint, 'setPaused', false);
+  await mallard.release(delayed);
+  assert.equal(await tokensOf(holder.address), 1_000_000n);
+
+  const recipient = privateKeyToAddress(generatePrivateKey());
+  holder.beforeSending = () => asIssuer(lock, 'setPaused', true);
+  const refused = await mallard.transfer({ ...over(mint, 1_000_000n), recipient });
+  await follow(refused, ({ status }) => status === 'payout-delayed');
+  await call(rpcOf(lock), 'anvil_setCode', [recipient, REVERTS]);
+  await asIssuer(lock, 'setPaused', false);
+  await assert.rejects(mallard.release(refused), { kind: 'payout-refused', contractError: 'PaymentFailed' });
+  for (const message of [/^The refusal is recorded/, /^The payout still waits/])
+    await assert.rejects(mallard.releaseOrCancel(refused), { contractError: 'NotCancellable', message });
+  for (const end of [lock, mint]) {
+    await call(rpcOf(end), 'evm_increaseTime', [7 * 86_400]);
+    await call(rpcOf(end), 'evm_mine', []);
+  }
+  assert.equal((await mallard.releaseOrCancel(refused)).isPaid, false);
+  assert.ok(client.needsRejection(await refused.outcome()));
+  await mallard.requestRefund(refused);
+  assert.equal((await refused.awaitRefund()).transfer.claim, 'refunded');
+  assert.equal(await tokensOf(holder.address), 1_000_000n);
 });

@@ -778,7 +778,11 @@ components:
         verifier: { $ref: "#/components/schemas/Address" }
         destinations:
           type: array
-          description: The chains of `at` to which this contract can send.
+          description: The chains of `at` with which this contract is linked in both directions.
+          items: { type: integer }
+        closed:
+          type: array
+          description: The chains of `destinations` to which this contract takes no new transfer. Absent if there are none.
           items: { type: integer }
     GasPool:
       type: object
@@ -895,6 +899,7 @@ components:
             - recipient-frozen
             - recipient-below-minimum
             - route-untracked
+            - route-closed
             - recipient-without-gas
             - awaits-verifier
             - limit-exceeded

@@ -41,7 +41,7 @@ public interface GasPoolPort {
    * Prices a purchase of another chain's native token.
    *
    * @param amount in that chain's wei
-   * @throws Refusal if this pool would refuse the purchase
+   * @throws Refusal if this pool would refuse the purchase, or might be unable to refund it today
    */
   Quote.GasOffer quote(RsmId destination, BigInteger amount) throws IOException;
 

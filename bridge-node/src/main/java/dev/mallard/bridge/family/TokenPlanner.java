@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.RefusedPayout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
@@ -127,8 +128,8 @@ public interface TokenPlanner {
     throw new Refusal("this chain has no token routes");
   }
 
-  /** Plans to cancel a route's payout, if it is due and the token or the recipient refuses it. */
-  default Optional<Plan> cancelRefused(Payout payout) throws IOException {
+  /** Returns empty unless a route's payout is due and refused, and this account may end it. */
+  default Optional<RefusedPayout> cancelRefused(Payout payout) throws IOException {
     return Optional.empty();
   }
 

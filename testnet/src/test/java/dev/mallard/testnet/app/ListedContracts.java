@@ -8,6 +8,8 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.code.Compilation;
+import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.GasPool;
@@ -58,7 +60,30 @@ final class ListedContracts implements AutoCloseable {
 
   TestRoute route(long chain, RouteMode mode, BridgeAddress token, int decimals)
       throws IOException {
-    TestRoute route = TestRoute.deploy(network.file(chain), mode, token, decimals);
+    return closing(TestRoute.deploy(network.file(chain), mode, token, decimals));
+  }
+
+  /**
+   * Links a lock of the native token with a new token of six decimals, and returns the lock first.
+   */
+  List<TestRoute> nativeRoute(long from, long to, boolean isOf050) throws IOException {
+    List<TestRoute> ends = new ArrayList<>();
+    for (long chain : List.of(from, to)) {
+      RouteMode mode = chain == from ? RouteMode.LOCK : RouteMode.ERC7802;
+      ends.add(
+          isOf050
+              ? closing(TestRoute.deploy050(network.file(chain), mode, BridgeAddress.ZERO, 6))
+              : route(chain, mode, BridgeAddress.ZERO, 6));
+    }
+    link(ends.getFirst(), ends.getLast());
+    return ends;
+  }
+
+  TestRoute successor(TestRoute old) throws IOException {
+    return closing(old.deploySuccessor(network.file(old.chain().id().value())));
+  }
+
+  private TestRoute closing(TestRoute route) {
     closers.add(route::close);
     return route;
   }
@@ -70,6 +95,16 @@ final class ListedContracts implements AutoCloseable {
   }
 
   Pool pool(long chain, long remote) throws IOException {
+    return pool(chain, remote, GasPool.BINARY);
+  }
+
+  /** Like {@link #pool(long, long)}, with the contract of release 0.5.0. */
+  Pool pool050(long chain, long remote) throws IOException {
+    var released = ContractBuild.find(new Compilation("0.5.0", "prague"), "GasPool");
+    return pool(chain, remote, released.orElseThrow().creation());
+  }
+
+  private Pool pool(long chain, long remote, String code) throws IOException {
     ChainFile file = file(chain);
     ChainClient client = ChainClient.connect(file);
     closers.add(client::close);
@@ -77,7 +112,7 @@ final class ListedContracts implements AutoCloseable {
     String address =
         client.deploy(
             sponsor,
-            GasPool.BINARY,
+            code,
             List.of(new Address(file.outbox().toHex()), new Address(sponsor.address())));
     file.with(file.applications().withGasPool(BridgeAddress.fromHex(address)))
         .write(network.file(chain));

@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
@@ -50,7 +53,7 @@ final class RouteClaimsTest {
   private static final BridgeAddress BOB = BridgeAddress.fromHex("0x" + "b0".repeat(20));
   private static final BigInteger AMOUNT = TEN.pow(18);
   private static final BigInteger CAPACITY = TEN.pow(20);
-  private static final long RECORDS_SLOT = 7;
+  private static final long RECORDS_SLOT = 8;
 
   private static ChainNetwork network;
   private static ChainNetwork.Node node;
@@ -160,17 +163,55 @@ final class RouteClaimsTest {
     assertEquals(ZERO, locked());
   }
 
-  @Test
-  void aDuePayoutThatAnEmptyReserveRefusesIsRefunded() throws IOException {
-    link(RouteMode.RESERVE, CAPACITY);
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRefusedPayoutIsCancelledByItsRecipientOrAfterSevenDays(
+      boolean isOf050, @TempDir Path folder) throws IOException {
+    source = TestRoute.deploy(network.file(A), RouteMode.LOCK, BridgeAddress.ZERO, 0);
+    destination =
+        isOf050
+            ? TestRoute.deploy050(network.file(B), RouteMode.RESERVE, BridgeAddress.ZERO, 0)
+            : TestRoute.deploy(network.file(B), RouteMode.RESERVE, BridgeAddress.ZERO, 0);
+    ListedContracts.link(source, destination);
     setPaused(destination, source, true);
-    String id = send();
-    awaitStatus(id, "payout-delayed");
+    String holder = source.chain().wallet().address();
+    List<String> ids = List.of(send(holder), send(), send(), send());
+    awaitStatus(ids.getLast(), "payout-delayed");
     setPaused(destination, source, false);
+    String key = TestCli.account(folder, "holder", 0);
+    assertContains(asHolder("claim", ids.getFirst()), "cancel the payout", "reject ");
 
+    String id = ids.get(1);
+    String first = unfinishedClaim(id, key);
+    assertEquals(!isOf050, first.contains("done: record "), first);
+    assertFalse(unfinishedClaim(id, key).contains("done: "));
+    assertContains(
+        TestCli.runFailing(ChainNetwork.words(withChains("release", id, "--key", key, "--yes"))),
+        "mallard claim " + id);
+    network.advanceTime(Duration.ofDays(7).plusSeconds(1));
     assertContains(asHolder("claim", id), "cancel the payout of " + id, "reject " + id);
     await(id, "refund: paid");
-    assertEquals(ZERO, locked());
+    assertEquals(AMOUNT.shiftLeft(1), locked());
+
+    // A payout is due only from its confirmation on, and from the end of the route's pause.
+    BigInteger third = BigInteger.valueOf(3);
+    destination.send(ZERO, destination.wrapper().setRoles(holder, holder, holder));
+    byte[] cause = callView(destination.wrapper().causeOf(third));
+    destination.send(ZERO, destination.wrapper().confirm(List.of(third), List.of(cause)));
+    unfinishedClaim(ids.get(2), key);
+    destination.send(
+        ZERO, destination.wrapper().setRoles(holder, holder, BridgeAddress.ZERO.toHex()));
+    setPaused(destination, source, true);
+    setPaused(destination, source, false);
+    unfinishedClaim(ids.getLast(), key);
+  }
+
+  private static String unfinishedClaim(String id, String key) {
+    String said =
+        TestCli.runUnfinished(ChainNetwork.words(withChains("claim", id, "--key", key, "--yes")));
+    assertContains(said, "Its recipient can cancel it now", "mallard claim " + id);
+    assertContains(read("message", id), "status: payout-delayed");
+    return said;
   }
 
   @Test
@@ -419,10 +460,14 @@ final class RouteClaimsTest {
   }
 
   private String send() throws IOException {
+    return send(BOB.toHex());
+  }
+
+  private String send(String recipient) throws IOException {
     BigInteger to = destination.chain().number();
     BigInteger value = AMOUNT.add(callView(source.wrapper().quote(to)));
     String sender = source.chain().wallet().address();
-    var call = source.wrapper().send(to, BOB.toHex(), AMOUNT, ZERO, sender, ZERO);
+    var call = source.wrapper().send(to, recipient, AMOUNT, ZERO, sender, ZERO);
     return A
         + "-"
         + B

@@ -264,10 +264,11 @@ final class RouteQuoteTest {
 
     nameVerifier(mint);
     Quote verified = quote(lock, mint, ETHER.shiftLeft(1));
-    assertEquals(List.of("awaits-verifier", "refund-limit"), codes(verified));
+    assertEquals(List.of("refund-limit", "awaits-verifier"), codes(verified));
+    assertFatal(verified, "refund-limit", "at most 1.0000000000006047");
     assertTrue(verified.route().orElseThrow().awaitsVerifier());
     assertEquals(0, verified.limitSeconds());
-    assertContains(verified.warnings().getFirst().text(), "a node or any account must release it");
+    assertContains(verified.warnings().get(1).text(), "a node or any account must release it");
     nameVerifier(lock);
     assertEquals(List.of("awaits-verifier"), codes(quote(lock, mint, ETHER.shiftLeft(1))));
 

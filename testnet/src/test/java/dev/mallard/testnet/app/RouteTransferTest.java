@@ -1,8 +1,10 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.ListedContracts.ETHER;
+import static dev.mallard.testnet.app.ListedContracts.LARGE;
 import static dev.mallard.testnet.app.ListedContracts.link;
 import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -42,6 +44,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -168,7 +172,7 @@ final class RouteTransferTest {
   }
 
   @Test
-  void theTokenBridgeKeepsWhatItCarriedBefore() throws IOException {
+  void aSymbolMustNameOneTokenAndOneCarrier() throws IOException {
     TestRoute lock = listed.route(A, RouteMode.LOCK, NATIVE, 0);
     link(lock, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
     String option = "--route " + lock.contract().address().toHex();
@@ -218,10 +222,124 @@ final class RouteTransferTest {
         "--no-limit",
         "--from",
         A);
+    String byAddress = "--token " + registered.address().toHex();
     assertContains(
-        transfer("--amount 0.001 --dry-run --token BRG"),
-        "uses token " + registered.address().toHex(),
-        "uses the TokenBridge");
+        output("--amount 0.001 --dry-run --token BRG"),
+        byAddress + " for the TokenBridge",
+        "--route " + first.contract().address().toHex());
+    assertFalse(transfer("--amount 0.001 --dry-run " + byAddress).contains("over the route"));
+  }
+
+  @Test
+  void aRouteOf050AndANewOneRunSideBySide() throws IOException {
+    for (List<TestRoute> ends :
+        List.of(listed.nativeRoute(A, B, true), listed.nativeRoute(A, B, false))) {
+      TestRoute lock = ends.getFirst();
+      TestRoute mint = ends.getLast();
+      transfer("--amount 3 --wait " + over(lock));
+      transfer("--amount 1 --wait --from " + B + " " + over(mint));
+
+      mint.send(ZERO, mint.wrapper().setPaused(lock.chain().number(), true));
+      String id = transfer("--amount 5 " + over(lock)).replaceAll("(?s).*sent (\\S+).*", "$1");
+      node.await("the delay", () -> mint.contract().payoutCount() == 1);
+      mint.send(ZERO, mint.wrapper().cancel(ONE));
+      network.asAdmin("claim", id, "--chain", network.file(A), "--chain", network.file(B));
+      node.await("the refund", () -> lock.contract().balance().equals(ETHER.shiftLeft(1)));
+      assertEquals(BigInteger.valueOf(2_000_000), mint.contract().supply());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAmountThatTheSourceCouldNeverRefundIsRefused(boolean isOf050) throws IOException {
+    TestRoute lock = listed.nativeRoute(A, B, isOf050).getFirst();
+    BigInteger remote = BigInteger.valueOf(B);
+    lock.send(ZERO, lock.wrapper().setLimit(remote, ETHER, TEN.pow(12)));
+    transfer("--amount 1.604799 --dry-run " + over(lock));
+    assertContains(
+        fail("--amount 1.6048 " + over(lock)), "Send at most 1.604799 ", "Nothing was sent");
+    lock.send(ZERO, lock.wrapper().setLimit(remote, ZERO, ZERO));
+    assertContains(fail("--amount 0.1 " + over(lock)), "is zero", "could not refund");
+  }
+
+  @Test
+  void onlyAnOpenLinkTakesTransfersAndASymbolFollowsTheSuccessor() throws IOException {
+    TestRoute lock = listed.route(A, RouteMode.LOCK, NATIVE, 0);
+    TestRoute mint = listed.route(B, RouteMode.ERC7802, NATIVE, 6);
+    String send = "--amount 1 --token RT";
+    lock.linkClosed(mint, LARGE, ONE);
+    mint.linkClosed(lock, LARGE, ONE);
+    assertContains(fail(send), "is closed on chain " + A);
+    setOpen(lock, B, true);
+    assertContains(fail(send), "is closed on chain " + B);
+    setOpen(mint, A, true);
+    transfer(send + " --wait");
+    setOpen(mint, A, false);
+    transfer(send + " --wait");
+    assertContains(fail(send + " --from " + B), "is closed on chain " + B);
+
+    TestRoute nextLock = listed.successor(lock);
+    TestRoute nextMint = listed.successor(mint);
+    nextLock.linkClosed(nextMint, LARGE, ONE);
+    nextMint.linkClosed(nextLock, LARGE, ONE);
+    assertContains(transfer(send + " --dry-run"), "over the route " + addressOf(lock));
+    mint.send(ZERO, mint.wrapper().handOver(addressOf(nextMint)));
+    assertContains(fail("--amount 1 " + over(lock)), "mallard route list " + addressOf(nextMint));
+    setOpen(lock, B, false);
+    lock.send(ZERO, lock.wrapper().handOver(addressOf(nextLock)));
+    assertContains(fail("--amount 1 " + over(lock)), "mallard route list " + addressOf(nextLock));
+    setOpen(nextLock, B, true);
+    setOpen(nextMint, A, true);
+    assertContains(transfer(send + " --wait --from " + B), "over the route " + addressOf(nextMint));
+    try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), listed.file(B)))) {
+      JsonNode routes = JsonMapper.shared().valueToTree(guide.deployment().routes());
+      assertEquals(
+          List.of(0, 1), routes.valueStream().map(one -> one.at("/at/0/closed").size()).toList());
+    }
+
+    // An open route that pays another token is no successor.
+    setOpen(nextLock, B, false);
+    listed.nativeRoute(A, B, false);
+    assertContains(output(send), "token routes: give --route");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void gasIsSoldOnlyWhileItsPriceCouldBeRefunded(boolean isOf050) throws IOException {
+    network.skipNearMidnight(A);
+    Pool seller = isOf050 ? listed.pool050(A, B) : listed.pool(A, B);
+    Pool payer = listed.pool(B, A);
+    seller.open(payer);
+    payer.open(seller);
+    seller.send(seller.wrapper().setCaps(seller.remote(), ETHER, ETHER));
+    // The refund of a purchase that is sure to fail takes 0.8 of the day's cap.
+    BigInteger amount = TEN.pow(17).shiftLeft(2);
+    var doomed =
+        seller
+            .wrapper()
+            .buy(seller.remote(), listed.file(B).registry().toHex(), amount, ETHER, ZERO);
+    Wallet.open(seller.client(), 0).send(seller.wrapper(), ETHER, doomed);
+
+    String buy = "--recipient " + BOB.toHex() + " --only-gas ";
+    assertContains(fail(buy + "0.11"), "could refund only 0.2 ", "Nothing was sent");
+    transfer(buy + "0.1 --dry-run");
+    assertContains(
+        TestCli.output(
+            ChainNetwork.words(
+                "gas-pool", "status", "--chain", network.file(A), "--chain", network.file(B))),
+        "could refund only 0.2 ");
+  }
+
+  private static void setOpen(TestRoute route, long remote, boolean isOpen) throws IOException {
+    route.send(ZERO, route.wrapper().setOpen(BigInteger.valueOf(remote), isOpen));
+  }
+
+  private static String over(TestRoute source) {
+    return "--route " + addressOf(source);
+  }
+
+  private static String addressOf(TestRoute route) {
+    return route.contract().address().toHex();
   }
 
   @Test

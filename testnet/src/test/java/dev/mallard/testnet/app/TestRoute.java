@@ -45,6 +45,12 @@ record TestRoute(WritableChain chain, RouteContract contract) implements AutoClo
     return deploy(file, mode, token, decimals, released.orElseThrow().creation(), List.of());
   }
 
+  /** Deploys and lists a contract that can take over this one's token. */
+  TestRoute deploySuccessor(Path file) throws IOException {
+    List<Address> predecessor = List.of(new Address(contract.address().toHex()));
+    return deploy(file, custody().mode(), custody().token(), 0, TokenRoute.BINARY, predecessor);
+  }
+
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   private static TestRoute deploy(
       Path file,

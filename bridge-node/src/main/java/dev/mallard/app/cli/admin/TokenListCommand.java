@@ -211,6 +211,9 @@ final class TokenListCommand extends BaseCommand {
                   : contract.custody().token().toHex() + ", with " + contract.token().describe()));
       List<ListedRoute.Contract> peers = route.destinations(contract);
       for (ListedRoute.Contract peer : peers) {
+        if (!contract.isOpenTo(peer)) {
+          json.printText("    closed to new transfers to " + peer.chain().label());
+        }
         Optional<RateLimit> limit =
             contract
                 .port()

@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Exits with 1 if a chain fails, or if a token route refuses the named transfer's payout or refund for now.",
+      "Exits with 75 while only the recipient can cancel a route's payout that is refused.",
       "A payout that still waits in the TokenBridge is no failure here, but is one for `mallard release ID`."
     })
 public final class ClaimCommand extends BaseCommand {
@@ -98,24 +99,37 @@ public final class ClaimCommand extends BaseCommand {
           err().println("mallard: " + unaffordable.why());
           code = ExitCode.FAILED;
         }
-        case Claimable.Due due -> {
-          try {
-            if (options.execute(due.plan()) == TransactionOptions.Result.REFUSED) {
-              code = ExitCode.FAILED;
-            }
-            due.nextSteps().get().forEach(this::println);
-          } catch (Step.SkippedException skip) {
-            warn(String.valueOf(skip.getMessage()));
-          } catch (IOException failure) {
-            if (due.plan().blocksPayer(failure)) {
-              throw failure;
-            }
-            err().println("mallard: " + failure.getMessage());
-            code = ExitCode.FAILED;
-          }
+        case Claimable.Waiting waiting -> {
+          println(waiting.why());
+          options.markUnfinished();
         }
+        case Claimable.Preparation first -> {
+          TransactionOptions.Result end = execute(first.step());
+          int next =
+              end.isDone() ? collect(List.of(first.outcome().read()), named) : end.exitCode();
+          code = Math.max(code, next);
+        }
+        case Claimable.Due due -> code = Math.max(code, execute(due).exitCode());
       }
     }
     return code;
+  }
+
+  /** Reports a failure that does not block the account, and returns {@code REFUSED} for it. */
+  private TransactionOptions.Result execute(Claimable.Due due) throws IOException {
+    try {
+      TransactionOptions.Result end = options.execute(due.plan());
+      due.nextSteps().get().forEach(this::println);
+      return end;
+    } catch (Step.SkippedException skip) {
+      warn(String.valueOf(skip.getMessage()));
+      return TransactionOptions.Result.ONLY_SHOWN;
+    } catch (IOException failure) {
+      if (due.plan().blocksPayer(failure)) {
+        throw failure;
+      }
+      err().println("mallard: " + failure.getMessage());
+      return TransactionOptions.Result.REFUSED;
+    }
   }
 }

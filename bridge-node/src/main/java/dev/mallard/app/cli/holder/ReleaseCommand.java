@@ -277,6 +277,11 @@ public final class ReleaseCommand extends BaseCommand {
       } else {
         isRefused |= text != null;
         json.printText(payout.describeObstacle(chain.label(), obstacle.get()));
+        if (text != null && payer.tokenBridge().cancelRefused(payout).isPresent()) {
+          json.printText(
+              "Its recipient can cancel it now, and any other account after seven days, so that"
+                  + (" the transfer is refunded:  mallard claim " + payout.name()));
+        }
       }
     }
     ready.removeAll(unconfirmed(chains, chain, ready));

@@ -21,12 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Resolves {@code --token} and {@code --route}. The TokenBridge carries any token that it can, so
- * that listing a route changes no command that worked before.
+ * Resolves {@code --token} and {@code --route}. A symbol must have one meaning. The TokenBridge
+ * carries any token that is named by its address, if it can.
  *
  * @param known all chains with a file
  */
@@ -85,16 +86,20 @@ record TransferToken(
   private List<Choice> onSource(
       String text, Optional<BridgeAddress> address, boolean isNamed, Optional<BridgeAddress> route)
       throws IOException {
-    List<Choice> routed = new ArrayList<>();
+    List<RoutePair.End> ends = new ArrayList<>();
     for (RoutePair.End end : RoutePair.towards(source, destination)) {
       boolean isToken =
           address.isPresent()
               ? address.get().equals(end.custody().token())
               : hasSymbol(end.route().metadata(), text);
       if ((isToken || !isNamed) && route.map(end.route().address()::equals).orElse(true)) {
-        routed.add(Choice.of(end));
+        ends.add(end);
       }
     }
+    List<Choice> routed =
+        withoutReplaced(ends, end -> end.link().isOpen(), end -> end.custody().token()).stream()
+            .map(Choice::of)
+            .toList();
     if (route.isPresent()) {
       return routed;
     }
@@ -113,7 +118,7 @@ record TransferToken(
           .filter(wrapped -> hasSymbol(wrapped.metadata(), text))
           .ifPresent(wrapped -> found.add(new Choice(wrapped.address(), Optional.empty())));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private boolean hasRoutes() {
@@ -169,10 +174,31 @@ record TransferToken(
     }
     BridgeAddress token =
         choice.single(OPTION, text, crossing).at(source.id()).orElseThrow().address();
-    return overBridge(
-        token,
-        readOrSkip(route ->
-            tokenOf(route).equals(token) || hasSymbol(route.source().route().metadata(), text)));
+    requireNoRoute(text, token);
+    return new Choice(token, Optional.empty());
+  }
+
+  /** The TokenBridge and a route deliver different tokens, so a symbol of both names neither. */
+  private void requireNoRoute(String symbol, BridgeAddress token) throws IOException {
+    String bridged =
+        (OPTION + " " + (token.equals(BridgeAddress.ZERO) ? TokenChoice.NATIVE : token.toHex()))
+            + " for the TokenBridge";
+    List<RoutePair> routes;
+    try {
+      List<RoutePair> all = pairs();
+      List<RoutePair> named = withSymbol(symbol, all);
+      routes = filter(all, route -> named.contains(route) || tokenOf(route).equals(token));
+    } catch (IOException unreadable) {
+      throw new IOException(
+          ("a token route may have the symbol '" + symbol + "' too, but could not be read: ")
+              + (unreadable.getMessage() + ". Give " + bridged),
+          unreadable);
+    }
+    require(
+        routes.isEmpty(),
+        (OPTION + " '" + symbol + "' names a token of the TokenBridge and one of a token route,")
+            + (" which arrive as different tokens: give " + options(routes) + " for the route,")
+            + (" or " + bridged));
   }
 
   /**
@@ -245,11 +271,28 @@ record TransferToken(
     return new Choice(token, Optional.empty());
   }
 
-  private Choice single(String text, List<RoutePair> routes) {
+  private Choice single(String text, List<RoutePair> found) {
+    List<RoutePair> routes = withoutReplaced(found);
     require(
         routes.size() == 1,
         OPTION + " '" + text + "' has " + routes.size() + " token routes: give " + options(routes));
     return Choice.of(routes.getFirst());
+  }
+
+  private static List<RoutePair> withoutReplaced(List<RoutePair> routes) {
+    return withoutReplaced(
+        routes,
+        route -> route.source().link().isOpen(),
+        route -> List.of(tokenOf(route), route.destination().custody().token()));
+  }
+
+  /** Drops each closed route whose tokens an open one carries, as a successor does. */
+  private static <T> List<T> withoutReplaced(
+      List<T> routes, Predicate<T> isOpen, Function<T, ?> tokens) {
+    List<?> carried = routes.stream().filter(isOpen).map(tokens).toList();
+    return routes.stream()
+        .filter(route -> isOpen.test(route) || !carried.contains(tokens.apply(route)))
+        .toList();
   }
 
   /** Returns no routes if they cannot be read, because the TokenBridge does not depend on them. */
@@ -286,7 +329,7 @@ record TransferToken(
   }
 
   private static String options(List<RoutePair> routes) {
-    return routes.stream()
+    return withoutReplaced(routes).stream()
         .map(route -> "--route " + route.source().route().address().toHex())
         .collect(Collectors.joining(" or "));
   }

@@ -4,6 +4,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.price.MessageGas;
+import dev.mallard.bridge.evm.route.GasPoolContract;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.stake.BridgeAddress;
@@ -167,11 +168,16 @@ public record PoolReport(
     }
     PoolEnd.Caps payouts = peer.caps(pool.id());
     PoolEnd.Caps prices = pool.caps(peer.id());
+    BigInteger largest = PoolSetup.price(payouts.purchaseMax(), offer.get().rate());
+    BigInteger room = new GasPoolContract(pool.chain(), pool.address()).refundRoom(peer.id());
+    if (room.compareTo(largest.min(prices.purchaseMax())) < 0) {
+      warnings.add(
+          ("the pool " + pool.label() + " could refund only " + pool.chain().currency().exact(room))
+              + (" more today, so " + sale + " offers nothing at a higher price"));
+    }
     if (prices.isZero()) {
       problems.add(describeZeroCap(pool, peer, sale));
-    } else if (PoolSetup.price(payouts.purchaseMax(), offer.get().rate())
-            .compareTo(prices.purchaseMax())
-        > 0) {
+    } else if (largest.compareTo(prices.purchaseMax()) > 0) {
       warnings.add(
           ("the largest purchase of " + sale + " costs more than the cap of ")
               + (pool.chain().currency().exact(prices.purchaseMax())

@@ -17,6 +17,7 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.RefusedPayout;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.LocalToken;
@@ -177,7 +178,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
   }
 
   @Override
-  public Optional<Plan> cancelRefused(Payout payout) throws IOException {
+  public Optional<RefusedPayout> cancelRefused(Payout payout) throws IOException {
     return payout.route().isEmpty()
         ? Optional.empty()
         : new RouteRefunds(chain, payout.route().get()).cancelRefused(payout);

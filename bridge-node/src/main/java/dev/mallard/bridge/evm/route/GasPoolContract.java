@@ -23,11 +23,16 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
 
 /** Reads a {@code GasPool}. Thread-safe. */
 public final class GasPoolContract implements GasPoolPort {
   /** The gas of a purchase at Prague's costs. */
   private static final long BUY_GAS = 250_000;
+
+  private static final String ABOVE_REFUND_LIMIT =
+      Hash.sha3String("AboveRefundLimit(uint256,uint256)").substring(0, 10);
 
   private final DeployedChain chain;
   private final BridgeAddress address;
@@ -106,7 +111,6 @@ public final class GasPoolContract implements GasPoolPort {
         caps.component1(),
         caps.component2(),
         reads.call(contract.leftToday(other, false)),
-        reads.call(contract.leftToday(other, true)),
         reads.call(contract.available()));
   }
 
@@ -122,6 +126,10 @@ public final class GasPoolContract implements GasPoolPort {
 
   @Override
   public boolean hasFixedArrivalGas() throws IOException {
+    return isOf050();
+  }
+
+  private boolean isOf050() throws IOException {
     return build().filter(known -> known.release().equals("0.5.0")).isPresent();
   }
 
@@ -130,14 +138,39 @@ public final class GasPoolContract implements GasPoolPort {
     try {
       var cost = callView(contract.quote(number(destination), amount));
       BigInteger price = cost.component1();
+      if (isOf050() && price.compareTo(refundRoom(destination)) > 0) {
+        throw aboveRefundRoom(destination);
+      }
       BigInteger fee = cost.component2();
       BigInteger gas =
           chain.chain().feePerGas().multiply(BigInteger.valueOf(chain.chain().reprice(BUY_GAS)));
       return new Quote.GasOffer(
           address, amount, price, fee, TokenSender.value(fee, price), price.add(fee).add(gas));
     } catch (RefusedException refused) {
-      throw new Refusal(refused);
+      throw Numeric.toHexString(refused.revertData()).startsWith(ABOVE_REFUND_LIMIT)
+          ? aboveRefundRoom(destination)
+          : new Refusal(refused);
     }
+  }
+
+  /**
+   * Returns the highest price that the pool could still refund today, if all purchases in flight
+   * failed too. For a pool of 0.5.0 it is a lower bound, which counts those of every destination.
+   */
+  public BigInteger refundRoom(RsmId destination) throws IOException {
+    return isOf050()
+        ? reads
+            .call(contract.leftToday(number(destination), true))
+            .subtract(reads.call(contract.held()))
+            .max(BigInteger.ZERO)
+        : reads.call(contract.refundRoom(number(destination)));
+  }
+
+  private Refusal aboveRefundRoom(RsmId destination) throws IOException {
+    return new Refusal(
+        ("on " + chain.file().label() + " it could refund only ")
+            + (chain.currency().exact(refundRoom(destination)) + " more today, which is less than")
+            + " the price; that amount grows when purchases in flight arrive, and at 00:00 UTC");
   }
 
   @Override

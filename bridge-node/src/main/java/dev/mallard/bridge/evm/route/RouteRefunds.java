@@ -1,26 +1,36 @@
 package dev.mallard.bridge.evm.route;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.client.ContractViews.isSame;
 
+import dev.mallard.bridge.evm.client.ChainTime;
+import dev.mallard.bridge.evm.client.EventQuery;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.RefusedPayout;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.web3j.protocol.core.methods.response.Log;
 
 /** Plans the calls with which a route's destination gives up a transfer, so that it is refunded. */
 public record RouteRefunds(WritableChain chain, BridgeAddress route) {
 
   /** The price may rise before the transaction is mined, and the route returns the excess. */
   private static final BigInteger FEE_MULTIPLIER = BigInteger.TWO;
+
+  /** The value of {@code RoutePayouts.REFUSAL_SECONDS}. */
+  private static final Duration REFUSAL_WAIT = Duration.ofDays(7);
 
   /**
    * Plans a transfer's rejection.
@@ -60,21 +70,74 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
     return new Plan(payer, value, List.of(step));
   }
 
-  /** Plans to cancel a payout that is due, if the token or the recipient refuses it. */
-  public Optional<Plan> cancelRefused(Payout payout) throws IOException {
-    TokenRoute contract = chain.load(TokenRoute::load, route);
+  /** Returns empty unless a payout is due and refused, and the wallet's account may end it. */
+  public Optional<RefusedPayout> cancelRefused(Payout payout) throws IOException {
+    RouteContract contract = new RouteContract(chain, route);
+    TokenRoute wrapper = contract.wrapper();
     Wallet payer = chain.wallet();
-    var call = contract.releaseOrCancel(payout.key());
-    if (payer.isReadOnly() || payer.revertReason(contract, call).isPresent()) {
+    if (payer.isReadOnly()) {
       return Optional.empty();
     }
-    return payer
-        .revertReason(contract, contract.release(payout.key()))
-        .map(reason ->
+    boolean isRecipient = isSame(payer.address(), payout.owner());
+    var call = wrapper.releaseOrCancel(payout.key());
+    // The call of this account reverts only if the payout is not due, or is a refund.
+    String probe = contract.isOf050() ? payer.address() : payout.owner();
+    if ((!isRecipient && chain.chain().hasCode(payer.address()))
+        || chain
+            .chain()
+            .revertReason(probe, route.toHex(), call.encodeFunctionCall())
+            .isPresent()) {
+      return Optional.empty();
+    }
+    Optional<String> reason = payer.revertReason(wrapper, wrapper.release(payout.key()));
+    if (reason.isEmpty()) {
+      return Optional.empty();
+    }
+    String refused = "the payout of " + payout.name() + ", which is refused (" + reason.get() + ")";
+    List<Step> steps = new ArrayList<>();
+    if (!isRecipient) {
+      BigInteger earliest = cancellableAt(contract, payout);
+      if (earliest.signum() == 0) {
+        Step record =
             new Step(
-                    "cancel the payout of " + payout.name() + ", which is refused (" + reason + ")",
-                    payer.transaction(contract, call))
-                .permanent("the recipient will not get this transfer"))
-        .map(step -> payer.plan(List.of(step)));
+                "record the refusal of " + refused + ", to start the wait of seven days",
+                () -> cancellableAt(contract, payout).signum() != 0,
+                payer.transaction(wrapper, call));
+        return Optional.of(new RefusedPayout.Unrecorded(payer.plan(List.of(record))));
+      }
+      if (ChainTime.now(chain.chain()).compareTo(earliest) < 0) {
+        return Optional.of(new RefusedPayout.Protected(ChainTime.instant(earliest)));
+      }
+      steps.add(ChainTime.planBlockAt(payer, earliest));
+    }
+    steps.add(
+        new Step("cancel " + refused, payer.transaction(wrapper, call))
+            .permanent("the recipient will not get this transfer"));
+    return Optional.of(new RefusedPayout.Cancellable(payer.plan(steps)));
+  }
+
+  /**
+   * Returns zero if the refusal must be recorded first. A route of 0.5.0 has no such record, so the
+   * wait counts from when the payout last became due.
+   */
+  private BigInteger cancellableAt(RouteContract contract, Payout payout) throws IOException {
+    TokenRoute wrapper = contract.wrapper();
+    if (!contract.isOf050()) {
+      return callView(wrapper.cancellableAt(payout.key()));
+    }
+    long due = payout.readySeconds().longValueExact();
+    for (EventQuery events :
+        List.of(
+            chain.events(wrapper, TokenRoute.PAYOUTCONFIRMED_EVENT, payout.key()),
+            chain.events(wrapper, TokenRoute.PAUSED_EVENT, BigInteger.valueOf(payout.remote())))) {
+      Optional<Log> last = events.newest();
+      if (last.isPresent()) {
+        due = Math.max(due, chain.chain().timeOf(last.get().getBlockNumber().longValueExact()));
+      }
+    }
+    if (due == 0) {
+      throw new IOException(chain.rpcLabel() + " lacks the log of the payout's confirmation");
+    }
+    return BigInteger.valueOf(due + REFUSAL_WAIT.toSeconds());
   }
 }

@@ -10,6 +10,7 @@ import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.claim.RefusedPayout;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.flow.guide.GasQuote;
 import dev.mallard.bridge.flow.route.GasPoolPair;
@@ -19,6 +20,7 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,8 +91,30 @@ record RouteClaims(ClaimChains chains) {
     if (release instanceof Claimable.Due due) {
       return ifAffordable(routed, due);
     }
-    Optional<Plan> cancellation = destination(routed).cancelRefused(payout);
-    return cancellation.isEmpty() ? release : reject(routed, cancellation);
+    return switch (destination(routed).cancelRefused(payout).orElse(null)) {
+      case null -> release;
+      case RefusedPayout.Cancellable(Plan plan) -> reject(routed, Optional.of(plan));
+      case RefusedPayout.Unrecorded(Plan plan) -> {
+        Claimable step = ifAffordable(routed, new Claimable.Due(plan, List::of));
+        yield step instanceof Claimable.Due due
+            ? new Claimable.Preparation(due, () -> afterRecord(routed))
+            : step;
+      }
+      case RefusedPayout.Protected(Instant until) ->
+          new Claimable.Waiting(
+              (release instanceof Claimable.Refused(String why) ? why + " " : "")
+                  + "The payout still waits, and can be released once it is no longer refused."
+                  + (" Its recipient can cancel it now. From " + until + " on, this account can")
+                  + (" cancel it and request the refund:  mallard claim " + routed.id()));
+    };
+  }
+
+  /** The call that records a refusal pays instead if the token allows that again. */
+  private Claimable afterRecord(RoutedTransfer routed) throws IOException {
+    Claimable next = of(routed);
+    return next instanceof Claimable.Waiting || next instanceof Claimable.Blocked
+        ? next
+        : new Claimable.Waiting("The payout still waits. Repeat:  mallard claim " + routed.id());
   }
 
   private Claimable reject(RoutedTransfer routed, Optional<Plan> before) throws IOException {

@@ -11,6 +11,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -64,9 +65,10 @@ public record RouteDirectory(
         new BridgeDirectory.GasPool(chain.id(), pool.address(), sponsor, destinations));
   }
 
-  /** Returns the routes as {@code /v1/deployment} shows them. */
+  /** Returns the routes as {@code /v1/deployment} shows them, the open ones first. */
   public List<BridgeDirectory.Route> describeRoutes() {
     return routes.stream()
+        .sorted(Comparator.comparing(route -> !route.isOpen()))
         .map(route ->
             new BridgeDirectory.Route(
                 route.token().symbol(),
@@ -77,6 +79,7 @@ public record RouteDirectory(
 
   private static BridgeDirectory.RouteEnd end(ListedRoute route, ListedRoute.Contract contract) {
     RouteCustody custody = contract.custody();
+    List<ListedRoute.Contract> peers = route.destinations(contract);
     return new BridgeDirectory.RouteEnd(
         contract.chain().id(),
         contract.port().address(),
@@ -87,6 +90,10 @@ public record RouteDirectory(
         contract.roles().issuer(),
         contract.roles().guardian(),
         contract.roles().verifier(),
-        route.destinations(contract).stream().map(other -> other.chain().id()).toList());
+        peers.stream().map(other -> other.chain().id()).toList(),
+        peers.stream()
+            .filter(other -> !contract.isOpenTo(other))
+            .map(other -> other.chain().id())
+            .toList());
   }
 }

@@ -28,6 +28,8 @@ import java.util.Optional;
  * @param limitSeconds how long the rate limit would delay the payout
  */
 record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) {
+  private static final String CLOSED = "route-closed";
+  private static final String SET_A_LIMIT = "Ask the route's issuer to set a limit.";
   private static final String NEEDS_RELEASE =
       " After that, a node or any account must release it, which costs gas there.";
 
@@ -44,13 +46,10 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
       throws IOException {
     RoutePair.End from = pair.source();
     RoutePair.End to = pair.destination();
-    StreamWarning stream = new StreamWarning(new StreamId(from.chain().id(), to.chain().id()));
-    List<Warning> warnings = new ArrayList<>();
-    if (from.link().isPaused()) {
-      warnings.add(stream.routePaused(/* isOnSource= */ true));
-    }
+    StreamId stream = new StreamId(from.chain().id(), to.chain().id());
+    List<Warning> warnings = new ArrayList<>(checkSource(from, stream, sent));
     if (to.link().isPaused()) {
-      warnings.add(stream.routePaused(/* isOnSource= */ false));
+      warnings.add(new StreamWarning(stream).routePaused(/* isOnSource= */ false));
     }
     BigInteger received = inbound.received();
     Optional<LimitBucket> limit = inbound.limit();
@@ -69,22 +68,70 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
       warnings.add(
           new Warning(over.code(), over.text() + NEEDS_RELEASE, over.remedy(), over.isFatal()));
     }
-    if (from.route().roles().verifier().isEmpty()
-        && isAboveLimit(from.route().limit(to.chain().id()).map(LimitBucket::emptied), sent)) {
-      warnings.add(
-          new Warning(
-              Warning.REFUND_LIMIT,
-              "The route's rate limit on "
-                  + from.chain().label()
-                  + " is too low to refund this amount.",
-              "Send less: if the transfer fails, the route's issuer must raise that limit first.",
-              false));
-    }
     String trust = RouteTrust.describe(List.of(from.route(), to.route()), chains);
     return new RouteQuote(
         new Quote.Route(from.route().address(), awaitsVerifier, trust, refund(to.chain().label())),
         delay,
         warnings);
+  }
+
+  /** Returns the refusals that the source's open link shows alone. */
+  static List<Warning> checkSource(RoutePair.End from, StreamId stream, BigInteger sent)
+      throws IOException {
+    List<Warning> refusals = new ArrayList<>();
+    if (from.link().isPaused()) {
+      refusals.add(new StreamWarning(stream).routePaused(/* isOnSource= */ true));
+    }
+    checkRefund(from, stream.destination(), sent).ifPresent(refusals::add);
+    return refusals;
+  }
+
+  /** Refuses an amount above {@code TokenRoute.sendMax}, which a route of 0.5.0 would take. */
+  private static Optional<Warning> checkRefund(RoutePair.End from, RsmId to, BigInteger sent)
+      throws IOException {
+    if (from.route().roles().verifier().isPresent()) {
+      return Optional.empty();
+    }
+    BigInteger max = from.route().limit(to).map(LimitBucket::admittedMax).orElse(BigInteger.ZERO);
+    if (sent.compareTo(max) <= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Warning(
+            Warning.REFUND_LIMIT,
+            ("The route's rate limit on " + from.chain().label())
+                + (max.signum() == 0 ? " is zero" : " is too low")
+                + ": if the transfer failed, the route could not refund it.",
+            max.signum() == 0
+                ? SET_A_LIMIT
+                : "Send at most " + from.route().metadata().format(max) + " in one transfer.",
+            true));
+  }
+
+  /** Refuses a transfer that one of the route's contracts would not take, or would never pay. */
+  static Optional<Warning> checkOpen(RoutePair.End end, boolean isSource) throws IOException {
+    Optional<BridgeAddress> successor =
+        end.link().isOpen() ? Optional.empty() : end.route().successor();
+    if (successor.isPresent()) {
+      String next = successor.get().toHex();
+      return Optional.of(
+          new Warning(
+              CLOSED,
+              ("The token route has handed its token to its successor " + next)
+                  + (" on " + end.chain().label() + "."),
+              "Send over the successor. If it is not listed, `mallard route list "
+                  + (next + "` adds it to the chain files."),
+              true));
+    }
+    return end.link().isOpen() || (!isSource && end.link().isPermanent())
+        ? Optional.empty()
+        : Optional.of(
+            new Warning(
+                CLOSED,
+                "The token route's link between these chains is closed on "
+                    + (end.chain().label() + "."),
+                "Ask the route's issuer to open it.",
+                true));
   }
 
   /** Returns the terms that a route's contract on the source shows alone. */
@@ -121,8 +168,8 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
             + (limit.isEmpty() ? " is zero" : " cannot pay this amount within seven days")
             + ": the transfer would fail there.",
         limit.isEmpty()
-            ? "Ask the route's issuer to set a limit."
-            : isAboveLimit(limit.map(LimitBucket::emptied), amount)
+            ? SET_A_LIMIT
+            : amount.compareTo(limit.get().admittedMax()) > 0
                 ? "Send less."
                 : "Send less, or later.",
         true);
@@ -142,7 +189,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
                 + chainLabel(request.from())
                 + " to "
                 + chainLabel(request.to())
-                + ".",
+                + ", or its two contracts are not linked correctly with each other.",
         "Choose a route from /v1/deployment or `mallard token list`.",
         true);
   }
@@ -153,6 +200,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
     try {
       return RoutePair.between(source, destination).stream()
           .filter(pair -> pair.source().custody().token().equals(token))
+          .filter(pair -> pair.source().link().isOpen())
           .findFirst()
           .map(pair ->
               new Warning(

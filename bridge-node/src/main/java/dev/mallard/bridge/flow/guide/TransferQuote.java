@@ -86,6 +86,13 @@ public final class TransferQuote {
       if (route.filter(pair -> pair.source().custody().token().equals(request.token())).isEmpty()) {
         return Quote.refused(RouteQuote.unknown(request, route.isPresent()));
       }
+      Optional<Warning> closed = RouteQuote.checkOpen(route.get().source(), /* isSource= */ true);
+      if (closed.isEmpty()) {
+        closed = RouteQuote.checkOpen(route.get().destination(), /* isSource= */ false);
+      }
+      if (closed.isPresent()) {
+        return Quote.refused(closed.get());
+      }
     }
     return new TransferQuote(request, source, destination, route, chains, mayBuyGas).quote();
   }
@@ -108,9 +115,12 @@ public final class TransferQuote {
         && route.filter(end -> end.custody().token().equals(asked.token())).isEmpty()) {
       return Quote.refused(RouteQuote.unknown(asked, route.isPresent()));
     }
-    Optional<Warning> noCall = checkCall(asked, source, destination.label(), there);
-    if (noCall.isPresent()) {
-      return Quote.refused(noCall.get());
+    Optional<Warning> refusal = checkCall(asked, source, destination.label(), there);
+    if (refusal.isEmpty() && route.isPresent()) {
+      refusal = RouteQuote.checkOpen(route.get(), /* isSource= */ true);
+    }
+    if (refusal.isPresent()) {
+      return Quote.refused(refusal.get());
     }
     int dropped = route.map(end -> end.custody().decimals() - end.link().decimals()).orElse(0);
     BigInteger dust = asked.amount().mod(BigInteger.TEN.pow(Math.max(0, dropped)));
@@ -139,9 +149,9 @@ public final class TransferQuote {
     if (outbound.isPaused()) {
       warnings.add(stream.sourcePaused());
     }
-    route
-        .filter(end -> end.link().isPaused())
-        .ifPresent(_ -> warnings.add(stream.routePaused(/* isOnSource= */ true)));
+    if (route.isPresent()) {
+      warnings.addAll(RouteQuote.checkSource(route.get(), request.stream(), request.amount()));
+    }
     warnings.addAll(cost.warnings());
     checkUnreadRecipient(request, outbound, destination).ifPresent(warnings::add);
     return new Quote(

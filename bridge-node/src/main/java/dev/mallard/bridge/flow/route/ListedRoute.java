@@ -44,6 +44,12 @@ public record ListedRoute(List<Contract> at) {
           new Contract(chain, port, custody.get(), port.metadata(), port.roles(), port.links()));
     }
 
+    /** Returns whether this contract takes new transfers for another of its route. */
+    public boolean isOpenTo(Contract other) {
+      RouteLink link = links.get(other.chain.id());
+      return link != null && link.isOpen();
+    }
+
     private boolean names(Contract other) {
       RouteLink link = links.get(other.chain.id());
       return link != null && link.matches(other.port.address(), other.custody);
@@ -100,7 +106,12 @@ public record ListedRoute(List<Contract> at) {
     return at.stream().map(Contract::token).reduce(TokenMetadata.UNKNOWN, TokenMetadata::or);
   }
 
-  /** Returns the contracts to which one of them can send. */
+  /** Returns whether any of its contracts takes new transfers. */
+  public boolean isOpen() {
+    return at.stream().anyMatch(from -> destinations(from).stream().anyMatch(from::isOpenTo));
+  }
+
+  /** Returns the contracts with which one of them is linked in both directions. */
   public List<Contract> destinations(Contract source) {
     return at.stream().filter(source::isLinkedWith).toList();
   }

@@ -2,6 +2,7 @@ package dev.mallard.bridge.family.model.claim;
 
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.chain.MessageId;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -38,6 +39,25 @@ public sealed interface Claimable {
    * @param why a sentence that gives the reason
    */
   record Refused(String why) implements Claimable {}
+
+  /**
+   * A route's refused payout, which only its recipient can cancel for now.
+   *
+   * @param why sentences that give the reason and the next step
+   */
+  record Waiting(String why) implements Claimable {}
+
+  /**
+   * A step that collects nothing yet.
+   *
+   * @param outcome reads the state after the step
+   */
+  record Preparation(Due step, Outcome outcome) implements Claimable {}
+
+  /** Reads what is owed after a step. */
+  interface Outcome {
+    Claimable read() throws IOException;
+  }
 
   /**
    * A claim or payout that is due, but whose transactions the account cannot pay for.

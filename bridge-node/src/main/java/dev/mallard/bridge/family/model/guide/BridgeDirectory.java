@@ -155,7 +155,8 @@ public record BridgeDirectory(
    * A token route's contract on one chain.
    *
    * @param token zero for the native token
-   * @param destinations the chains to which it can send
+   * @param destinations the chains with which it is linked in both directions
+   * @param closed those of them to which it takes no new transfer
    */
   public record RouteEnd(
       RsmId chain,
@@ -167,7 +168,8 @@ public record BridgeDirectory(
       BridgeAddress issuer,
       Optional<BridgeAddress> guardian,
       Optional<BridgeAddress> verifier,
-      List<RsmId> destinations) {}
+      List<RsmId> destinations,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> closed) {}
 
   /** A gas pool, with the chains whose native token it can sell. */
   public record GasPool(

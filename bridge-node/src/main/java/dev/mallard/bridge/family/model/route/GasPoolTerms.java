@@ -10,7 +10,6 @@ import java.time.Instant;
  * @param expiresAt the end of the offer; the epoch if there never was one
  * @param purchaseMax the most that one purchase may cost here, or pay out here
  * @param leftToday the amount that the other chain's purchases may still take today
- * @param refundsLeftToday the amount that may still be refunded here today
  * @param available the funds from which purchases are paid
  */
 public record GasPoolTerms(
@@ -20,5 +19,4 @@ public record GasPoolTerms(
     BigInteger purchaseMax,
     BigInteger dailyMax,
     BigInteger leftToday,
-    BigInteger refundsLeftToday,
     BigInteger available) {}

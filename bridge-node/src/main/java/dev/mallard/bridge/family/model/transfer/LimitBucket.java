@@ -67,10 +67,9 @@ public record LimitBucket(
     return delaySeconds(amount) >= WAIT_SECONDS_MAX.longValue();
   }
 
-  /** Returns this limit once it has drained. */
-  public LimitBucket emptied() {
-    return new LimitBucket(
-        capacity, perSecond, BigInteger.ZERO, queued.map(_ -> BigInteger.ZERO), isExact);
+  /** Returns the largest amount that has less than the longest delay once the limit has drained. */
+  public BigInteger admittedMax() {
+    return capacity.add(WAIT_SECONDS_MAX.subtract(BigInteger.ONE).multiply(perSecond));
   }
 
   private BigInteger excess(BigInteger amount) {
