@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.localnet.ReleasedContracts.binary;
 import static dev.mallard.testnet.localnet.ReleasedContracts.versionOf;
 
+import dev.mallard.app.Mallard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -14,6 +15,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -21,6 +23,8 @@ import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;
 import dev.mallard.testnet.app.HolderChains.Result;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,6 +206,19 @@ final class HolderBridge implements AutoCloseable {
         wei.add(route.quote(chains.b.id).send()),
         route.send(chains.b.id, holder, wei, BigInteger.ZERO, holder, BigInteger.ZERO));
     return a.lastMessageId(b);
+  }
+
+  /** Runs a command that needs no key. */
+  Result read(String line) {
+    String[] words = readOnlyCommand(line.split(" ", -1));
+    StringWriter out = new StringWriter();
+    int code =
+        Mallard.commandLineFor(words)
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(out))
+            .execute(words);
+    RawAmounts.assertNone(out.toString(), words);
+    return new Result(code, out.toString());
   }
 
   /** Runs {@code mallard transfer}, asserts that it succeeds, and returns the message id. */

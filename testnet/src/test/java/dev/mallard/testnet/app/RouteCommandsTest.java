@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.Mallard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -18,7 +17,6 @@ import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.GasPool;
-import dev.mallard.fixture.RawAmounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.HolderChains.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -26,8 +24,6 @@ import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.signer.TestSafe;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -541,15 +537,7 @@ final class RouteCommandsTest {
   }
 
   private static Result read(String line) {
-    String[] words = bridge.readOnlyCommand(line.split(" ", -1));
-    StringWriter out = new StringWriter();
-    int code =
-        Mallard.commandLineFor(words)
-            .setOut(new PrintWriter(out))
-            .setErr(new PrintWriter(out))
-            .execute(words);
-    RawAmounts.assertNone(out.toString(), words);
-    return new Result(code, out.toString());
+    return bridge.read(line);
   }
 
   private static JsonNode status(String command) {

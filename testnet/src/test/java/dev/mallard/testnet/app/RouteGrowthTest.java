@@ -14,6 +14,7 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,8 @@ final class RouteGrowthTest {
   private static final long B = 7_402;
   private static final long C = 7_403;
   private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
+  private static final String GUARDIAN = "0x" + "61".repeat(20);
+  private static final String VERIFIER = "0x" + "62".repeat(20);
 
   @Test
   void aLaterChainIsLinkedWithEachConnectedOne(@TempDir Path folder) throws IOException {
@@ -46,16 +49,21 @@ final class RouteGrowthTest {
       String token = IssuerTokens.erc7802(network.file(A), 18).address().toHex();
       String first =
           "route deploy --dir " + folder + " --limit 500 --lock " + A + "=" + token + " --new " + B;
-      assertContains(run(network, first), "The route is linked", "Its fingerprint is now");
+      String roles = " --guardian " + GUARDIAN + " --verifier " + B + "=" + VERIFIER;
+      assertContains(run(network, first + roles), "The route is linked", "Its fingerprint is now");
 
       String third = "route deploy --dir " + folder + " --limit 400 --route BRG --new " + C + "=6";
+      assertContains(fail(folder, third), "verifier differs", "--verifier " + C + "=ADDRESS");
       assertContains(
-          TestCli.runFailing(
-              (third + " --yes --key " + folder.resolve("admin.json")).split(" ", -1)),
+          fail(folder, third + " --verifier " + C + "=none"),
           "chain " + C + " is connected with none");
+
       network.connect(A, C);
+      assertRolesAreInherited(network, folder, third);
       assertContains(run(network, third), "chain " + B + " and chain " + C + " are not connected");
       assertEquals(List.of(2, 1, 1), linkCounts(folder));
+      assertEquals(Collections.nCopies(3, GUARDIAN), status(folder).findValuesAsString("guardian"));
+      assertEquals(Collections.nCopies(3, VERIFIER), status(folder).findValuesAsString("verifier"));
 
       network.connect(B, C);
       assertContains(
@@ -124,6 +132,21 @@ final class RouteGrowthTest {
     }
   }
 
+  private static void assertRolesAreInherited(ChainNetwork network, Path folder, String addition)
+      throws IOException {
+    run(network, "route roles --dir " + folder + " --verifier " + VERIFIER);
+    network.rpc(A).order("anvil_setCode", GUARDIAN, "0x6000");
+    assertContains(
+        fail(folder, addition), "is a contract on chain " + A + ", but not on chain " + C);
+    network.rpc(A).order("anvil_setCode", GUARDIAN, "0x");
+    assertContains(
+        run(
+            network,
+            addition.replace("--limit 400", "--limit 0") + " --fund " + C + "=1 --dry-run"),
+        "guardian " + GUARDIAN + ", verifier " + VERIFIER,
+        "top up the verifier " + VERIFIER);
+  }
+
   private static void assertASaleNeedsEachLinkedChain(
       ChainNetwork network, Path folder, String sale) {
     String withoutC = " --chain " + network.file(A) + " --chain " + network.file(B);
@@ -171,7 +194,20 @@ final class RouteGrowthTest {
               assertEquals(List.of(), reserve.contract().linkedChains());
             });
       }
+      assertALockMustBackTheSupplyOfItsRoute(network, folder);
     }
+  }
+
+  private static void assertALockMustBackTheSupplyOfItsRoute(ChainNetwork network, Path folder)
+      throws IOException {
+    IssuerTokens.Token minted = IssuerTokens.xErc20(network.file(B), 18);
+    IssuerTokens.Token locked = IssuerTokens.xErc20(network.file(A), 18);
+    minted.mint(BridgeAddress.fromHex(GUARDIAN), HolderChains.tokens(3));
+    String deploy = "route deploy --dir " + folder + " --limit 500 ";
+    run(network, deploy + "--mint " + B + "=" + minted.address().toHex() + " --new " + C);
+    assertContains(
+        fail(folder, deploy + "--route XT --lock " + A + "=" + locked.address().toHex()),
+        "the token on chain " + B + " already has a supply, of which no locked token backs 3.");
   }
 
   private static void assertConstructorArguments(Path file, JsonNode sources) throws IOException {
@@ -188,7 +224,13 @@ final class RouteGrowthTest {
         new TokenRoute.Custody(BigInteger.ONE, HolderBridge.NATIVE, decimals, "Bridgeable", "BRG");
     assertEquals(
         FunctionEncoder.encodeConstructor(
-            List.of(outbox, owner, Address.DEFAULT, Address.DEFAULT, custody, Address.DEFAULT)),
+            List.of(
+                outbox,
+                owner,
+                new Address(GUARDIAN),
+                new Address(VERIFIER),
+                custody,
+                Address.DEFAULT)),
         arguments.get("TokenRoute"));
     assertEquals(
         FunctionEncoder.encodeConstructor(
@@ -202,10 +244,17 @@ final class RouteGrowthTest {
     return network.asAdmin((Object[]) line.split(" ", -1));
   }
 
+  private static String fail(Path folder, String line) {
+    return TestCli.runFailing(
+        (line + " --yes --key " + folder.resolve("admin.json")).split(" ", -1));
+  }
+
+  private static JsonNode status(Path folder) {
+    return JsonMapper.shared()
+        .readTree(TestCli.run("route", "status", "--json", "--dir", folder.toString()));
+  }
+
   private static List<Integer> linkCounts(Path folder) {
-    String status = TestCli.run("route", "status", "--json", "--dir", folder.toString());
-    return JsonMapper.shared().readTree(status).findValues("links").stream()
-        .map(JsonNode::size)
-        .toList();
+    return status(folder).findValues("links").stream().map(JsonNode::size).toList();
   }
 }

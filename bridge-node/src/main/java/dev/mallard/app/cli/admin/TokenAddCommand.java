@@ -9,11 +9,13 @@ import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.flow.connect.Comparison;
 import dev.mallard.bridge.flow.register.BridgedAsset;
 import dev.mallard.bridge.flow.register.LimitChoice;
 import dev.mallard.bridge.flow.register.LimitSetup;
+import dev.mallard.bridge.flow.register.OriginToken;
 import dev.mallard.bridge.flow.register.TokenSetup;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.stake.BridgeAddress;
@@ -39,6 +41,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenAddCommand extends BaseCommand {
+  private static final String SECOND_TOKEN = "second-token";
   private static final String IF_MISSING =
       "The value to use if the token reports none; otherwise it must match the token's.";
 
@@ -140,7 +143,20 @@ final class TokenAddCommand extends BaseCommand {
         addition.requireSameDecimals(openChains().open(file));
       }
     }
+    requireNoRoute(addition.asset().token(), destinations);
     return register(addition, destinations);
+  }
+
+  private void requireNoRoute(OriginToken original, List<Planner> destinations) throws IOException {
+    for (Planner destination : destinations) {
+      Optional<String> objection = original.routeObjection(destination.deployment());
+      if (objection.isPresent() && !risks.accepts(SECOND_TOKEN)) {
+        throw new Refusal(
+            objection.get()
+                + ". Ask the token's issuer to add that chain to the route, or add --accept "
+                + SECOND_TOKEN);
+      }
+    }
   }
 
   private int register(TokenSetup.Addition addition, List<Planner> destinations)

@@ -234,10 +234,10 @@ public final class ContractInventory {
       preferred = Optional.empty();
       for (BridgeAddress route : pinned.file().applications().routes()) {
         Item item = add("TokenRoute", route, Status.UNKNOWN);
-        BridgeAddress created = RouteContract.createdToken(route);
-        if (item.code().filter(code -> code.address("token").equals(created)).isPresent()) {
+        RouteContract contract = new RouteContract(pinned, route);
+        if (contract.custody().isPresent() && contract.hasOwnToken()) {
           preferred = item.compilation();
-          add("RouteToken", created, Status.UNKNOWN);
+          add("RouteToken", contract.custody().orElseThrow().token(), Status.UNKNOWN);
         }
       }
       for (BridgeAddress pool : pinned.file().applications().gasPools()) {

@@ -181,11 +181,19 @@ public record LinkedRoute(
     String pause = "run `mallard route pause --at " + end.id() + " --with " + remote + "`";
     return ends().stream().anyMatch(RouteEnd::isOf050)
         ? "a route with a contract of release 0.5.0 cannot correct it, so " + pause
-        : "it can no longer be corrected, so " + pause + ", and then `mallard route replace`";
+        : "it can no longer be corrected, so "
+            + pause
+            + ", and then `mallard route replace "
+            + arguments(end)
+            + "`";
   }
 
   private static String subject(RouteEnd end, RsmId remote) {
     return "the link of " + end.label() + " with " + chainLabel(remote);
+  }
+
+  private static String arguments(RouteEnd end) {
+    return Eip55.checksummed(end.address()) + " --at " + end.id();
   }
 
   private static String issuerOf(RouteEnd end) {
@@ -227,7 +235,8 @@ public record LinkedRoute(
         RouteLink.Stage.DRAINING,
         end ->
             (" is draining, and takes no new transfer: " + issuerOf(end))
-                + " finishes `mallard route replace`, or reopens it with `mallard route replace --abort`");
+                + (" finishes `mallard route replace " + arguments(end) + "`, or reopens it with")
+                + (" `mallard route replace --abort " + arguments(end) + "`"));
   }
 
   /** Returns why some links take no transfer, apart from pauses. A replacement explains all. */

@@ -1,5 +1,6 @@
 package dev.mallard.bridge.evm.issuer;
 
+import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
@@ -129,6 +130,7 @@ public final class RouteSetup {
     for (WantedEnd end : wanted) {
       RouteEnd present = route.byChain().get(end.chain());
       if (present == null) {
+        requireOwn(route);
         planned.put(end.chain(), end.with(request.inherit(chains, route, end)));
       } else if (!end.hasCustodyOf(present)) {
         throw new Refusal(
@@ -150,6 +152,15 @@ public final class RouteSetup {
     }
     for (WantedEnd end : undeployed(route)) {
       checkToken(end);
+    }
+    for (WantedEnd end : wanted) {
+      if (end.holdsExistingToken()
+          && !end.custody().isNative()
+          && callView(chains.open(end.chain()).bridge().isHome(end.custody().token().toHex()))) {
+        warnings.accept(
+            ("the TokenBridge also carries the token of " + chainLabel(end.chain()))
+                + ", so `mallard transfer` delivers its wrapped token unless holders give --route");
+      }
     }
     LinkedRoute.partialVerification(roles()).ifPresent(warnings);
   }
@@ -181,8 +192,8 @@ public final class RouteSetup {
           ("nothing was linked, because " + route.unverified().getFirst())
               + " or, if you have deployed that contract, name the route with --route");
     }
-    for (WantedEnd end : planned.values()) {
-      requireIssuer(end.chain(), end.roles().issuer());
+    for (RouteEnd end : route.ends()) {
+      requireIssuer(end.id(), end.roles().issuer());
     }
   }
 
@@ -309,9 +320,7 @@ public final class RouteSetup {
       throws IOException {
     requireContinuable(route);
     if (!remainingLinks(route).isEmpty()) {
-      for (RouteEnd end : route.ends()) {
-        requireIssuer(end.id(), end.roles().issuer());
-      }
+      requireOwn(route);
       RouteBacking.require(chains, route, planned.values());
     }
     SequencedMap<RouteEnd, Plan> plans = new LinkedHashMap<>();

@@ -86,6 +86,7 @@ final class ListedTokens {
       }
       if (!isRegistered) {
         token.requireOriginal();
+        requireNoRoute(token);
         plans.add(
             origin
                 .tokenBridge()
@@ -96,6 +97,13 @@ final class ListedTokens {
       }
     }
     return plans;
+  }
+
+  private void requireNoRoute(OriginToken token) throws IOException {
+    Optional<String> objection = token.routeObjection(destination.deployment());
+    if (objection.isPresent()) {
+      throw new IOException(objection.get() + ": remove it from the chain file's tokens");
+    }
   }
 
   private void requireSameDecimals(OriginToken token) throws IOException {
@@ -118,6 +126,7 @@ final class ListedTokens {
     for (OriginToken token : tokens) {
       if (wrapped(token).isEmpty()) {
         token.requireOriginal();
+        requireNoRoute(token);
         plans.add(assetOf(token).registerWrapped(destination).call().asAdmin());
       }
     }

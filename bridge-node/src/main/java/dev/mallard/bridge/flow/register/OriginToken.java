@@ -3,6 +3,7 @@ package dev.mallard.bridge.flow.register;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.TokenId;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
@@ -57,6 +58,31 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
               + ": specify the original token on that chain, "
               + home.address().toHex());
     }
+  }
+
+  /**
+   * Says why wrapping the token for a chain would give it a second form beside a listed route's.
+   * Every connection wraps the native token, so that is no objection.
+   */
+  public Optional<String> routeObjection(Deployment destination) throws IOException {
+    if (id().isNative() || chain.routes().isEmpty()) {
+      return Optional.empty();
+    }
+    boolean isRegistered = chain.tokenBridge().acceptsDeposits(address, destination.id());
+    if (isRegistered && destination.tokenBridge().find(id()).isPresent()) {
+      return Optional.empty();
+    }
+    for (RoutePort route : chain.routes()) {
+      if (route.custody().filter(custody -> custody.token().equals(address)).isPresent()
+          && (!isRegistered || route.link(destination.id()).isPresent())) {
+        return Optional.of(
+            ("the listed route " + route.address().toHex() + " already carries " + label())
+                + (". The TokenBridge would permanently create a second token on "
+                    + destination.label())
+                + ", which `mallard transfer` delivers unless holders give --route");
+      }
+    }
+    return Optional.empty();
   }
 
   /** Describes the powers of the token's issuer over the escrow. */

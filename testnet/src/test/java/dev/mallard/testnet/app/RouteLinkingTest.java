@@ -1,0 +1,307 @@
+package dev.mallard.testnet.app;
+
+import static dev.mallard.testnet.app.HolderChains.ADMIN;
+import static dev.mallard.testnet.app.HolderChains.HOLDER;
+import static dev.mallard.testnet.app.HolderChains.OTHER;
+import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static java.math.BigInteger.ONE;
+import static java.math.BigInteger.TEN;
+import static java.math.BigInteger.ZERO;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.route.RouteContract;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.app.HolderChains.Result;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests when {@code route deploy} opens, corrects or refuses a link, and what follows from it. */
+@Tag("system")
+@Tag("daily")
+final class RouteLinkingTest {
+  private static final String DEPLOY =
+      "route deploy --lock 71=native --new 72=6 --name Routed --symbol RT --limit 10";
+  private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
+  private static final String TYPO = "0x" + "7e".repeat(20);
+
+  private static HolderChains chains;
+  private static HolderBridge bridge;
+  private static String admin;
+
+  private final List<TestRoute> ends = new ArrayList<>();
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    chains = new HolderChains(folder, 0);
+    bridge = new HolderBridge(chains, false);
+    admin = TestCli.account(folder, "admin", ADMIN);
+    // Only an account that has signed on a chain can become an issuer there.
+    chains.b.client.transfer(Wallet.open(chains.b.client, HOLDER), address(OTHER), ONE);
+    chains.save();
+  }
+
+  @AfterEach
+  void restore() throws IOException {
+    ends.forEach(TestRoute::close);
+    chains.restore();
+    for (Path file : List.of(bridge.a.file(), bridge.b.file())) {
+      ChainFile.read(file).with(ListedApplications.NONE).write(file);
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    bridge.close();
+    chains.close();
+  }
+
+  @Test
+  void aLinkStaysClosedUntilTheOtherIssuerHasLinkedBack() throws Exception {
+    String deploy = DEPLOY + " --issuer 71=" + address(ADMIN) + " --issuer 72=" + address(HOLDER);
+    asIssuer(deploy).expect(75, "must finish the set-up on chain 72", "Repeat this command after");
+    assertEquals(List.of("closed"), stages());
+    bridge.run(deploy).expect(75, "done: open the link with chain 71", "set-up on chain 71");
+    assertEquals(List.of("closed", "open"), stages());
+    bridge.read("route status").expect(1, "link with chain 72 (closed)", "opens it by repeating");
+    asIssuer(deploy).expect(0, "The route is linked");
+    assertEquals(List.of("open", "open"), stages());
+  }
+
+  @Test
+  void aWrongPeerIsCorrectedAndTheTransferOnItsWayArrives() throws Exception {
+    TestRoute lock = deploy(bridge.a, RouteMode.LOCK);
+    TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
+    lock.link(mint, tokens(10), ONE);
+    String sent = bridge.sendByRoute(tokens(2));
+    link(mint, lock, TYPO, 18, true);
+    mint.send(ZERO, mint.wrapper().setOpen(chains.a.id, true));
+
+    bridge
+        .read("route status")
+        .expect(1, "and not", "corrects it by repeating `mallard route deploy`");
+    asIssuer("route deploy --route RT --dry-run").expect(0, "- correct the link with chain 71");
+    asIssuer("route deploy --route RT").expect(0, "The route is linked");
+    bridge.deliver(sent).expect(0);
+    assertEquals(BigInteger.valueOf(2_000_000), RouteChains.balance(mint, address(HOLDER)));
+    bridge.read("route status").expect(0);
+  }
+
+  @Test
+  void linksThatLeadOutOfTheRouteAreCorrectedWithoutTouchingAnother() throws Exception {
+    TestRoute lock = deploy(bridge.a, RouteMode.LOCK);
+    TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
+    TestRoute otherMint = deploy(bridge.a, RouteMode.ERC7802);
+    TestRoute otherLock = deploy(bridge.b, RouteMode.LOCK);
+    ListedContracts.link(otherMint, otherLock);
+    link(lock, mint, RouteChains.address(otherLock).toHex(), 18, false);
+    link(mint, lock, TYPO, 18, false);
+
+    asIssuer(DEPLOY).expect(0, "correct the link with chain 72", "The route is linked");
+    assertEquals(RouteChains.address(mint), peerOf(lock));
+    assertEquals(RouteChains.address(lock), peerOf(mint));
+    assertEquals(RouteChains.address(otherMint), peerOf(otherLock));
+    bridge.read("route status").expect(0);
+  }
+
+  @Test
+  void wrongDecimalsAreCorrectedUnlessThePeerHasSent() throws Exception {
+    TestRoute lock = deploy(bridge.a, RouteMode.LOCK);
+    TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
+    String peer = RouteChains.address(lock).toHex();
+    String error = "assumes 10 decimals instead of 18";
+    link(mint, lock, peer, 10, true);
+    bridge.read("route status").expect(1, error, "is not linked with chain 72");
+    bridge.read("route list " + RouteChains.address(mint).toHex() + " --at 72").expect(1, error);
+    asIssuer(DEPLOY).expect(0, "correct the link with chain 71", "The route is linked");
+    bridge.read("route status").expect(0);
+
+    link(mint, lock, peer, 10, true);
+    bridge.sendByRoute(tokens(1));
+    List<BigInteger> nonces = nonces();
+    asIssuer("route deploy --route RT").expect(1, error, "`mallard route replace ");
+    assertEquals(nonces, nonces());
+  }
+
+  @Test
+  void aContractOfRelease050IsLinkedAfterItsNewPeer() throws Exception {
+    TestRoute lock = TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, NATIVE, 18);
+    ends.add(lock);
+    String text = asIssuer(DEPLOY).expect(0, "The route is linked").text();
+    assertEquals(
+        List.of("link chain 71", "link chain 72", "open the link with chain 71"),
+        Pattern.compile("done: ((?:link|open)[^,\\n]*)")
+            .matcher(text)
+            .results()
+            .map(step -> step.group(1))
+            .toList());
+    bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+    bridge.read("route status").expect(0);
+    assertEquals(List.of("used", "used"), stages());
+  }
+
+  @Test
+  void aRouteUnderReplacementIsNotReopenedAndItsSuccessorIsContinued() throws Exception {
+    asIssuer(DEPLOY).expect(0);
+    String route = listed(bridge.a).getFirst().toHex();
+    String replace = "route replace " + route + " --at 71";
+    bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+    String open = bridge.sendByRoute(tokens(1));
+    asIssuer(replace).expect(75);
+    String successor = Eip55.checksummed(listed(bridge.a).getLast());
+
+    List<BigInteger> nonces = nonces();
+    asIssuer(DEPLOY).expect(1, "is draining", "`mallard route replace --abort ");
+    asIssuer("route deploy --route " + successor).expect(1, "awaits its hand-over");
+    assertEquals(nonces, nonces());
+    bridge.read("route status").expect(1, "(draining)", "awaits its hand-over");
+
+    bridge.deliver(open).expect(0);
+    chains.finalizeBlocks();
+    asIssuer(replace).expect(0);
+    nonces = nonces();
+    asIssuer(DEPLOY).expect(0, "mints and burns its own token", "The route is linked");
+    String listing = "`mallard route list " + successor + " --at 71`";
+    bridge.read("route list " + route + " --at 71").expect(1, listing);
+    ChainFile file = ChainFile.read(bridge.a.file());
+    file.with(file.applications().withRoute(BridgeAddress.fromHex(route))).write(bridge.a.file());
+    bridge.read("route status").expect(1, listing, "Route RT: ok");
+    asIssuer(DEPLOY).expect(0);
+    asIssuer("route deploy --route " + route).expect(1, listing);
+    assertEquals(nonces, nonces());
+    String sources = "sources " + bridge.b.file() + " --json --out " + chains.folder.resolve("src");
+    assertContains(TestCli.run(sources.split(" ", -1)), ":RouteToken");
+  }
+
+  @Test
+  void aRefundThatLaterArrivalsHaveSpentIsReleasedAfterTheNamedTopUp() throws Exception {
+    asIssuer("route deploy --lock 71=native --reserve 72=5 --limit 100").expect(0);
+    TokenRoute reserve =
+        chains.b.client.load(TokenRoute::load, listed(bridge.b).getFirst().toHex());
+    TokenRoute lock = chains.a.client.load(TokenRoute::load, listed(bridge.a).getFirst().toHex());
+    bridge.deliver(bridge.sendByRoute(tokens(5))).expect(0);
+    String refundTo = "0x" + "be".repeat(20);
+    BigInteger fee = reserve.quote(chains.a.id).send();
+    // The lock refuses to pay the Inbox, so this transfer fails.
+    String refused = ChainFile.read(bridge.a.file()).inbox().toHex();
+    var back = reserve.send(chains.a.id, refused, tokens(4), ZERO, refundTo, ZERO);
+    chains.b.send(HOLDER, reserve, tokens(4).add(fee), back);
+    String failed = bridge.b.lastMessageId(bridge.a);
+    bridge.deliver(failed);
+    bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
+    bridge.run("claim " + failed).expect(0);
+    bridge.deliver(bridge.a.lastMessageId(bridge.b));
+    assertEquals(ZERO, chains.b.client.balance(refundTo));
+    // A route that is closed for its replacement needs the top-up too.
+    chains.a.asAdmin(lock, lock.setOpen(chains.b.id, false));
+
+    Result status = bridge.read("route status").expect(1, "broken", "lacks 3 native tokens");
+    String topUp = status.find("`mallard (route deploy --route \\w+ --reserve 72=8)`");
+    bridge.run("release " + failed).expect(1);
+    asIssuer(topUp).expect(0, "send 3 native tokens");
+    assertEquals(List.of("draining", "used"), stages());
+    bridge.run("release " + failed).expect(0);
+    assertEquals(tokens(4), chains.b.client.balance(refundTo));
+    assertFalse(bridge.read("route status").text().contains("lacks"));
+  }
+
+  @Test
+  void anExistingSupplyMustBeBackedBeforeAnyLinkOpens() throws Exception {
+    IssuerTokens.Token locked = IssuerTokens.erc7802(bridge.a.file(), 6);
+    IssuerTokens.Token minted = IssuerTokens.erc7802(bridge.b.file(), 18);
+    BridgeAddress holder = BridgeAddress.fromHex(address(HOLDER));
+    minted.mint(holder, tokens(7).add(ONE));
+    String mint = " --limit 10 --mint 72=" + minted.address().toHex();
+    String deploy = "route deploy --lock 71=" + locked.address().toHex() + mint;
+    List<BigInteger> nonces = nonces();
+    asIssuer("route deploy --lock 71=native" + mint).expect(1, "already has a supply", "--reserve");
+    String onlyLock = asIssuer(deploy).expect(1, "backs 7.000001.").find("`mallard ([^`]+)`");
+    assertEquals(nonces, nonces());
+
+    asIssuer(onlyLock).expect(75, "with the route's other chains");
+    BridgeAddress lock = listed(bridge.a).getFirst();
+    locked.mint(lock, BigInteger.valueOf(7_000_000));
+    asIssuer(deploy).expect(1, "backs 0.000001.", Eip55.checksummed(lock));
+    locked.mint(lock, ONE);
+    String shared = deploy + " --issuer 71=" + address(ADMIN) + " --issuer 72=" + address(HOLDER);
+    asIssuer(shared).expect(75);
+    minted.mint(holder, tokens(1));
+    bridge.run(shared).expect(1, "backs 1.");
+    assertEquals(List.of("closed"), stages());
+    locked.mint(lock, BigInteger.valueOf(1_000_000));
+    bridge.run(shared).expect(75);
+    asIssuer(shared).expect(0, "The route is linked");
+  }
+
+  @Test
+  void theTokenBridgeDoesNotSilentlyTakeARoutesToken() throws Exception {
+    String token = IssuerTokens.erc7802(bridge.a.file(), 18).address().toHex();
+    String deploy = "route deploy --lock 71=" + token + " --new 72 --limit 10";
+    assertFalse(asIssuer(deploy).expect(0).text().contains("TokenBridge"));
+    String created = RouteContract.createdToken(listed(bridge.b).getFirst()).toHex();
+    String add = "token add " + token + " --from 71 --limit 5";
+    List<BigInteger> nonces = nonces();
+    asIssuer(add).expect(1, "already carries", "--accept second-token");
+    asIssuer("token add " + created + " --from 72 --limit 5").expect(1, "already carries");
+    assertEquals(nonces, nonces());
+
+    asIssuer(add + " --accept second-token").expect(0);
+    asIssuer(add).expect(0);
+    asIssuer(deploy).expect(0, "the TokenBridge also carries", "--route");
+  }
+
+  private TestRoute deploy(HolderBridge.Side side, RouteMode mode) throws IOException {
+    ends.add(TestRoute.deploy(side.file(), mode, NATIVE, 6));
+    return ends.getLast();
+  }
+
+  private static void link(
+      TestRoute at, TestRoute other, String peer, int decimals, boolean isLocking)
+      throws IOException {
+    BigInteger chain = other.chain().number();
+    at.send(
+        ZERO,
+        at.wrapper().link(chain, peer, BigInteger.valueOf(decimals), isLocking, TEN.pow(7), ONE));
+  }
+
+  private static BridgeAddress peerOf(TestRoute route) throws IOException {
+    return route.contract().links().firstEntry().getValue().peer();
+  }
+
+  private static List<String> stages() {
+    return JsonMapper.shared()
+        .readTree(bridge.read("route status --json").text())
+        .findValuesAsString("stage");
+  }
+
+  private static List<BridgeAddress> listed(HolderBridge.Side side) throws IOException {
+    return ChainFile.read(side.file()).applications().routes();
+  }
+
+  private static Result asIssuer(String line) {
+    return chains.runWithKey(admin, line, bridge.files("--chain"));
+  }
+
+  private static List<BigInteger> nonces() throws IOException {
+    return List.of(chains.a.nonce(ADMIN), chains.b.nonce(ADMIN));
+  }
+}
