@@ -159,7 +159,7 @@ public final class RouteSetup {
           && callView(chains.open(end.chain()).bridge().isHome(end.custody().token().toHex()))) {
         warnings.accept(
             ("the TokenBridge also carries the token of " + chainLabel(end.chain()))
-                + ", so `mallard transfer` delivers its wrapped token unless holders give --route");
+                + ". Its wrapped token stays a separate token, and holders choose the route with --route");
       }
     }
     LinkedRoute.partialVerification(roles()).ifPresent(warnings);

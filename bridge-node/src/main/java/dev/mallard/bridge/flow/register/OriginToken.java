@@ -79,7 +79,7 @@ public record OriginToken(Deployment chain, BridgeAddress address, TokenMetadata
             ("the listed route " + route.address().toHex() + " already carries " + label())
                 + (". The TokenBridge would permanently create a second token on "
                     + destination.label())
-                + ", which `mallard transfer` delivers unless holders give --route");
+                + ", which holders cannot exchange for the route's there");
       }
     }
     return Optional.empty();
