@@ -95,12 +95,13 @@ final class NodeIndexer implements AutoCloseable {
   LinkIndex add(BridgeReplica replica, RemoteStatusQuery remoteStatus, FinalizedState.Origin origin)
       throws StoreException {
     StreamId incoming = replica.destination().stream();
+    FinalizedState.Replaced replaced = store.finalizedState().replaced(incoming.source());
     LinkIndex.Setup setup =
         new LinkIndex.Setup(
             store.messages(),
             incoming,
             ContractServices.traits(config).of(config.chain().id()).capabilities(),
-            store.finalizedState().replaced(incoming.source()).eventsFrom(),
+            replaced.eventsFrom(),
             NodeClock.SYSTEM::nowMillis);
     OutgoingStream outgoing =
         new StoredStream(
@@ -113,6 +114,9 @@ final class NodeIndexer implements AutoCloseable {
     LinkIndex link =
         new LinkIndex(
             setup, chain.history().map(past -> new LinkIndex.PastChain(past, outgoing)), others);
+    if (contracts.isPresent()) {
+      link.checkRoutes(() -> contracts.orElseThrow(), replaced.recovery());
+    }
     links.put(incoming.source(), link);
     remoteStatus.useHistory(new IndexedHistory(() -> new IndexStatus(link.status())));
     remoteStatus.setAnsweredBytesMax(setup.capabilities().answeredBytesMax());
@@ -126,7 +130,7 @@ final class NodeIndexer implements AutoCloseable {
 
   /** Notes that a client has read a message of the link with a remote chain. */
   void onRead(RsmId remote, MessageRecord message) {
-    Optional.ofNullable(links.get(remote)).ifPresent(link -> link.watch().onRead(message));
+    Optional.ofNullable(links.get(remote)).ifPresent(link -> link.onRead(message));
   }
 
   void start() {

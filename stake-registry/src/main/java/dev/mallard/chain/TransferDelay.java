@@ -2,6 +2,7 @@ package dev.mallard.chain;
 
 import dev.mallard.stake.BridgeAddress;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A delayed payout: tokens that have arrived but are held in the TokenBridge (TokenPayouts.sol) or
@@ -115,6 +116,24 @@ public record TransferDelay(long id, State state, long untilMillis) {
    */
   public static TransferDelay paidAtOnce(BridgeAddress route) {
     return new TransferDelay((tagOf(route) << NUMBER_BITS) | AT_ONCE, State.RELEASED, 0);
+  }
+
+  /**
+   * Returns the record of a route's transfer that is neither paid nor waiting, although its entry
+   * counts as executed. It has the number 0, because that of its void payout is unknown.
+   */
+  public static TransferDelay unpaid(BridgeAddress route) {
+    return new TransferDelay(tagOf(route) << NUMBER_BITS, State.CANCELLED, 0);
+  }
+
+  /** Returns the delay of a route's payout from its release time and its arrival, in seconds. */
+  public static TransferDelay ofRoute(long id, long readyAt, long arrivedAt) {
+    if (readyAt >= AWAITS_VERIFIER_SECONDS) {
+      return forVerifier(id);
+    }
+    return readyAt > arrivedAt
+        ? new TransferDelay(id, State.LIMIT, TimeUnit.SECONDS.toMillis(readyAt))
+        : new TransferDelay(id, State.PAUSE, 0);
   }
 
   /** Returns the delay of a route's payout that the verifier has yet to confirm. */

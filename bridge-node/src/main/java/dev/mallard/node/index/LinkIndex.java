@@ -1,12 +1,15 @@
 package dev.mallard.node.index;
 
 import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.ChainHistory;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.IndexStatus.StreamIndex;
 import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.node.store.index.coverage.Ranges;
 import dev.mallard.picsou.internal.kv.StoreException;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** Indexes the two streams with one remote chain, and knows their gaps. */
 public final class LinkIndex {
@@ -48,6 +52,7 @@ public final class LinkIndex {
   private final BlockGaps blocks;
   private final EntryGaps incoming;
   private final EntryGaps outgoing;
+  private volatile Optional<RoutePayoutCheck> routes = Optional.empty();
 
   /**
    * Creates the index of a link. Blocks on a disk read.
@@ -71,6 +76,20 @@ public final class LinkIndex {
       MessageIndex index, StreamId incoming, Capabilities capabilities, LongSupplier clock) {
     return new LinkIndex(
         new Setup(index, incoming, capabilities, 0, clock), Optional.empty(), EntrySource.NONE);
+  }
+
+  /** Has the backfill check the local routes' payouts. Call it before {@link Backfill#add}. */
+  public void checkRoutes(Supplier<WatchedChain> local, InboxRecovery recovery) {
+    routes =
+        Optional.of(
+            new RoutePayoutCheck(
+                link.index(), link.incoming(), recovery, local, watch::isAwaitingEvents));
+  }
+
+  /** Notes that a client has read a message. Never blocks. */
+  public void onRead(MessageRecord message) {
+    watch.onRead(message);
+    routes.ifPresent(check -> check.onRead(message));
   }
 
   public ChainCounts counts() {
@@ -150,7 +169,10 @@ public final class LinkIndex {
   }
 
   List<Backfill.Task> tasks() {
-    return List.of(blocks::step, this::fillOutgoing, this::fillIncoming);
+    List<Backfill.Task> tasks =
+        new ArrayList<>(List.of(blocks::step, this::fillOutgoing, this::fillIncoming));
+    routes.ifPresent(check -> tasks.add(check::step));
+    return tasks;
   }
 
   private boolean fillOutgoing(long nowMillis) throws IOException {

@@ -192,6 +192,22 @@ final class RouteStatusTest {
   }
 
   @Test
+  void aVoidPayoutShowsAsCancelledAndIsNoLongerCounted() throws IOException {
+    Route route = nodes.deploy(AMPLE);
+    listEverywhere(route);
+    route.pausePayouts(true);
+    String id = route.send();
+    awaitStatus(nodes.source, id, "payout-delayed", "delivered");
+    nodes.destination.await("it to be counted", () -> metric("mallard_payouts_waiting") == 1);
+
+    route.mint().send(ZERO, route.mint().wrapper().cancelAll(route.lock().chain().number()));
+    assertNeedsClaim(nodes.destination, id, "cancelled");
+    assertNeedsClaim(nodes.source, id, "cancelled");
+    nodes.network.advanceTime(Duration.ofMinutes(2));
+    nodes.destination.await("none to be counted", () -> metric("mallard_payouts_waiting") == 0);
+  }
+
+  @Test
   void detailsSayWhatHoldsAPayoutAndTheRefundAfterItsCancellation() throws IOException {
     Route route = nodes.deploy(RECEIVED.multiply(TEN));
     TestRoute lock = route.lock();

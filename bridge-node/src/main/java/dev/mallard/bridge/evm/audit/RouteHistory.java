@@ -107,6 +107,14 @@ final class RouteHistory {
         TokenRoute::getDelayedCancelledEventFromLog,
         event -> records.onEnded(event.id));
     on(
+        TokenRoute.ALLCANCELLED_EVENT,
+        TokenRoute::getAllCancelledEventFromLog,
+        event -> {
+          if (isRemote(event.chain)) {
+            records.onAllCancelled();
+          }
+        });
+    on(
         TokenRoute.TRANSFERREJECTED_EVENT,
         TokenRoute::getTransferRejectedEventFromLog,
         event -> {
@@ -231,6 +239,12 @@ final class RouteHistory {
         continue;
       }
       var stored = callView(route.wrapper().delayed(delay.getKey()));
+      if (stored.component5().signum() == 0) {
+        // It is void, which no event says after a rewind. The next audit reads an older one
+        // instead.
+        var _ = records.onEnded(delay.getKey());
+        continue;
+      }
       waitingTotal = waitingTotal.add(stored.component5());
       Optional<HeldPayout> held =
           delay.getValue().isAudited()

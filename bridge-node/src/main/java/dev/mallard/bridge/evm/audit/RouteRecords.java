@@ -75,6 +75,11 @@ final class RouteRecords {
     return Optional.ofNullable(waiting.remove(id));
   }
 
+  /** Removes the waiting payouts that the audited connection's other chain has caused. */
+  void onAllCancelled() {
+    waiting.values().removeIf(Delay::isAudited);
+  }
+
   Map<Long, Sent> sent() {
     return Map.copyOf(sent);
   }

@@ -11,7 +11,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Selects and decodes the events of token routes about their payouts and refunds. A listed address
@@ -95,12 +94,6 @@ public record RouteEvents(List<BridgeAddress> routes) {
 
   private static TransferDelay delay(LogRecord log, BlockHead head) throws EndpointFaultException {
     long id = TransferDelay.routeId(log.address(), log.data().number(0));
-    long readyAt = log.data().number(1);
-    if (readyAt >= TransferDelay.AWAITS_VERIFIER_SECONDS) {
-      return TransferDelay.forVerifier(id);
-    }
-    return readyAt > head.timestampSeconds()
-        ? new TransferDelay(id, TransferDelay.State.LIMIT, TimeUnit.SECONDS.toMillis(readyAt))
-        : new TransferDelay(id, TransferDelay.State.PAUSE, 0);
+    return TransferDelay.ofRoute(id, log.data().number(1), head.timestampSeconds());
   }
 }

@@ -1,0 +1,250 @@
+package dev.mallard.node.index;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.Snapshot;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.flow.node.WatchedChain;
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.InboxRecovery;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageOutcome;
+import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.node.store.index.coverage.Coverage;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Completes the index from the local routes' finalized records, where no event tells a transfer's
+ * fate. A waiting payout becomes void without an event of its own, and the Inbox does not call the
+ * route for an entry that is delivered again after a rewind. Only {@link #onRead} may be called
+ * outside the backfill's thread.
+ */
+final class RoutePayoutCheck {
+  static final long ROUND_MILLIS = 60_000;
+
+  /** The least time between two checks that clients have caused. */
+  static final long READ_MILLIS = 5_000;
+
+  /** The most records that one step reads from the chain. */
+  static final int RECORDS_MAX = 16;
+
+  /** The most entries of a rewind that one step looks up in the index. */
+  private static final int ENTRIES_MAX = 1_024;
+
+  private final MessageIndex index;
+  private final StreamId incoming;
+  private final long voidUntil;
+  private final Supplier<WatchedChain> chain;
+  private final BooleanSupplier mayHaveDelays;
+
+  /** The transfers to check, with their open delays. The index bounds their number. */
+  private final SequencedMap<MessageId, Optional<TransferDelay>> queue = new LinkedHashMap<>();
+
+  private final AtomicReference<Optional<Suspect>> lastRead =
+      new AtomicReference<>(Optional.empty());
+
+  /** The next entry that may have been delivered twice. */
+  private long nextRewound;
+
+  private long roundDue = Long.MIN_VALUE;
+  private long readDue = Long.MIN_VALUE;
+
+  /** A transfer with its finalized open delay, or without one if no event shows its payout. */
+  private record Suspect(MessageRecord message, Optional<TransferDelay> delay) {
+    MessageId id() {
+      return new MessageId(message.stream(), message.index());
+    }
+  }
+
+  /**
+   * Creates a check that sends no request while no route's transfer is in doubt.
+   *
+   * @param mayHaveDelays false if the index has no open delay, which saves a scan
+   */
+  RoutePayoutCheck(
+      MessageIndex index,
+      StreamId incoming,
+      InboxRecovery recovery,
+      Supplier<WatchedChain> chain,
+      BooleanSupplier mayHaveDelays) {
+    this.index = index;
+    this.incoming = incoming;
+    this.voidUntil = recovery.voidUntil();
+    this.nextRewound = recovery.anchorCount() + 1;
+    this.chain = chain;
+    this.mayHaveDelays = mayHaveDelays;
+  }
+
+  /** Has a message that a client has read checked ahead of its turn. Never blocks. */
+  void onRead(MessageRecord message) {
+    boolean isDelayedHere = message.delayedOn().equals(Optional.of(incoming.destination()));
+    if (message.isOfListedRoute()
+        && message.status().finality() == MessageOutcome.Finality.FINALIZED
+        && (isDelayedHere || isRepeated(message))) {
+      lastRead.set(Optional.of(new Suspect(message, message.status().delay())));
+    }
+  }
+
+  /** Implements {@link Backfill.Task}. */
+  boolean step(long nowMillis) throws IOException {
+    if (nowMillis >= roundDue) {
+      roundDue = nowMillis + ROUND_MILLIS;
+      return checkNext(nowMillis);
+    }
+    Optional<Suspect> read =
+        nowMillis >= readDue ? lastRead.getAndSet(Optional.empty()) : Optional.empty();
+    if (read.isPresent()) {
+      readDue = nowMillis + READ_MILLIS;
+      boolean _ = correct(List.of(read.get()));
+    }
+    return read.isPresent();
+  }
+
+  private boolean checkNext(long nowMillis) throws IOException {
+    boolean hasAdvanced = queue.isEmpty() && refill();
+    List<MessageId> next = queue.keySet().stream().limit(RECORDS_MAX).toList();
+    List<Suspect> suspects = new ArrayList<>();
+    for (MessageId id : next) {
+      index
+          .find(id.stream(), id.index())
+          .map(message -> new Suspect(message, queue.getOrDefault(id, Optional.empty())))
+          .ifPresent(suspects::add);
+    }
+    lastRead.set(Optional.empty()); // The index reports these look-ups as reads too.
+    if ((!suspects.isEmpty() && correct(suspects)) || hasAdvanced) {
+      roundDue = nowMillis; // Payouts become void in bulk.
+    }
+    next.forEach(queue::remove);
+    return !suspects.isEmpty();
+  }
+
+  /** Queues the transfers that are in doubt, and returns whether it has passed a rewound entry. */
+  private boolean refill() throws IOException {
+    Coverage coverage = index.coverage(incoming);
+    long first = Math.max(nextRewound, coverage.keptFrom(coverage.entries().highest()));
+    for (nextRewound = first;
+        nextRewound <= Math.min(voidUntil, first + ENTRIES_MAX - 1);
+        nextRewound++) {
+      Optional<MessageRecord> message =
+          index.facts(incoming, nextRewound).isEmpty()
+              ? Optional.empty()
+              : index.find(incoming, nextRewound);
+      if (message.isEmpty()) {
+        break;
+      }
+      if (isRepeated(message.get())) {
+        queue.put(new MessageId(incoming, nextRewound), Optional.empty());
+      }
+    }
+    if (nextRewound > first) {
+      return true;
+    }
+    if (mayHaveDelays.getAsBoolean()) {
+      for (StreamId stream : List.of(incoming, incoming.reverse())) {
+        index
+            .delayed(stream, /* isFinal= */ true)
+            .forEach((number, delay) -> {
+              if (delay.isOfRoute()) {
+                queue.put(new MessageId(stream, number), Optional.of(delay));
+              }
+            });
+      }
+    }
+    return false;
+  }
+
+  private boolean isRepeated(MessageRecord message) {
+    return message.stream().equals(incoming)
+        && message.index() <= voidUntil
+        && message.isOfListedRoute()
+        && message.status().isExecuted()
+        && message.status().delay().isEmpty();
+  }
+
+  /** Stores what the routes' records add to the index, and returns whether there was anything. */
+  private boolean correct(List<Suspect> suspects) throws IOException {
+    Map<MessageId, TransferDelay> found = chain.get().read(local -> read(local, suspects));
+    Backfill.requireStored(
+        index.write(facts ->
+            found.forEach((id, delay) ->
+                facts.onDelay(id.stream(), id.index(), delay, /* isFinal= */ true))));
+    return !found.isEmpty();
+  }
+
+  private Map<MessageId, TransferDelay> read(Deployment local, List<Suspect> suspects)
+      throws IOException {
+    long indexed = index.coverage(incoming).blocks().highest();
+    Snapshot finalized = local.pinFinalized(incoming.source());
+    if (finalized.block() < indexed) {
+      // An older block lacks the payout, which would then look cancelled.
+      throw new IOException("the RPC of " + local.label() + " lags behind the index");
+    }
+    Map<MessageId, TransferDelay> found = new LinkedHashMap<>();
+    for (Suspect suspect : suspects) {
+      Optional<RoutePort> listed = routeOf(suspect, local);
+      if (suspect.message().transfer().isPresent()
+          && listed.isPresent()
+          && listed.get().custody().isPresent()) {
+        correction(suspect, routeOf(suspect, finalized.deployment()).orElseThrow())
+            .ifPresent(delay -> found.put(suspect.id(), delay));
+      }
+    }
+    return found;
+  }
+
+  private static Optional<RoutePort> routeOf(Suspect suspect, Deployment local) {
+    Optional<BridgeAddress> address = suspect.message().routeOn(local.id());
+    return local.routes().stream()
+        .filter(route -> address.equals(Optional.of(route.address())))
+        .findAny();
+  }
+
+  private Optional<TransferDelay> correction(Suspect suspect, RoutePort route) throws IOException {
+    RouteTransfer.Progress record =
+        route.progress(RouteTransfer.of(suspect.id(), suspect.message().transfer().orElseThrow()));
+    boolean isPaid =
+        record.state() == RouteTransfer.State.PAID
+            || record.state() == RouteTransfer.State.REFUNDED;
+    if (suspect.delay().isPresent()) {
+      return suspect
+          .delay()
+          .filter(open -> !isPaid && record.payout() != TransferDelay.numberOf(open.id()))
+          .map(open -> open.ended(TransferDelay.State.CANCELLED));
+    }
+    if (record.payout() == 0) {
+      return Optional.of(
+          isPaid
+              ? TransferDelay.paidAtOnce(route.address())
+              : TransferDelay.unpaid(route.address()));
+    }
+    // A route of 0.5.0 revives the payout. Nodes must agree, so the delivery's time is the measure.
+    long delivered =
+        index.facts(incoming, suspect.id().index()).stream()
+            .mapToLong(EntryFact::seconds)
+            .findFirst()
+            .orElse(0);
+    return route
+        .held(incoming.source(), record.payout())
+        .map(held ->
+            TransferDelay.ofRoute(
+                TransferDelay.routeId(route.address(), held.id()),
+                held.readyAt()
+                    .map(Instant::getEpochSecond)
+                    .orElse(TransferDelay.AWAITS_VERIFIER_SECONDS),
+                delivered));
+  }
+}

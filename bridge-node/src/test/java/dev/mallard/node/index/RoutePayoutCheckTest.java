@@ -1,0 +1,239 @@
+package dev.mallard.node.index;
+
+import static dev.mallard.node.index.RoutePayoutCheck.READ_MILLIS;
+import static dev.mallard.node.index.RoutePayoutCheck.RECORDS_MAX;
+import static dev.mallard.node.index.RoutePayoutCheck.ROUND_MILLIS;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
+import static dev.mallard.picsou.internal.journal.StoreFixtures.hash;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.FakePorts;
+import dev.mallard.bridge.family.RoutePort;
+import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.bridge.family.model.route.RouteTransfer.Progress;
+import dev.mallard.bridge.flow.node.WatchedChain;
+import dev.mallard.chain.InboxRecovery;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Outcome;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.TransferDelay.State;
+import dev.mallard.node.store.BridgeStore;
+import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.picsou.internal.journal.StoreFixtures;
+import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.apache.tuweni.bytes.Bytes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how a real index learns of void payouts from a route whose records are faked. */
+final class RoutePayoutCheckTest {
+  private static final BridgeAddress ROUTE = address(51);
+  private static final long BLOCK = 5;
+
+  @TempDir private Path folder;
+  private final Records records = new Records();
+  private BridgeStore store;
+  private MessageIndex index;
+
+  /** The methods of a chain and of its route that the check calls. */
+  public static final class Records {
+    final Map<MessageId, Progress> transfers = new HashMap<>();
+    long finalized = BLOCK;
+    int requests;
+
+    public RsmId id() {
+      return IN.destination();
+    }
+
+    public String label() {
+      return "the local chain";
+    }
+
+    public long block() {
+      return finalized;
+    }
+
+    public List<RoutePort> routes() {
+      return List.of(FakePorts.of(RoutePort.class, () -> requests++, this));
+    }
+
+    public BridgeAddress address() {
+      return ROUTE;
+    }
+
+    public Optional<RouteCustody> custody() {
+      return Optional.of(new RouteCustody(RouteMode.LOCK, BridgeAddress.ZERO, 18));
+    }
+
+    public Progress progress(RouteTransfer transfer) {
+      return transfers.getOrDefault(transfer.id(), new Progress(RouteTransfer.State.UNKNOWN, 0));
+    }
+
+    public Optional<HeldPayout> held(RsmId remote, long id) {
+      return Optional.of(
+          new HeldPayout(id, hash(2), Optional.of(Instant.ofEpochSecond(60)), Optional.empty()));
+    }
+
+    void set(StreamId stream, long number, RouteTransfer.State state, long payout) {
+      transfers.put(new MessageId(stream, number), new Progress(state, payout));
+    }
+  }
+
+  @BeforeEach
+  void open() throws IOException {
+    store =
+        BridgeStore.open(
+            folder,
+            StoreFixtures.identity(),
+            StoreLimits.defaults(),
+            UnaryOperator.identity(),
+            Map.of(),
+            Map.of());
+    index = store.messages();
+    index.setRoutes(IN.source(), List.of(ROUTE));
+    index.setRoutes(IN.destination(), List.of(ROUTE));
+    assertTrue(index.write(facts -> facts.onBlocksRead(IN, 1, BLOCK)));
+  }
+
+  @AfterEach
+  void close() {
+    store.close();
+  }
+
+  private RoutePayoutCheck check(InboxRecovery recovery) {
+    WatchedChain chain =
+        new WatchedChain(
+            IN.destination(),
+            List.of(() -> FakePorts.of(Deployment.class, () -> records.requests++, records)));
+    return new RoutePayoutCheck(index, IN, recovery, () -> chain, () -> true);
+  }
+
+  /** Indexes an incoming transfer as executed, or an outgoing one as failed. */
+  private void finish(StreamId stream, long number) {
+    Bytes route = Bytes.wrap(ROUTE.toBytes());
+    OutboxEntry entry =
+        new OutboxEntry(number, route, route, 0, 0, 0, BigInteger.ONE, Bytes.repeat((byte) 1, 100));
+    Outcome outcome = stream.equals(IN) ? Outcome.EXECUTED : Outcome.FAILED;
+    MessageStage stage = stream.equals(IN) ? MessageStage.EXECUTED : MessageStage.RECEIPT;
+    assertTrue(
+        index.write(facts -> {
+          facts.onEntries(stream, number, 1, List.of(entry), List.of());
+          facts.inBlock(BLOCK).onFinal(stream, number, List.of(outcome), stage, hash(1), 1_000);
+        }));
+  }
+
+  private void delay(StreamId stream, long number, long payout) {
+    finish(stream, number);
+    TransferDelay delay = new TransferDelay(TransferDelay.routeId(ROUTE, payout), State.PAUSE, 0);
+    assertTrue(index.write(facts -> facts.inBlock(BLOCK).onDelay(stream, number, delay, true)));
+  }
+
+  private Optional<State> state(StreamId stream, long number) throws IOException {
+    return index.find(stream, number).orElseThrow().status().delay().map(TransferDelay::state);
+  }
+
+  /** Takes all steps that are due at a time. */
+  private static void run(RoutePayoutCheck check, long nowMillis) throws IOException {
+    int steps = 0;
+    while (check.step(nowMillis)) {
+      assertTrue(++steps < 10, "the check never rests");
+    }
+  }
+
+  @Test
+  void voidPayoutsAndRefundsAreCancelledInOneRoundAndOthersStay() throws IOException {
+    int last = 2 * RECORDS_MAX + 2;
+    for (int number = 1; number <= last; number++) {
+      delay(IN, number, number);
+    }
+    delay(OUT, 1, last + 1);
+    records.set(IN, 1, RouteTransfer.State.PAID, 0);
+    records.set(IN, last, RouteTransfer.State.UNKNOWN, last);
+    records.set(OUT, 1, RouteTransfer.State.SENT, 0);
+
+    run(check(InboxRecovery.NONE), 0);
+
+    assertEquals(List.of(1L, (long) last), List.copyOf(index.delayed(IN, true).keySet()));
+    assertEquals(Optional.of(State.CANCELLED), state(IN, last - 1));
+    assertEquals(Optional.of(State.CANCELLED), state(OUT, 1));
+  }
+
+  @Test
+  void aLaggingRpcCancelsNothing() throws IOException {
+    delay(IN, 1, 1);
+    records.finalized = BLOCK - 1;
+    RoutePayoutCheck check = check(InboxRecovery.NONE);
+    assertThrows(IOException.class, () -> check.step(0));
+    assertEquals(Optional.of(State.PAUSE), state(IN, 1));
+
+    records.finalized = BLOCK;
+    run(check, ROUND_MILLIS);
+    assertEquals(Optional.of(State.CANCELLED), state(IN, 1));
+  }
+
+  @Test
+  void anEntryThatIsDeliveredAgainGetsTheFateOfItsFirstDelivery() throws IOException {
+    RoutePayoutCheck check = check(new InboxRecovery(1, 0, 3));
+    records.set(IN, 2, RouteTransfer.State.PAID, 0);
+    records.set(IN, 3, RouteTransfer.State.UNKNOWN, 7);
+    run(check, 0);
+    for (int number = 1; number <= 4; number++) {
+      finish(IN, number);
+    }
+
+    run(check, ROUND_MILLIS);
+
+    assertTrue(index.find(IN, 1).orElseThrow().awaitsClaim());
+    assertEquals(Optional.of(State.RELEASED), state(IN, 2));
+    long revived = TransferDelay.routeId(ROUTE, 7);
+    assertEquals(
+        Map.of(3L, new TransferDelay(revived, State.LIMIT, 60_000)), index.delayed(IN, true));
+    assertEquals(Optional.empty(), state(IN, 4), "its events may just not have been read");
+    assertTrue(index.write(facts -> facts.onDelayEnded(IN, revived, State.RELEASED, true)));
+    assertEquals(Optional.of(State.RELEASED), state(IN, 3));
+  }
+
+  @Test
+  void onlyAWaitingPayoutCostsRequestsAndAClientsReadSpeedsItsCheck() throws IOException {
+    RoutePayoutCheck check = check(InboxRecovery.NONE);
+    finish(IN, 1);
+    check.onRead(index.find(IN, 1).orElseThrow());
+    run(check, 0);
+    assertEquals(0, records.requests);
+
+    delay(IN, 2, 1);
+    records.set(IN, 2, RouteTransfer.State.UNKNOWN, 1);
+    check.onRead(index.find(IN, 2).orElseThrow());
+    assertTrue(check.step(0));
+    records.transfers.clear();
+    check.onRead(index.find(IN, 2).orElseThrow());
+    assertFalse(check.step(READ_MILLIS - 1));
+    assertTrue(check.step(READ_MILLIS));
+    assertEquals(Optional.of(State.CANCELLED), state(IN, 2));
+  }
+}
