@@ -141,7 +141,7 @@ final class ResumeGuardTest {
   }
 
   @Test
-  void aRewindContainsAForgeryAndItsWaitingPayouts(@TempDir Path folder) throws Exception {
+  void aRewindContainsAForgeryOnceItsPayoutsAreCancelled(@TempDir Path folder) throws Exception {
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
     writeProof(folder);
     passNotice();
@@ -152,11 +152,21 @@ final class ResumeGuardTest {
     chains.a.asAdmin(origin.inbox, origin.inbox.reanchor(source.id, genuine, TWO, TWO));
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
 
-    TestCli.run(resume("--dry-run --evidence " + folder));
+    String remedy = "`mallard recover unwind --from 72`";
+    assertRefused(resume("--evidence " + folder), "1 forged payout", remedy);
     Forger.Step last = forger.lastEntry();
     chains.a.asAdmin(
         origin.inbox,
         origin.inbox.unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
+    assertRefused(resume("--evidence " + folder), "1 forged payout", remedy);
+    String unchecked = " --accept stream-unchecked,no-evidence";
+    assertRefused(command("--chain " + bridge.a.file() + unchecked), "1 forged payout");
+    assertContains(
+        TestCli.runFailing(("recover status --from 72 " + files()).split(" ", -1)),
+        "forged payout 2");
+
+    TestCli.run(
+        ("recover unwind --from 72 --yes --key " + guardian + " " + files()).split(" ", -1));
     TestCli.run(resume("--evidence " + folder));
   }
 

@@ -16,6 +16,7 @@ import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,6 +60,12 @@ final class RouteChains implements AutoCloseable {
   /** Deploys a lock of the native token, or a route with a new token of these decimals. */
   TestRoute deploy(long chain, RouteMode mode, int decimals) throws IOException {
     routes.add(TestRoute.deploy(network.file(chain), mode, BridgeAddress.ZERO, decimals));
+    return routes.getLast();
+  }
+
+  /** Like {@link #deploy}, with the contract of release 0.5.0. */
+  TestRoute deploy050(long chain, RouteMode mode, int decimals) throws IOException {
+    routes.add(TestRoute.deploy050(network.file(chain), mode, BridgeAddress.ZERO, decimals));
     return routes.getLast();
   }
 
@@ -142,6 +149,18 @@ final class RouteChains implements AutoCloseable {
               payload.toArray()));
     }
     forger(id(from), id(to)).deliver(entries, stream.component2().longValue() + 1);
+  }
+
+  /** Lets a notice pass, and begins to rewind a stream to its start, with the source's next set. */
+  void reanchor(long source, long destination) throws Exception {
+    RecoveryChain from = chain(source);
+    RecoveryChain to = chain(destination);
+    to.send(key(0), to.outbox, to.outbox.announceReplacement(from.id));
+    network.advanceTime(Duration.ofDays(31));
+    from.send(validators.get(source), from.registry, from.registry.awake());
+    from.send(key(0), from.registry, from.registry.endEpoch());
+    byte[] set = from.registry.tableUpdate(BigInteger.TWO).send();
+    to.send(key(0), to.inbox, to.inbox.reanchor(from.id, set, ZERO, ZERO));
   }
 
   /** Returns the payload of a transfer to {@link Forger#ACCOUNT}. */

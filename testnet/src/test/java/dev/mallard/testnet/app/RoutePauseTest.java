@@ -1,8 +1,13 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.bridge.family.model.route.RouteMode.ERC7802;
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.app.RecoveryChain.COIN;
 import static dev.mallard.testnet.app.RouteChains.address;
 import static dev.mallard.testnet.app.RouteChains.key;
+import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.app.TestCli.run;
+import static dev.mallard.testnet.app.TestCli.runFailing;
 import static java.math.BigInteger.ONE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,9 +19,15 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.route.RouteGuard;
+import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.model.audit.AuditReport;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.pause.CooldownException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.bridge.flow.audit.Audit;
+import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.contracts.TokenBridge;
@@ -37,6 +48,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -55,7 +67,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 
-/** How the pauses of one key share its nonces and its funds, on a real chain. */
+/** How the pauses of one key share its nonces and its funds, and when a route's pause may end. */
 @Tag("system")
 @Tag("daily")
 final class RoutePauseTest {
@@ -65,6 +77,7 @@ final class RoutePauseTest {
   private static final String ACCOUNT = key(0).address().toHex();
 
   private static RouteChains net;
+  private static String issuer;
 
   @TempDir Path folder;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -78,6 +91,7 @@ final class RoutePauseTest {
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
     net = new RouteChains(home, A, B);
+    issuer = TestCli.account(home, "issuer", 0);
   }
 
   @AfterAll
@@ -90,8 +104,8 @@ final class RoutePauseTest {
     snapshots = net.network.snapshot();
     TestRoute lock = net.deploy(A, RouteMode.LOCK, 18);
     for (int i = 0; i < 3; i++) {
-      routes.add(net.deploy(B, RouteMode.ERC7802, 18));
-      routes.getLast().link(lock, RecoveryChain.COIN, ONE);
+      routes.add(net.deploy(B, ERC7802, 18));
+      routes.getLast().link(lock, COIN, ONE);
     }
     chain = routes.getFirst().chain().chain();
     sendThrough(net.file(B));
@@ -274,11 +288,131 @@ final class RoutePauseTest {
       Future<?> excess = startPause(routeGuardian(1));
       waitForProcess("the second pause", TIMEOUT, () -> excess.isDone() || pool().size() > 1);
       assertEquals(1, pool().size());
-      TestCli.assertContains(
-          assertThrows(ExecutionException.class, excess::get).getMessage(), "and needs");
+      assertContains(assertThrows(ExecutionException.class, excess::get).getMessage(), "and needs");
       chain.node().order("evm_mine");
       return affordable.get(1, TimeUnit.MINUTES);
     });
+  }
+
+  @Test
+  void aLinkResumesOnlyOnceNoForgedPayoutCouldRevive() throws Exception {
+    Link old = new Link(net.deploy050(A, RouteMode.LOCK, 18), net.deploy050(B, ERC7802, 18));
+    Link current = new Link(net.deploy(A, RouteMode.LOCK, 18), net.deploy(B, ERC7802, 18));
+    List<String> files = open(old, current);
+    old.send();
+    String genuine = current.send();
+    net.deliver(A, B);
+    old.forge();
+    current.forge();
+    String resume = "route resume --accept no-evidence,stream-unchecked ";
+    String cancel = "route cancel --all-from " + A + " ";
+    for (Link link : List.of(old, current)) {
+      assertContains(
+          runFailing(asIssuer(resume + link.options(), files)),
+          "did not send",
+          "1 forged payout",
+          "`mallard " + cancel + link.options() + "`");
+    }
+
+    net.reanchor(A, B);
+    String attention = "cancel 1 forged payout";
+    String recover = "recover run --confirm slash --accept reorg --from " + A;
+    assertContains(run(asIssuer(recover, files)), "done: unwind", attention);
+
+    run(asIssuer(resume + current.options(), files));
+    assertContains(
+        runFailing(asIssuer(resume + old.options(), files)),
+        "1 forged payout",
+        "`mallard " + cancel + old.options() + "`");
+    assertContains(
+        runFailing(asIssuer(resume + old.options(), files.subList(1, 2))), "2 forged payouts");
+    assertContains(
+        run(asIssuer(resume + old.options() + " --despite-forgery --dry-run", files)),
+        "warning: a forgery");
+    assertContains(runFailing(words("recover status --from " + A, files)), attention);
+    JsonReport.assertHas(
+        JsonReport.of(0, asIssuer(recover, files)), "/ok=false", "/routes/0/forgedPayouts=[2]");
+
+    assertEquals(2, transactionsOf(asIssuer(cancel + old.options(), files)));
+    run(asIssuer(resume + old.options(), files));
+    net.deliver(A, B);
+    run(words("recover status --from " + A, files));
+    assertContains(
+        TestCli.output(words("message " + genuine, files)), "cancelled", "mallard claim");
+  }
+
+  @Test
+  void oneTransactionCancelsAllPayoutsOfALink() throws Exception {
+    Link link = new Link(net.deploy(A, RouteMode.LOCK, 18), net.deploy(B, ERC7802, 18));
+    List<String> files = open(link);
+    String[] cancel = asIssuer("route cancel --all-from " + A, files);
+    for (int round = 0; round < 2; round++) {
+      link.send();
+      String last = link.send();
+      net.deliver(A, B);
+
+      assertEquals(1, transactionsOf(cancel));
+      assertEquals(0, transactionsOf(cancel));
+      assertContains(TestCli.output(words("message " + last, files)), "cancelled", "mallard claim");
+    }
+
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      RouteBounds bounds = new RouteBounds(100, 1);
+      AuditReport audit =
+          Audit.run(
+              new SnapshotSeries(chains.open(net.file(A, link.lock)), new RsmId(B), bounds),
+              new SnapshotSeries(chains.open(net.file(B, link.mint)), new RsmId(A), bounds),
+              Optional.empty(),
+              List.of());
+      assertEquals(List.of(), audit.unverified());
+      assertEquals(4, audit.routes().getFirst().awaitingRejection().size());
+    }
+  }
+
+  /** A route from a lock on the first chain to its own token on the second. */
+  private record Link(TestRoute lock, TestRoute mint) {
+    String send() throws Exception {
+      return A + "-" + B + "-" + RouteChains.send(lock, mint, RouteChains.HOLDER, COIN);
+    }
+
+    void forge() throws Exception {
+      net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+    }
+
+    String options() {
+      return "--at " + B + " --route " + address(mint).toHex();
+    }
+  }
+
+  /** Links the routes with their payouts paused, and returns the options that name their files. */
+  private List<String> open(Link... links) throws IOException {
+    List<TestRoute> listed = new ArrayList<>();
+    for (Link link : links) {
+      link.lock.link(link.mint, RecoveryChain.coins(10), ONE);
+      link.mint.link(link.lock, RecoveryChain.coins(10), ONE);
+      link.mint.send(BigInteger.ZERO, link.mint.wrapper().setPaused(BigInteger.valueOf(A), true));
+      listed.addAll(List.of(link.lock, link.mint));
+    }
+    List<String> options = new ArrayList<>();
+    for (long id : List.of(A, B)) {
+      net.file(id, listed.toArray(TestRoute[]::new)).write(folder.resolve(id + ".toml"));
+      options.add("--chain=" + folder.resolve(id + ".toml"));
+    }
+    return options;
+  }
+
+  private static String[] words(String command, List<String> files) {
+    return (command + " " + String.join(" ", files)).split(" ", -1);
+  }
+
+  private static String[] asIssuer(String command, List<String> files) {
+    return words(command + " --yes --key " + issuer, files);
+  }
+
+  private long transactionsOf(String[] command) throws IOException {
+    BigInteger before = chain.nonce(ACCOUNT);
+    run(command);
+    return chain.nonce(ACCOUNT).subtract(before).longValueExact();
   }
 
   /** Holds the mining lock, because each empty block lowers the base fee. */
@@ -287,7 +421,7 @@ final class RoutePauseTest {
       setFundsFor(200_000);
       IOException refused =
           assertThrows(IOException.class, () -> routeGuardian(0).pause(Part.TOKEN_BRIDGE, 0));
-      TestCli.assertContains(refused.getMessage(), "and needs");
+      assertContains(refused.getMessage(), "and needs");
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.governance.StreamOptions.Route;
 import dev.mallard.app.client.NodeApi;
+import dev.mallard.bridge.flow.recover.RouteAttention;
 import dev.mallard.keys.AccountKey;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -136,11 +137,14 @@ public final class RecoverRunCommand extends BaseCommand {
   }
 
   private void printReport(RecoveryRound round) throws IOException {
+    List<RouteAttention> tokenRoutes = round.tokenRoutes();
+    tokenRoutes.forEach(route -> tell(route.text()));
     json.print(
         new StreamStatus.Report(
-            round.isHealthy(),
+            round.isHealthy() && tokenRoutes.stream().allMatch(RouteAttention::isSafe),
             round.statuses().stream().map(StreamStatus::report).toList(),
-            streams.skipped()));
+            streams.skipped(),
+            tokenRoutes));
   }
 
   private void tell(String line) {

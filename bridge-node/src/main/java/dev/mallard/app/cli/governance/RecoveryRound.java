@@ -18,6 +18,7 @@ import dev.mallard.bridge.family.model.recover.RecoveryStep;
 import dev.mallard.bridge.family.model.recover.RecoveryStep.Action;
 import dev.mallard.bridge.family.model.recover.RecoveryStep.Actor;
 import dev.mallard.bridge.flow.recover.RecoveryText;
+import dev.mallard.bridge.flow.recover.RouteAttention;
 import dev.mallard.bridge.flow.recover.Runbook;
 import dev.mallard.bridge.flow.recover.StepText;
 import dev.mallard.bridge.flow.send.Exported;
@@ -50,6 +51,8 @@ final class RecoveryRound {
   private final TransactionOptions options;
   private final Permissions permissions;
   private final List<StreamStatus> statuses = new ArrayList<>();
+
+  private final List<RouteAttention> tokenRoutes = new ArrayList<>();
 
   /** A step that is unchanged after its attempt is not taken again, in case the RPC lags. */
   private final Set<RecoveryStep> attempted = new HashSet<>();
@@ -102,6 +105,14 @@ final class RecoveryRound {
     return statuses;
   }
 
+  /**
+   * Returns the token routes that need their issuers. Of protective rounds, only the last reads
+   * them.
+   */
+  List<RouteAttention> tokenRoutes() {
+    return tokenRoutes;
+  }
+
   /** Returns lines for the user that belong to no stream's steps. */
   List<String> notes() {
     return List.copyOf(notes);
@@ -109,6 +120,11 @@ final class RecoveryRound {
 
   boolean isHealthy() {
     return !hasUnreadStream && statuses.stream().allMatch(StreamStatus::isHealthy);
+  }
+
+  /** Returns whether no stream needs a recovery, and none is paused. */
+  boolean isFinished() {
+    return isHealthy() && statuses.stream().noneMatch(StreamStatus::isPaused);
   }
 
   boolean hasFailed() {
@@ -135,6 +151,10 @@ final class RecoveryRound {
     }
     if (permissions.isProtectiveOnly()) {
       statuses.forEach(this::keepPaused);
+    }
+    // Forgers can make this read long, so it must not delay a protective round's successor.
+    if (!permissions.isProtectiveOnly() || isFinished()) {
+      statuses.forEach(status -> tokenRoutes.addAll(status.tokenRoutes()));
     }
   }
 

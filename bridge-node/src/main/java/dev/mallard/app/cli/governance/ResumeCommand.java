@@ -12,8 +12,8 @@ import picocli.CommandLine.Mixin;
     footer = {
       "",
       "It refuses while it finds a forgery that is not contained: the forgers' validator set",
-      "is still trusted, or a forged payout or refund waits. It also refuses if it cannot read the",
-      "source, or has no watcher's data folder.",
+      "is still trusted, or a forged payout or refund waits, even a void one. It also refuses if it",
+      "cannot read the source, or has no watcher's data folder.",
       "Payouts that arrived during the pause still wait: pay them with `mallard release`."
     })
 public final class ResumeCommand extends BaseCommand {

@@ -5,6 +5,7 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Refusal;
@@ -12,6 +13,7 @@ import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.flow.audit.Containment;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
 import dev.mallard.watch.evidence.DataFolder;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -67,17 +69,24 @@ public final class ResumeGuard extends CommandSupport {
     }
     RsmId source = new RsmId(remote.longValue());
     if (parts.contains(Part.TOKEN_BRIDGE)) {
-      new Check(chain, source, Target.TOKEN_BRIDGE, files).run();
+      new Check(chain, source, Target.TOKEN_BRIDGE, files).run(Optional.empty());
     } else if (parts.contains(Part.INBOX) && !chain.pause(Part.TOKEN_BRIDGE, remote).isActive()) {
       // An Inbox's pause holds back payouts only while the TokenBridge has no pause of its own.
-      new Check(chain, source, Target.INBOX, files).run();
+      new Check(chain, source, Target.INBOX, files).run(Optional.empty());
     }
   }
 
-  /** Fails unless a token route or a gas pool may pay for a remote chain's messages again. */
+  /** Fails unless a gas pool may pay for a remote chain's messages again. */
   public void checkApplication(
       Deployment chain, RsmId remote, List<? extends ChainDescriptor> files) throws IOException {
-    new Check(chain, remote, Target.APPLICATION, List.copyOf(files)).run();
+    new Check(chain, remote, Target.APPLICATION, List.copyOf(files)).run(Optional.empty());
+  }
+
+  /** Like {@link #checkApplication}, for a token route, in which forged payouts can wait. */
+  public void checkRoute(
+      Deployment chain, RoutePort route, RsmId remote, List<? extends ChainDescriptor> files)
+      throws IOException {
+    new Check(chain, remote, Target.APPLICATION, List.copyOf(files)).run(Optional.of(route));
   }
 
   /** The check of one stream. */
@@ -97,7 +106,7 @@ public final class ResumeGuard extends CommandSupport {
       this.source = ChainDescriptor.find(files, remote);
     }
 
-    void run() throws IOException {
+    void run(Optional<RoutePort> route) throws IOException {
       if (!chain.inbox().stream(remote).isConnected()) {
         return;
       }
@@ -107,8 +116,22 @@ public final class ResumeGuard extends CommandSupport {
       Containment containment = new Containment(chain, remote, openSource(), unchecked::add);
       List<String> signs = signs(containment, proofsIn(folders));
       List<String> risks = signs.isEmpty() && !folders.isEmpty() ? List.of() : risks(containment);
+      List<String> reasons = new ArrayList<>();
       if (!signs.isEmpty() && !risks.isEmpty()) {
-        onForgery(remote, chain.id(), Stream.concat(signs.stream(), risks.stream()).toList());
+        reasons.addAll(signs);
+        reasons.addAll(risks);
+      }
+      try {
+        if (route.isPresent()) {
+          forgedPayouts(containment, route.get(), !signs.isEmpty()).ifPresent(reasons::add);
+        } else if (target != Target.APPLICATION && reasons.isEmpty()) {
+          containment.rewoundPayouts().ifPresent(reasons::add);
+        }
+      } catch (IOException unreadable) {
+        onUnreadable(unreadable);
+      }
+      if (!reasons.isEmpty()) {
+        onForgery(remote, chain.id(), reasons);
         return;
       }
       // The Inbox must resume before these refunds can be delivered and cancelled.
@@ -119,6 +142,19 @@ public final class ResumeGuard extends CommandSupport {
         return;
       }
       requireAcceptedDoubts(/* lacksEvidence= */ folders.isEmpty() && !risks.isEmpty());
+    }
+
+    private Optional<String> forgedPayouts(
+        Containment containment, RoutePort route, boolean isForged) throws IOException {
+      if (!isForged && chain.pin(remote, Snapshot.Scope.STREAMS).trust().replacements() == 0) {
+        return Optional.empty();
+      }
+      return Optional.of(containment.forgedPayouts(route, isForged).size())
+          .filter(count -> count > 0)
+          .map(count ->
+              ("the route holds " + Plural.of(count, "forged payout") + ", which")
+                  + (" `mallard route cancel --all-from " + remote + " --at " + chain.id())
+                  + (" --route " + route.address().toHex() + "` cancels"));
     }
 
     private Optional<Deployment> openSource() {

@@ -29,11 +29,7 @@ record StreamStatus(
       boolean ok,
       List<RecoveryReport> streams,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RouteAttention> routes) {
-    Report(boolean ok, List<RecoveryReport> streams, List<RsmId> skippedChains) {
-      this(ok, streams, skippedChains, List.of());
-    }
-  }
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RouteAttention> routes) {}
 
   /** Reads a route's stream, or returns empty if its chains are not connected. */
   static Optional<StreamStatus> read(Chains chains, Route route, EvidenceOptions evidence)

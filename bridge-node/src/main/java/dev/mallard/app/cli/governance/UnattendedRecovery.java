@@ -59,8 +59,7 @@ final class UnattendedRecovery {
           takePrecautions(route.destination(), route.source());
           takePrecautions(route.source(), route.destination());
         }
-      } else if (round.get().statuses().stream().noneMatch(StreamStatus::isPaused)
-          && round.get().isHealthy()) {
+      } else if (round.get().isFinished()) {
         return round.get();
       } else {
         report(round.get());

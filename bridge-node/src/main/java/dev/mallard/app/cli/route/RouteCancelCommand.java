@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "cancel",
     description = {
-      "Cancel waiting payouts, as the route's issuer or guardian. Any account may cancel one that a rewind has made void.",
+      "Cancel waiting payouts, as the route's issuer or guardian. On a route of 0.5.0, any account may cancel one that a rewind has made void.",
       "The sender of a genuine transfer gets its refund with `mallard claim`."
     })
 final class RouteCancelCommand extends BaseCommand {
@@ -58,15 +58,10 @@ final class RouteCancelCommand extends BaseCommand {
     for (RouteEnd end : route.ends()) {
       Wallet wallet = route.wallet(end);
       hasEarlierRun |= Runner.newest(wallet, LABEL).isPresent();
-      List<Step> steps = new ArrayList<>();
-      for (Payout payout : select(end, transfer)) {
-        Optional<String> obstacle = end.cancellationObstacle(wallet, payout);
-        obstacle.ifPresent(reason ->
-            route.fail("the payout of " + payout.name() + " cannot be cancelled: " + reason));
-        if (obstacle.isEmpty()) {
-          steps.add(Runner.labelled(LABEL, tolerant(end.cancel(wallet, payout))));
-        }
-      }
+      List<Step> steps =
+          plan(end, wallet, select(end, transfer)).stream()
+              .map(step -> Runner.labelled(LABEL, step))
+              .toList();
       if (!steps.isEmpty()) {
         plans.add(wallet.plan(steps));
       }
@@ -83,6 +78,25 @@ final class RouteCancelCommand extends BaseCommand {
       println("No such payout waits now.");
     }
     return route.exitCode(ChainPlans.execute(route.transactions(), plans));
+  }
+
+  private List<Step> plan(RouteEnd end, Wallet wallet, List<Payout> payouts) throws IOException {
+    if (from != null
+        && !payouts.isEmpty()
+        && !end.contract().isOf050()
+        && end.isGuardian(route.key().evmAddress())) {
+      return List.of(end.cancelAll(wallet, new RsmId(from), payouts));
+    }
+    List<Step> steps = new ArrayList<>();
+    for (Payout payout : payouts) {
+      Optional<String> obstacle = end.cancellationObstacle(wallet, payout);
+      obstacle.ifPresent(reason ->
+          route.fail("the payout of " + payout.name() + " cannot be cancelled: " + reason));
+      if (obstacle.isEmpty()) {
+        steps.add(tolerant(end.cancel(wallet, payout)));
+      }
+    }
+    return List.copyOf(steps);
   }
 
   private List<Payout> select(RouteEnd end, Optional<MessageId> transfer) throws IOException {

@@ -170,7 +170,7 @@ public final class RouteCommand extends CommandGroup {
       name = "resume",
       description = {
         "End a route's pause, as its issuer.",
-        "It refuses unless it can rule out a forgery that no rewind has undone."
+        "It refuses while a forged payout or refund waits, and unless it can rule out a forgery that no rewind has undone."
       },
       mixinStandardHelpOptions = true)
   int resume(
@@ -190,7 +190,7 @@ public final class RouteCommand extends CommandGroup {
       for (RsmId remote : RouteOptions.remotes(end, with)) {
         Step step = end.setPaused(wallet, remote, false);
         if (!step.isDone().holds()) {
-          guard.checkApplication(chains.deployment(end.id()), remote, chains.files());
+          guard.checkRoute(chains.deployment(end.id()), end.contract(), remote, chains.files());
           warnOfPayouts(end, remote);
           steps.add(step);
         }

@@ -27,6 +27,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -309,6 +310,24 @@ public record RouteEnd(
             + payout.owner(),
         () -> contract.causeOf(payout).isEmpty(),
         caller.transaction(wrapper(), wrapper().cancel(payout.key())));
+  }
+
+  /** Returns a step that makes a chain's waiting payouts void, also those that arrive before it. */
+  public Step cancelAll(Wallet guardian, RsmId remote, List<Payout> waiting) {
+    BigInteger total =
+        waiting.stream().map(Payout::amount).reduce(BigInteger.ZERO, BigInteger::add);
+    return new Step(
+        ("cancel all payouts and refunds that " + chainLabel(remote) + " has caused: ")
+            + (waiting.size() + " now, of " + format(total) + " in total"),
+        () -> {
+          for (Payout payout : waiting) {
+            if (contract.causeOf(payout).isPresent()) {
+              return false;
+            }
+          }
+          return true;
+        },
+        guardian.transaction(wrapper(), wrapper().cancelAll(number(remote))));
   }
 
   /** Names the holders, as in "issuer 0x…, no guardian, verifier 0x…". */

@@ -3,12 +3,17 @@ package dev.mallard.bridge.flow.audit;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
 import dev.mallard.bridge.family.model.audit.WaitingPayout;
+import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.stream.BundleEnd;
 import dev.mallard.bridge.family.model.token.RateLimit;
+import dev.mallard.bridge.family.model.trust.InboxTrust;
 import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.bridge.flow.audit.SourceCheck.Outcome;
 import dev.mallard.bridge.flow.connect.SetVerdict;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -16,17 +21,22 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Finds the reasons why a stream's payouts must stay paused. A forgery is contained once the
- * forgers' validator set has expired or a rewind has replaced it, and no forged payout can be paid.
+ * forgers' validator set has expired or a rewind has replaced it, and no forged payout waits. A
+ * void payout counts too, because a second delivery of its entry makes it valid again, and long
+ * due.
  *
  * @param source the chain {@code remote}, or empty if it cannot be opened
  * @param warnings receives each check that could not read the source
@@ -34,6 +44,9 @@ import java.util.stream.Stream;
 public record Containment(
     Deployment destination, RsmId remote, Optional<Deployment> source, Consumer<String> warnings) {
   private static final int NAMES_MAX = 5;
+
+  /** The default of the watcher's {@code --clock-margin}. */
+  private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 
   /**
    * Returns the signs of a forgery, followed by the ways in which it can still cause a loss. The
@@ -54,7 +67,7 @@ public record Containment(
     // The Inbox is read first, so the source has already sent all of its genuine entries.
     Snapshot inbox = destination.pin(remote, Snapshot.Scope.STREAMS);
     List<String> reasons = new ArrayList<>();
-    // No payout is released during a rewind, and the forged ones are void after it.
+    // A rewind takes no delivery and releases no payout. It leaves only the rewoundPayouts.
     if (!inbox.trust().isRewinding()) {
       reasons.addAll(proofs);
       BundleEnd accepted = inbox.readAccepted();
@@ -85,6 +98,70 @@ public record Containment(
       warn("refunds", unreadable);
     }
     return Optional.empty();
+  }
+
+  /** Describes the TokenBridge's forged payouts that a rewind has made void, or is about to. */
+  public Optional<String> rewoundPayouts() throws IOException {
+    InboxTrust trust = destination.pin(remote, Snapshot.Scope.STREAMS).trust();
+    if (trust.replacements() == 0) {
+      return Optional.empty();
+    }
+    Snapshot state = new SnapshotSeries(destination, remote).next();
+    TokenAccounts accounts = state.accounts();
+    List<WaitingPayout> rewound = new ArrayList<>();
+    for (WaitingPayout payout : accounts.waitingFromRemote()) {
+      if (trust.isRewinding() || (accounts.voidUntil() > 0 && state.isVoid(payout.cause()))) {
+        rewound.add(payout);
+      }
+    }
+    return Optional.of(unconfirmed(rewound))
+        .filter(names -> !names.isEmpty())
+        .map(names ->
+            ("a second forgery could revive " + Plural.of(names.size(), "forged payout"))
+                + (" (" + abridge(names) + "), which any account cancels with")
+                + (" `mallard recover unwind --from " + remote + "`"));
+  }
+
+  /**
+   * Returns the ids of a route's waiting payouts and refunds that are forged. Only a route of 0.5.0
+   * lists void ones, and only it can revive them.
+   *
+   * @param isForged whether the stream has a forgery that no rewind has undone. Otherwise, only a
+   *     payout whose entry is void needs the source's confirmation
+   */
+  public List<Long> forgedPayouts(RoutePort route, boolean isForged) throws IOException {
+    Map<Long, HeldPayout> held = new TreeMap<>();
+    for (Payout payout : route.payoutsOf(Payout.Selection.from(remote))) {
+      route.held(remote, payout.key().longValue()).ifPresent(one -> held.put(one.id(), one));
+    }
+    route
+        .deliveriesOf(remote, held.keySet(), Long.MAX_VALUE)
+        .forEach((id, delivery) ->
+            held.computeIfPresent(id, (_, one) -> one.with(Optional.of(delivery))));
+    Map<HeldPayout, Outcome> outcomes =
+        checkCauses(held.values().stream().filter(one -> one.delivery().isPresent()).toList());
+    Snapshot inbox = destination.pin(remote, Snapshot.Scope.STREAMS);
+    boolean mayBeVoid = inbox.trust().replacements() > 0;
+    List<Long> forged = new ArrayList<>();
+    for (HeldPayout payout : held.values()) {
+      Outcome outcome = outcomes.getOrDefault(payout, Outcome.UNREADABLE);
+      if (outcome != Outcome.GENUINE
+          && (isForged || outcome.isProof() || (mayBeVoid && inbox.isVoid(payout.cause())))) {
+        forged.add(payout.id());
+      }
+    }
+    return List.copyOf(forged);
+  }
+
+  private Map<HeldPayout, Outcome> checkCauses(List<HeldPayout> payouts) {
+    if (!payouts.isEmpty() && source.isPresent()) {
+      try {
+        return new SourceCheck(source.get(), destination.id()).checkCauses(payouts, CLOCK_MARGIN);
+      } catch (IOException unreadable) {
+        warn("payouts", unreadable);
+      }
+    }
+    return Map.of();
   }
 
   private Optional<String> falseEntries(Deployment chain, BundleEnd accepted) {
@@ -136,26 +213,24 @@ public record Containment(
               + " has a tiny rate limit: see \"Delay stored forgeries on older contracts\" in"
               + " docs/reference/VERSIONS.md");
     }
-    List<String> names = unconfirmedPayouts(state, accounts);
+    List<String> names = unconfirmed(accounts.waitingFromRemote());
     if (!names.isEmpty()) {
       risks.add(
           (Plural.of(names.size(), "payout") + " that " + chainLabel(remote))
               + " does not confirm could be released: "
-              + names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
-              + (names.size() > NAMES_MAX ? ", ..." : ""));
+              + abridge(names));
     }
     return List.copyOf(risks);
   }
 
+  private static String abridge(List<String> names) {
+    return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+        + (names.size() > NAMES_MAX ? ", ..." : "");
+  }
+
   /** After a forgery, a payout counts as forged unless the source shows the entry behind it. */
-  private List<String> unconfirmedPayouts(Snapshot state, TokenAccounts accounts)
-      throws IOException {
-    List<WaitingPayout> payable = new ArrayList<>();
-    for (WaitingPayout payout : accounts.waitingFromRemote()) {
-      if (accounts.voidUntil() == 0 || !state.isVoid(payout.cause())) {
-        payable.add(payout);
-      }
-    }
+  private List<String> unconfirmed(List<WaitingPayout> payouts) {
+    List<WaitingPayout> payable = new ArrayList<>(payouts);
     if (!payable.isEmpty() && source.isPresent()) {
       try {
         Set<Hash32> causes = payable.stream().map(WaitingPayout::cause).collect(Collectors.toSet());

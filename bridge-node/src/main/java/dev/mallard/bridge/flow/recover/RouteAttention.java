@@ -2,20 +2,15 @@ package dev.mallard.bridge.flow.recover;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
-import dev.mallard.bridge.family.model.claim.Payout;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteLink;
-import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.bridge.flow.audit.Containment;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * A listed route whose issuer must act after a forgery. The bridge's own steps neither include nor
@@ -33,9 +28,6 @@ public record RouteAttention(
     boolean isSafe,
     String text) {
 
-  /** The default of the watcher's {@code --clock-margin}. */
-  private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
-
   /**
    * Returns the routes on a stream's destination that need their issuer. A route that cannot be
    * read is named too.
@@ -49,7 +41,8 @@ public record RouteAttention(
       String name = "Route " + route.address().toHex() + " on " + destination.label();
       List<Long> forged = List.of();
       boolean isSafe = false;
-      List<String> steps;
+      List<String> steps = List.of();
+      List<String> failures = new ArrayList<>();
       try {
         Optional<RouteLink> link =
             route.custody().isEmpty() ? Optional.empty() : route.link(source.id());
@@ -57,11 +50,16 @@ public record RouteAttention(
             || (!isForged && destination.history().replacementsAtLastRewind(source.id()) == 0)) {
           continue;
         }
-        forged = forgedPayouts(route, source, destination.id(), isForged);
+        forged =
+            new Containment(destination, source.id(), Optional.of(source), failures::add)
+                .forgedPayouts(route, isForged);
         steps = steps(link.get().isPaused(), forged, isForged, source.label());
-        isSafe = !isForged && forged.isEmpty();
+        isSafe = !isForged && forged.isEmpty() && failures.isEmpty();
       } catch (IOException unreadable) {
-        steps = List.of("check it, because it could not be read (" + unreadable.getMessage() + ")");
+        failures.add("it could not be read (" + unreadable.getMessage() + ")");
+      }
+      if (!failures.isEmpty()) {
+        steps = List.of("check it, because " + failures.getFirst());
       }
       if (!steps.isEmpty()) {
         found.add(
@@ -94,29 +92,5 @@ public record RouteAttention(
       steps.add("resume its link with " + source + ", unless that pause has another reason");
     }
     return steps;
-  }
-
-  private static List<Long> forgedPayouts(
-      RoutePort route, Deployment source, RsmId destination, boolean isForged) throws IOException {
-    Map<Long, HeldPayout> held = new TreeMap<>();
-    for (Payout payout : route.payoutsOf(Payout.Selection.from(source.id()))) {
-      route.held(source.id(), payout.key().longValue()).ifPresent(one -> held.put(one.id(), one));
-    }
-    route
-        .deliveriesOf(source.id(), held.keySet(), Long.MAX_VALUE)
-        .forEach((id, delivery) ->
-            held.computeIfPresent(id, (_, one) -> one.with(Optional.of(delivery))));
-    Map<HeldPayout, SourceCheck.Outcome> outcomes =
-        new SourceCheck(source, destination)
-            .checkCauses(
-                held.values().stream().filter(one -> one.delivery().isPresent()).toList(),
-                CLOCK_MARGIN);
-    return held.values().stream()
-        .filter(one -> {
-          SourceCheck.Outcome outcome = outcomes.getOrDefault(one, SourceCheck.Outcome.UNREADABLE);
-          return isForged ? outcome != SourceCheck.Outcome.GENUINE : outcome.isProof();
-        })
-        .map(HeldPayout::id)
-        .toList();
   }
 }
