@@ -201,12 +201,12 @@ final class RouteGrowthTest {
   private static void assertALockMustBackTheSupplyOfItsRoute(ChainNetwork network, Path folder)
       throws IOException {
     IssuerTokens.Token minted = IssuerTokens.xErc20(network.file(B), 18);
-    IssuerTokens.Token locked = IssuerTokens.xErc20(network.file(A), 18);
+    IssuerTokens.Token locked = IssuerTokens.xErc20(network.file(C), 18);
     minted.mint(BridgeAddress.fromHex(GUARDIAN), HolderChains.tokens(3));
     String deploy = "route deploy --dir " + folder + " --limit 500 ";
-    run(network, deploy + "--mint " + B + "=" + minted.address().toHex() + " --new " + C);
+    run(network, deploy + "--mint " + B + "=" + minted.address().toHex() + " --new " + A);
     assertContains(
-        fail(folder, deploy + "--route XT --lock " + A + "=" + locked.address().toHex()),
+        fail(folder, deploy + "--route XT --lock " + C + "=" + locked.address().toHex()),
         "the token on chain " + B + " already has a supply, of which no locked token backs 3.");
   }
 

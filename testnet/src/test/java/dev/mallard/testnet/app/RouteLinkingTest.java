@@ -80,6 +80,9 @@ final class RouteLinkingTest {
     String deploy = DEPLOY + " --issuer 71=" + address(ADMIN) + " --issuer 72=" + address(HOLDER);
     asIssuer(deploy).expect(75, "must finish the set-up on chain 72", "Repeat this command after");
     assertEquals(List.of("closed"), stages());
+    chains
+        .runWithKey(admin, "route deploy --lock 71=native", List.of("--chain=" + bridge.a.file()))
+        .expect(75, "not complete yet");
     bridge.run(deploy).expect(75, "done: open the link with chain 71", "set-up on chain 71");
     assertEquals(List.of("closed", "open"), stages());
     bridge.read("route status").expect(1, "link with chain 72 (closed)", "opens it by repeating");
@@ -157,6 +160,18 @@ final class RouteLinkingTest {
     bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
     bridge.read("route status").expect(0);
     assertEquals(List.of("used", "used"), stages());
+  }
+
+  @Test
+  void onlyItsLogsShowThatAContractOfRelease050HasSent() throws Exception {
+    TestRoute lock = TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, NATIVE, 18);
+    ends.add(lock);
+    TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
+    lock.link(mint, tokens(10), ONE);
+    link(mint, lock, RouteChains.address(lock).toHex(), 18, false);
+    bridge.read("route status").expect(1, "whether that chain locks", "corrects it by repeating");
+    bridge.sendByRoute(tokens(1));
+    asIssuer("route deploy --route RT").expect(1, "release 0.5.0 cannot correct it");
   }
 
   @Test

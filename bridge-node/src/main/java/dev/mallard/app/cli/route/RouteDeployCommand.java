@@ -18,6 +18,7 @@ import dev.mallard.bridge.evm.issuer.RouteSearch;
 import dev.mallard.bridge.evm.issuer.RouteSetup;
 import dev.mallard.bridge.evm.issuer.TokenProbe;
 import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
@@ -235,14 +236,18 @@ final class RouteDeployCommand extends BaseCommand {
   private boolean describe(RouteSetup setup, LinkedRoute route, BridgeAddress account)
       throws IOException {
     boolean isLone = route.ends().size() + route.unread().size() < 2;
-    List<StreamId> closed = setup.remainingLinks(route);
+    // A link with a chain whose file is missing is in no plan.
+    Set<RsmId> closed = new HashSet<>();
+    setup.remainingLinks(route).forEach(link -> closed.add(link.source()));
+    route.ends().stream()
+        .filter(end -> !end.links().values().stream().allMatch(RouteLink::isOpen))
+        .forEach(end -> closed.add(end.id()));
     describe(
         route,
         !isLone && closed.isEmpty() && setup.planRound(route, /* fundsRoles= */ false).isEmpty());
     boolean hasClosed =
         route.ends().stream()
-            .filter(end -> end.roles().issuer().equals(account))
-            .anyMatch(end -> closed.stream().anyMatch(link -> link.source().equals(end.id())));
+            .anyMatch(end -> end.roles().issuer().equals(account) && closed.contains(end.id()));
     if (isLone) {
       println("Next: repeat this command with the route's other chains and a --limit.");
     } else if (hasClosed) {
