@@ -31,7 +31,7 @@ contract GasPool is MallardApp {
     }
 
     /// @dev How much was paid on a day, which is counted from 1970.
-    /// @param held in a tally of refunds, the part of `held` that belongs to its chain
+    /// @param held in a tally of refunds, the prices of its chain's purchases whose outcome is unknown
     struct Tally {
         uint128 amount;
         uint32 day;
@@ -45,8 +45,10 @@ contract GasPool is MallardApp {
 
     address public sponsor;
     bool public isPaused;
-    /// @notice The prices of the purchases whose outcome is unknown. They are kept for refunds.
+    /// @notice The prices of the purchases whose outcome is unknown, and all that is `owed`.
     uint256 public held;
+    /// @notice The refunds that a buyer has refused, and that `claimRefund` pays.
+    mapping(address buyer => uint256) public owed;
     mapping(uint64 destination => Offer) public offers;
     mapping(uint64 other => Caps) public caps;
     /// @dev Refunds have their own tally, because any buyer can cause them for the price of a message.
@@ -184,6 +186,14 @@ contract GasPool is MallardApp {
         _pay(msg.sender, msg.value - price - fee);
     }
 
+    /// @notice Pays a buyer what it is `owed`. Any account may call.
+    function claimRefund(address buyer) external {
+        if (isPaused) revert IsPaused();
+        uint256 amount = owed[buyer];
+        (owed[buyer], held) = (0, held - amount);
+        _pay(buyer, amount);
+    }
+
     /// @notice Returns the gas that a purchase gets on its destination.
     function arrivalGas(uint64 destination) public view returns (uint32) {
         return ARRIVAL_GAS + extraGas[destination];
@@ -213,7 +223,8 @@ contract GasPool is MallardApp {
         return "";
     }
 
-    /// If a refund reverts, the Inbox keeps the outcome, and any account can retry it.
+    /// If a refund reverts, the Inbox keeps the outcome, and any account can retry it. A buyer must not be able to cause
+    /// that, because its price would then use up `refundRoom` on every later day.
     function _onOutcome(uint64 destination, uint64 index, uint8 outcome, bytes calldata, bytes calldata payload)
         internal
         override
@@ -224,7 +235,9 @@ contract GasPool is MallardApp {
         if (outcome == EXECUTED) return;
         _count(destination, true, price);
         emit GasRefunded(destination, index, buyer, price);
-        _pay(buyer, price);
+        // solhint-disable-next-line avoid-low-level-calls
+        (bool isPaid,) = buyer.call{value: price, gas: gasleft() / 2}("");
+        if (!isPaid) (owed[buyer], held) = (owed[buyer] + price, held + price);
     }
 
     function _setSponsor(address sponsor_) private {

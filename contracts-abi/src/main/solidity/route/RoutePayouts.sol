@@ -127,8 +127,7 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
     /// @notice Pays a payout that is due. Any EOA may call. A contract may release only its own, so that no third party
     /// chooses the call stack in which a recipient is paid.
     function release(uint256 id) external {
-        _checkDue(id);
-        Payout storage payout = payouts[id];
+        Payout storage payout = _due(id);
         (bytes32 transfer, address to, uint256 amount) = (payout.transfer, payout.recipient, payout.amount);
         if (msg.sender != to && msg.sender != address(this)) {
             _requirePlainAccount();
@@ -143,11 +142,11 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
     /// rejected. The recipient cancels at once. Any other EOA records the refusal, and cancels from `cancellableAt` on. The
     /// call needs `REFUSAL_GAS`. A refund cannot be cancelled this way.
     function releaseOrCancel(uint256 id) external {
-        _checkDue(id);
-        bool isRecipient = msg.sender == payouts[id].recipient;
+        Payout storage payout = _due(id);
+        bool isRecipient = msg.sender == payout.recipient;
         if (!isRecipient) _requirePlainAccount();
         _requireGas(REFUSAL_GAS);
-        if (recordOf[payouts[id].transfer].state == State.Sent) revert IsRefund(id);
+        if (recordOf[payout.transfer].state == State.Sent) revert IsRefund(id);
         // solhint-disable-next-line no-empty-blocks
         try this.release{gas: gasleft() / 2}(id) {}
         catch {
@@ -213,11 +212,11 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
         _cancel(id);
     }
 
-    function _checkDue(uint256 id) private view {
-        Payout storage payout = payouts[id];
+    function _due(uint256 id) private view returns (Payout storage payout) {
+        payout = payouts[id];
         if (payout.amount == 0) revert NotDelayed(id);
         if (linkWith[payout.chain].isPaused) revert IsPaused();
-        (bool isVoid, bool isUnwinding, uint64 count) = _standingOf(id);
+        (bool isVoid, bool isUnwinding, uint64 count) = _standingOf(id, payout);
         if (isVoid) revert PayoutVoid(id);
         if (isUnwinding) revert Replacements.Unwinding(count);
         uint256 readyAt = _readyAt(payout);
@@ -246,13 +245,12 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
     }
 
     function _isVoid(uint256 id) private view returns (bool isVoid) {
-        (isVoid,,) = _standingOf(id);
+        (isVoid,,) = _standingOf(id, payouts[id]);
     }
 
     /// `Inbox.isVoid` cannot decide, because forgers clear it by delivering the entry again. The Inbox keeps only the latest
     /// rewind's `count`, so after two replacements each index that was ever rewound counts as void.
-    function _standingOf(uint256 id) private view returns (bool isVoid, bool isUnwinding, uint64 count) {
-        Payout storage payout = payouts[id];
+    function _standingOf(uint256 id, Payout storage payout) private view returns (bool isVoid, bool isUnwinding, uint64 count) {
         (uint64 other, uint48 index, uint32 former) = (payout.chain, payout.index, payout.replacements);
         (uint48 voidUntil, uint32 replacements) = (0, 0);
         (isUnwinding, count,, voidUntil, replacements) = inbox.recoveryOf(other);

@@ -147,7 +147,7 @@ contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC
         if (link_.stage < Stage.Used) _useFirst(source, link_);
         _checkRemoteSet(source);
         if (payload.length == TransferPayload.HEAD_BYTES) {
-            _arrive(source, index, payload[TERMS_OFFSET:]);
+            _arrive(source, link_, index, payload[TERMS_OFFSET:]);
         } else if (payload.length == REJECTION_BYTES) {
             _refund(source, index, uint64(bytes8(payload)), payload[8:]);
         } else {
@@ -166,7 +166,7 @@ contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC
         _settle(transfer, to, amount);
     }
 
-    function _arrive(uint64 source, uint64 index, bytes calldata terms) private {
+    function _arrive(uint64 source, Link storage link_, uint64 index, bytes calldata terms) private {
         (uint256 sent, address refundTo, address recipient) = _decode(terms);
         bytes32 transfer = transferId(source, chain, index, sent, refundTo, recipient);
         // Before a rewind, a forged copy of this transfer may have been paid, or have caused its rejection.
@@ -176,10 +176,10 @@ contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC
         if (state == State.Rejected) revert AlreadyRejected(transfer);
         _requireNoneWaits(id);
         _checkRecipient(recipient);
-        uint128 amount = (sent * 10 ** decimals / 10 ** linkWith[source].decimals).toUint128();
+        uint128 amount = (sent * 10 ** decimals / 10 ** link_.decimals).toUint128();
         if (amount == 0) revert NothingSent();
         uint256 readyAt = _admit(source, amount);
-        if (readyAt <= block.timestamp && !linkWith[source].isPaused) {
+        if (readyAt <= block.timestamp && !link_.isPaused) {
             emit TransferReleased(source, index, recipient, token, amount);
             return _settle(transfer, recipient, amount);
         }

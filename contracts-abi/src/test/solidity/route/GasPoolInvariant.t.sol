@@ -173,6 +173,7 @@ contract GasPoolInvariant is Campaign, PoolWorld, IPaymentHook {
             Purchase storage p = purchases[i];
             assertTrue(p.buyer.balance == 0 || p.buyer.balance == p.price, "a purchase is refunded once");
             expected[p.source - A] += int256(p.price - p.buyer.balance);
+            held[p.source - A] += pools[p.source].owed(p.buyer);
             if (!pools[p.source].isUnderWay(p.to, p.index)) continue;
             held[p.source - A] += p.price;
             refundable[streamOf(p.to, p.source)] += p.price;
@@ -202,8 +203,9 @@ contract GasPoolInvariant is Campaign, PoolWorld, IPaymentHook {
     function tryBuy(uint256 stream, uint256 seed) private returns (bool ok) {
         (uint64 source, uint64 to) = streamAt(stream);
         uint256 amount = 1 ether - draw(seed, "amount", 0.5 ether);
-        if (pools[source].isPaused() || 2 * amount > pools[source].refundRoom(to)) return false;
-        (uint256 price, uint256 fee) = pools[source].quote(to, amount);
+        (bool isOffered, bytes memory quoted) = address(pools[source]).staticcall(abi.encodeCall(GasPool.quote, (to, amount)));
+        if (!isOffered) return false;
+        (uint256 price, uint256 fee) = abi.decode(quoted, (uint256, uint256));
         address buyer = address(uint160(0xacc000000 + ++nonce));
         vm.etch(buyer, address(account).code);
         bytes memory data = abi.encodeCall(GasPool.buy, (to, recipientOf(stream), amount, price));
@@ -219,7 +221,8 @@ contract GasPoolInvariant is Campaign, PoolWorld, IPaymentHook {
     function totals() private view returns (uint256[6] memory paid, uint256[6] memory refunded) {
         for (uint256 stream = 0; stream < 6; stream++) paid[stream] = recipientOf(stream).balance;
         for (uint256 i = 0; i < purchases.length; i++) {
-            refunded[streamOf(purchases[i].to, purchases[i].source)] += purchases[i].buyer.balance;
+            Purchase storage p = purchases[i];
+            refunded[streamOf(p.to, p.source)] += p.buyer.balance + pools[p.source].owed(p.buyer);
         }
     }
 

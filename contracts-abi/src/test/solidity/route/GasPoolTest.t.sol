@@ -154,6 +154,21 @@ contract GasPoolTest is PoolWorld {
         assertEq(pools[A].refundRoom(B), 3 ether, "a success frees its price");
     }
 
+    function test_aBuyerThatRefusesItsRefundBlocksNoLaterSale() public {
+        pools[B].setPaused(true);
+        buyForBob(1 ether);
+        vm.etch(ALICE, hex"fe");
+        failAndAnswer(GasPool.IsPaused.selector);
+        pass(1 days);
+        assertEq(pools[A].refundRoom(B), DAILY_MAX);
+        assertEq(pools[A].available(), FUNDS, "the sponsor cannot take the refund");
+        vm.etch(ALICE, "");
+        pools[A].claimRefund(ALICE);
+        pools[A].claimRefund(ALICE);
+        assertEq(ALICE.balance, 2 ether);
+        assertEq(pools[A].held(), 0);
+    }
+
     function test_aRefundAboveALoweredDailyCapIsRetriedLater() public {
         pools[B].setPaused(true);
         Entry memory answer;

@@ -51,9 +51,13 @@ contract RouteSuccessionTest is RouteWorld {
     }
 
     function test_aPredecessorNeverSendsPaysOrMintsAgain() public {
+        Transfer memory t = sendAs(ALICE, Transfer(B, A, 0, 1e6, ALICE, BOB), uint64(time()));
+        pass(1);
+        relay(B, A);
         send(A, B, 1 ether);
         TokenRoute next = handOver(B);
-        relay(A, B);
+        assertOk(refund(t));
+        assertEq(tryRelease(B, 2), RouteLinks.IsPaused.selector);
         assertEq(tryRelease(B, 1), RouteLinks.IsPaused.selector);
         assertEq(trySendAmount(B, A, 1), RouteLinks.LinkIsClosed.selector);
         bytes[4] memory calls = [
@@ -64,7 +68,7 @@ contract RouteSuccessionTest is RouteWorld {
         ];
         routes[B].setRoles(SUBMITTER, guardian, address(0));
         for (uint256 i = 0; i < calls.length; i++) assertEq(tryCall(B, 0, calls[i]), RouteLinks.HasSuccessor.selector);
-        assertEq(supplyOn(B), 10e6);
+        assertEq(supplyOn(B), 9e6);
         handOver(C);
         assertEq(tryCall(C, 1, ""), RouteLinks.HasSuccessor.selector, "it takes no funds either");
     }
@@ -83,6 +87,8 @@ contract RouteSuccessionTest is RouteWorld {
         routes[A].handOver(next);
         vm.expectPartialRevert(RouteSuccession.BadPredecessor.selector);
         this.deployRouteOn(address(a.outbox), RouteCustody.Custody(RouteCustody.Mode.Lock, NATIVE, 0, "", ""), address(routes[A]));
+        vm.expectPartialRevert(RouteSuccession.BadPredecessor.selector);
+        this.deployRouteOn(address(a.outbox), RouteCustody.Custody(RouteCustody.Mode.XErc20, address(a.token), 0, "", ""), address(routes[A]));
     }
 
     function test_aSuccessorDoesNothingBeforeTheHandOver() public {

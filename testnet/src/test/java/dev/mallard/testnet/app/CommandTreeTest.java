@@ -40,7 +40,7 @@ final class CommandTreeTest {
           reload, remote add, remote remove,
           gateway deploy, gateway link, gateway deposit, gateway withdraw, gateway pay, gateway retry,
           route deploy, route pause, route resume, route cancel, route roles, route limit,
-          route arrival-gas, route list, route unlist,
+          route arrival-gas, route list, route unlist, route replace,
           gas-pool deploy, gas-pool pause, gas-pool resume, gas-pool caps, gas-pool rate,
           gas-pool fund, gas-pool withdraw, gas-pool sponsor, gas-pool list, gas-pool unlist,
           gas-pool arrival-gas,

@@ -190,6 +190,8 @@ public final class EvmStory {
     run(bridge, "route pause" + holder);
     run(bridge, "route cancel " + waiting + holder);
     run(bridge, "route resume --accept no-evidence" + admin);
+    String lock = ChainFile.read(bridge.a.file()).applications().routes().getFirst().toHex();
+    run(bridge, "route replace " + lock + " --at 71 --abandon " + waiting + admin);
   }
 
   private void sponsor(HolderBridge bridge) throws Exception {

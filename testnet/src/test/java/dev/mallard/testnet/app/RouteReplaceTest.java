@@ -135,12 +135,35 @@ final class RouteReplaceTest {
   }
 
   @Test
+  void aSuccessorRepairsAUsedLinkWithAWrongPeer() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false);
+        TestRoute lock = TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute mint =
+            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
+      lock.send(ZERO, lock.wrapper().link(chains.b.id, address(9), TEN, false, tokens(9), ONE));
+      lock.send(ZERO, lock.wrapper().setOpen(chains.b.id, true));
+      mint.link(lock, tokens(9), ONE);
+      bridge.sendByRoute(tokens(1));
+      String fromLock = "route replace " + lock.contract().address().toHex() + " --at 71";
+      assertContains(asIssuer(bridge, fromLock).expect(1).text(), "give its address");
+      String replace =
+          "route replace " + mint.contract().address().toHex() + " --at 72 --accept audit-failed";
+      assertContains(asIssuer(bridge, replace).expect(1).text(), "--accept audit-incomplete");
+      chains.finalizeBlocks();
+      asIssuer(bridge, replace + ",audit-incomplete").expect(0);
+      asIssuer(bridge, "route deploy --route RT").expect(0);
+      assertContains(TestCli.run(bridge.readOnlyCommand("route", "status")), "RT: ok");
+    }
+  }
+
+  @Test
   void anAbortedReplacementOpensTheRouteAgain() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
       asIssuer(bridge, "route deploy --lock 71=native --reserve 72=5 --limit 4").expect(0);
       List<BridgeAddress> before = listed(bridge.a);
       String replace = "route replace " + before.getFirst().toHex() + " --at 71";
-      bridge.sendByRoute(ONE);
+      bridge.deliver(bridge.sendByRoute(ONE)).expect(0);
+      asIssuer(bridge, replace + " --without 72").expect(2);
       asIssuer(bridge, replace).expect(75);
       asIssuer(bridge, replace + " --abort").expect(0);
       assertEquals(before, listed(bridge.a));

@@ -193,7 +193,7 @@ final class EveryCommandTest {
   void aSafe() throws Exception {
     Map<String, String> refusals =
         Map.of(
-            "deploy|gateway deploy|migrate|route deploy --issuer|gas-pool deploy --sponsor",
+            "deploy|gateway deploy|migrate|route deploy --issuer|route replace|gas-pool deploy --sponsor",
             "cannot create a contract",
             "connect",
             "just before `activate`",

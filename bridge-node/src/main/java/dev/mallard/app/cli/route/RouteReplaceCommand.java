@@ -3,6 +3,7 @@ package dev.mallard.app.cli.route;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.app.cli.BaseCommand;
+import dev.mallard.app.cli.ChainName;
 import dev.mallard.app.cli.ChainSource;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.TransactionOptions;
@@ -27,6 +28,7 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +48,7 @@ import picocli.CommandLine.Option;
       "It closes the route, and hands over the tokens once no transfer is open. Repeat it while it exits with 75."
     })
 final class RouteReplaceCommand extends BaseCommand {
-  private static final String AUDIT_FAILED = "audit-failed";
+  private static final String CLOSED = " The route is closed meanwhile; --abort opens it again.";
   private static final int NAMED_MAX = 20;
 
   @Option(
@@ -65,6 +67,14 @@ final class RouteReplaceCommand extends BaseCommand {
       description =
           "An open transfer that can never finish. Its tokens are lost to its sender and recipient.")
   private List<String> abandoned = List.of();
+
+  @Option(
+      names = "--without",
+      paramLabel = "CHAIN",
+      converter = ChainName.class,
+      description =
+          "A linked chain that is gone forever. Its holders and its open transfers lose their tokens.")
+  private List<Long> dropped = List.of();
 
   @Option(names = "--abort", description = "Open the route again, and unlist its successor.")
   private boolean isAborting;
@@ -87,11 +97,30 @@ final class RouteReplaceCommand extends BaseCommand {
     RouteEnd first = RouteCommand.find(given, new RouteSearch(chains)).ends().getFirst();
     RouteSuccession state =
         RouteSuccession.read(chains, target(), files.account(options), first, created);
+    requireReadable(state.route());
     files.requireWritable(state.route().byChain().keySet());
     try {
       return (isAborting ? abort(state) : replace(state)) ? ExitCode.OK : exitCode;
     } finally {
       files.reportChanges();
+    }
+  }
+
+  private void requireReadable(LinkedRoute route) throws Refusal {
+    for (long chain : dropped) {
+      require(
+          route.unread().keySet().stream().anyMatch(unread -> unread.value() == chain),
+          "--without " + chain + " is not a linked chain that cannot be read");
+    }
+    for (Map.Entry<RsmId, LinkedRoute.Unread> one : route.unread().entrySet()) {
+      if (!dropped.contains(one.getKey().value())) {
+        throw new Refusal(
+            one.getValue().reason()
+                + (one.getValue().isForeign()
+                    ? ". If the route has a contract on that chain, give its address. If not"
+                    : ". If that chain is gone forever")
+                + (", add --without " + one.getKey()));
+      }
     }
   }
 
@@ -110,8 +139,8 @@ final class RouteReplaceCommand extends BaseCommand {
   /** Returns whether the successor has taken over. */
   private boolean replace(RouteSuccession initial) throws IOException {
     RouteSuccession state = initial;
+    requireSafeLinks(state);
     if (!state.remaining().isEmpty()) {
-      requireSafeLinks(state);
       if (!deploy(state) || !prepare(reread(state))) {
         return false;
       }
@@ -179,16 +208,9 @@ final class RouteReplaceCommand extends BaseCommand {
 
   private boolean isDrained(RouteSuccession state) throws IOException {
     OpenTransfers open = OpenTransfers.of(openChains(), state.route(), bounds.bounds());
-    String abort = " The route is closed meanwhile; --abort opens it again.";
-    if (!open.flaws().isEmpty() && !guard.accepts(AUDIT_FAILED)) {
-      throw new Refusal(
-          ("the tokens were not handed over, because the route's audit has failed: "
-                  + String.join("; ", open.flaws()))
-              + ("."
-                  + abort
-                  + " To hand them over at the holders' risk, add --accept "
-                  + AUDIT_FAILED));
-    }
+    requireAccepted(
+        "audit-incomplete", "is incomplete, so transfers may be open", open.unverified());
+    requireAccepted("audit-failed", "has failed", open.mismatches());
     List<String> ids = open.ids().stream().filter(id -> !abandoned.contains(id)).toList();
     if (!ids.isEmpty()) {
       return postpone(
@@ -196,14 +218,24 @@ final class RouteReplaceCommand extends BaseCommand {
               + ids.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
               + (ids.size() > NAMED_MAX ? " and " + (ids.size() - NAMED_MAX) + " more" : "")
               + ". `mallard message ID` shows how to finish one. Then repeat this command."
-              + abort);
+              + CLOSED);
     }
     open.ids()
         .forEach(id -> warn("the abandoned transfer " + id + " will never be paid or refunded"));
     return open.notFinal().isEmpty()
         || postpone(
             ("No transfer is open. Repeat this command once the route's last changes are final on ")
-                + (String.join(" and ", open.notFinal()) + "." + abort));
+                + (String.join(" and ", open.notFinal()) + "." + CLOSED));
+  }
+
+  private void requireAccepted(String code, String verdict, Collection<String> findings)
+      throws Refusal {
+    if (!findings.isEmpty() && !guard.accepts(code)) {
+      throw new Refusal(
+          ("the tokens were not handed over, because the route's audit " + verdict + ": ")
+              + (String.join("; ", findings) + "." + CLOSED)
+              + (" To hand them over at the holders' risk, add --accept " + code));
+    }
   }
 
   private boolean postpone(String reason) {
@@ -229,6 +261,7 @@ final class RouteReplaceCommand extends BaseCommand {
         .anyMatch(RouteLink::isPaused)) {
       println("It is paused, as the route was. `mallard route resume` ends that.");
     }
+    reportClosed(route);
     println(
         "The operators of nodes and watchers, and holders, add it to "
             + (successors.isEmpty() ? "their" : "the new bridge's")
@@ -247,8 +280,17 @@ final class RouteReplaceCommand extends BaseCommand {
     for (RouteEnd heir : state.next().values()) {
       updateTarget(heir.id(), listed -> listed.withoutRoute(heir.address()));
     }
-    println("The route keeps its tokens. Check it with `mallard route status`.");
+    println("The route keeps its tokens.");
+    reportClosed(reread(state).route());
     return true;
+  }
+
+  private void reportClosed(LinkedRoute route) {
+    if (route.ends().stream()
+        .flatMap(end -> end.links().values().stream())
+        .anyMatch(link -> !link.isOpen())) {
+      println("Some links are closed: `mallard route status` names them, and their remedy.");
+    }
   }
 
   /** Takes this account's steps of a phase, and returns whether every chain's are done. */

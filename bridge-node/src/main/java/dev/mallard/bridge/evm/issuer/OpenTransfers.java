@@ -14,7 +14,6 @@ import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +24,15 @@ import java.util.stream.Stream;
  * What the audits of all of a route's connections show of its transfers.
  *
  * @param ids the transfers that are neither paid nor refunded
- * @param flaws the audits' mismatches, and the checks that they could not decide
+ * @param mismatches the losses and wrong links that the audits have found
+ * @param unverified the checks that they could not decide, which may hide open transfers
  * @param notFinal the chains on which a reorg could still add an open transfer
  */
 public record OpenTransfers(
-    SequencedSet<String> ids, SequencedSet<String> flaws, List<String> notFinal) {
+    SequencedSet<String> ids,
+    SequencedSet<String> mismatches,
+    SequencedSet<String> unverified,
+    SequencedSet<String> notFinal) {
   /** The events that close a link, or end a transfer. */
   private static final List<Hash32> ENDINGS =
       Stream.of(
@@ -44,7 +47,12 @@ public record OpenTransfers(
   public static OpenTransfers of(Chains chains, LinkedRoute route, RouteBounds bounds)
       throws IOException {
     OpenTransfers open =
-        new OpenTransfers(new LinkedHashSet<>(), new LinkedHashSet<>(), new ArrayList<>());
+        new OpenTransfers(
+            new LinkedHashSet<>(),
+            new LinkedHashSet<>(),
+            new LinkedHashSet<>(),
+            new LinkedHashSet<>());
+    open.checkFinality(route);
     for (RouteEnd one : route.ends()) {
       for (RouteEnd other : route.ends()) {
         if (one.id().value() < other.id().value()
@@ -58,12 +66,19 @@ public record OpenTransfers(
         }
       }
     }
+    open.checkFinality(route);
+    return open;
+  }
+
+  /**
+   * Runs before and after the audits, so that they count no event that a reorg removes meanwhile.
+   */
+  private void checkFinality(LinkedRoute route) throws IOException {
     for (RouteEnd end : route.ends()) {
       if (!isFinal(end)) {
-        open.notFinal.add(chainLabel(end.id()));
+        notFinal.add(chainLabel(end.id()));
       }
     }
-    return open;
   }
 
   private static SnapshotSeries series(
@@ -75,8 +90,8 @@ public record OpenTransfers(
   private void add(AuditReport report) {
     report.routes().forEach(route -> ids.addAll(route.openTransfers()));
     for (RouteVerdict verdict : report.routeVerdicts()) {
-      flaws.addAll(verdict.mismatches());
-      flaws.addAll(verdict.unverified());
+      mismatches.addAll(verdict.mismatches());
+      unverified.addAll(verdict.unverified());
     }
   }
 

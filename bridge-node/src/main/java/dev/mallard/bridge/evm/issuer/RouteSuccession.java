@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The state of a route and its successor when they were read, and the steps that follow from it. A
@@ -62,10 +63,6 @@ public record RouteSuccession(
     RouteSearch search = new RouteSearch(chains);
     LinkedRoute route =
         search.around(List.of(search.read(first.id(), first.address()).orElseThrow()));
-    if (!route.unread().isEmpty()) {
-      throw new Refusal(
-          "the route cannot be replaced: " + route.unread().values().iterator().next().reason());
-    }
     var succession = new RouteSuccession(chains, target, key, route, new LinkedHashMap<>());
     for (RouteEnd old : route.ends()) {
       if (old.isOf050()) {
@@ -216,21 +213,34 @@ public record RouteSuccession(
   }
 
   /** Opens a successor's links that are right at both ends, unless they were in use before. */
-  public List<Step> open(RouteEnd old, Wallet issuer) throws IOException {
+  public List<Step> open(RouteEnd old, Wallet issuer) {
     RouteEnd heir = nextOf(old);
-    boolean isCurrent = heir.successor().isEmpty();
-    return next.values().stream()
-        .filter(peer -> isCurrent && isMutual(heir, peer) && !linkOf(heir, peer.id()).isPermanent())
+    return usedPeersOf(old)
+        .map(this::nextOf)
+        .filter(peer -> heir.successor().isEmpty() && isMutual(heir, peer))
+        .filter(peer -> !linkOf(heir, peer.id()).isPermanent())
         .map(peer -> heir.setOpen(issuer, peer.id(), true))
         .toList();
   }
 
   /** Opens an old contract's links again, if they are right at both ends. */
   public List<Step> reopen(RouteEnd old, Wallet issuer) {
-    return route.ends().stream()
+    return usedPeersOf(old)
         .filter(peer -> isMutual(old, peer))
         .map(peer -> old.setOpen(issuer, peer.id(), true))
         .toList();
+  }
+
+  /**
+   * Only {@code route deploy} opens an unused contract, because it checks that its supply is
+   * backed.
+   */
+  private Stream<RouteEnd> usedPeersOf(RouteEnd old) {
+    return peersOf(old).stream().filter(peer -> isUsed(old) && isUsed(peer));
+  }
+
+  private static boolean isUsed(RouteEnd end) {
+    return end.links().values().stream().anyMatch(RouteLink::isPermanent);
   }
 
   private static boolean isMutual(RouteEnd one, RouteEnd other) {

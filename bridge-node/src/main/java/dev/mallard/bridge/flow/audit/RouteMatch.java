@@ -25,7 +25,11 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
   Map<Payment, String> forged() {
     // Equal payments are distinct losses.
     IdentityHashMap<Payment, String> forged = new IdentityHashMap<>();
-    Set<Long> paidThere = settled(peer, /* isRefund= */ false);
+    Set<Long> paidThere =
+        peer.payments().stream()
+            .filter(payment -> !payment.isRefund())
+            .map(Payment::index)
+            .collect(Collectors.toSet());
     Set<Long> paidHere = new HashSet<>();
     for (Payment payment : own.payments()) {
       Optional<String> reason =
@@ -51,8 +55,7 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
     if (isOmitted(payout.index(), peer.omitted().sent())) {
       return Optional.empty();
     }
-    Optional<Sent> sent =
-        sent(peer, own, payout.index()).filter(one -> pays(payout, one.transfer()));
+    Optional<Sent> sent = transferOf(payout);
     if (sent.isEmpty()) {
       return Optional.of("never sent");
     }
@@ -60,6 +63,10 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
       return Optional.of("both paid and rejected for a refund");
     }
     return paidHere.add(payout.index()) ? Optional.empty() : Optional.of("paid twice");
+  }
+
+  private Optional<Sent> transferOf(Payment payout) {
+    return sent(peer, own, payout.index()).filter(one -> pays(payout, one.transfer()));
   }
 
   /** A forged index can be zero, or overflow. */
@@ -107,8 +114,16 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
   }
 
   private Stream<Sent> unsettled() {
-    Set<Long> settled = new HashSet<>(settled(own, /* isRefund= */ true));
-    settled.addAll(settled(peer, /* isRefund= */ false));
+    // A forged payment can have the index of a genuine transfer, and must not hide it.
+    Set<Long> settled = new HashSet<>();
+    Map<Payment, String> forged = forged();
+    own.payments().stream()
+        .filter(one -> one.isRefund() && (one.waiting().isEmpty() || !forged.containsKey(one)))
+        .forEach(refund -> settled.add(refund.index()));
+    RouteMatch reverse = new RouteMatch(peer, own);
+    peer.payments().stream()
+        .filter(one -> !one.isRefund() && reverse.transferOf(one).isPresent())
+        .forEach(payout -> settled.add(payout.index()));
     long omitted =
         Math.max(
             own.omitted().refunded(), Math.max(peer.omitted().paid(), peer.omitted().rejected()));
@@ -121,13 +136,5 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
   private static Optional<Sent> sent(RouteAccounts from, RouteAccounts to, long index) {
     return Optional.ofNullable(from.sent().get(index))
         .filter(sent -> sent.peer().equals(to.address()));
-  }
-
-  /** Returns the indices of the transfers that a contract has paid or refunded, or is about to. */
-  private static Set<Long> settled(RouteAccounts route, boolean isRefund) {
-    return route.payments().stream()
-        .filter(payment -> payment.isRefund() == isRefund)
-        .map(Payment::index)
-        .collect(Collectors.toSet());
   }
 }

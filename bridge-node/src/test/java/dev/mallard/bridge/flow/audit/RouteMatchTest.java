@@ -76,6 +76,16 @@ final class RouteMatchTest {
   }
 
   @Test
+  void aForgedPayoutHidesNoTransferWithItsIndex() {
+    List<Payment> payouts =
+        List.of(
+            new Payment(1, false, ACCOUNT, ONE, Optional.empty()),
+            new Payment(2, false, ACCOUNT, ONE.add(ONE), Optional.empty()));
+    var match = new RouteMatch(route(SENT, List.of(), NONE), route(Map.of(), payouts, NONE));
+    assertEquals(List.of("1-2-2"), match.inFlight(0, 0));
+  }
+
+  @Test
   void aTransferHasNotFailedBecauseItsPaymentWasOmitted() {
     assertEquals(List.of("1-2-1", "1-2-2"), failed(NONE, NONE));
     assertEquals(List.of("1-2-2"), failed(NONE.withPayment(1, true), NONE));
