@@ -2,6 +2,8 @@ package dev.mallard.watch;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.family.model.stream.StreamPosition;
+import dev.mallard.bridge.flow.audit.SourceCheck;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.evidence.Sighting;
@@ -27,6 +29,8 @@ final class InboxQuorum {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration FINALITY_INTERVAL = Duration.ofSeconds(30);
 
+  private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
+
   /** Generous, because a chain's timestamps can lag after a halt. */
   private static final Duration REPLAY_AGE = Duration.ofDays(1);
 
@@ -39,6 +43,14 @@ final class InboxQuorum {
    * Notices an endpoint that could check no entry of the reverse stream, also while that is idle.
    */
   private final Poller<Member, Long> finality;
+
+  /** Asks the source again about the verified position, whose blocks it may have replaced. */
+  private final Poller<ChainView, Recheck> rechecks;
+
+  private StreamPosition rechecked = StreamPosition.START;
+  private Instant recheckedSince = Instant.EPOCH;
+
+  private record Recheck(StreamPosition position, SourceCheck.Outcome outcome) {}
 
   /** The endpoints whose last request has succeeded. Only these count towards a quorum. */
   private List<Current> current = List.of();
@@ -95,6 +107,7 @@ final class InboxQuorum {
     }
     this.poller = new Poller<>(context, members, TIMEOUT);
     this.finality = new Poller<>(context, members, TIMEOUT);
+    this.rechecks = new Poller<>(context, watched.source(), SourceQuorum.TIMEOUT);
   }
 
   Map<String, InboxTrack.Saved> save() {
@@ -180,6 +193,59 @@ final class InboxQuorum {
     return findings.size() < context.quorum()
         ? Optional.empty()
         : Optional.of(new Proof(context.now(), reached(one -> one.seen().block()), findings));
+  }
+
+  /**
+   * Returns how many of the verified entries the source's finalized blocks still have. If it
+   * refutes them, {@link #verify} checks the Inbox's position again, and so finds the proof.
+   *
+   * @param isNeeded whether a confirmation depends on the result
+   */
+  long recheck(boolean isNeeded) {
+    long verified = verified();
+    if (verified == 0) {
+      return 0;
+    }
+    StreamPosition position =
+        current.stream()
+            .map(one -> one.track().verifiedPosition())
+            .filter(one -> one.last() == verified)
+            .findFirst()
+            .orElseThrow();
+    if (!position.equals(rechecked)) {
+      rechecked = position;
+      recheckedSince = context.now();
+    }
+    Duration margin = context.settings().clockMargin();
+    Instant sentBy =
+        context.hasPassed(margin, recheckedSince) ? recheckedSince.plus(margin) : Instant.MAX;
+    Duration soon = stillSent() < verified ? Duration.ZERO : RECHECK_INTERVAL;
+    rechecks.start(
+        isNeeded ? soon : context.settings().auditInterval(),
+        source -> new Recheck(position, source.check(position, sentBy).outcome()));
+    Poller.await(List.of(rechecks));
+    List<Recheck> refuted =
+        rechecks.values().stream().filter(one -> one.outcome().isProof()).toList();
+    if (stillSent() == 0
+        && refuted.stream().filter(one -> one.position().equals(position)).count()
+            >= context.quorum()) {
+      members.forEach(member -> member.track.forgetVerified());
+    }
+    return refuted.size() >= context.quorum() ? 0 : Math.min(stillSent(), verified);
+  }
+
+  private long stillSent() {
+    return context
+        .reached(
+            rechecks.values().stream()
+                .filter(one -> one.outcome() == SourceCheck.Outcome.GENUINE)
+                .<Long>map(one -> one.position().last()))
+        .orElse(0L);
+  }
+
+  /** Returns how often a quorum shows that the Inbox's validator set was replaced or rewound. */
+  long replacements() {
+    return reached(one -> one.seen().trust().replacements());
   }
 
   /** Returns whether a quorum still has a proof's entries among its unverified ones. */

@@ -7,6 +7,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.watch.evidence.Connections;
 import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.KeyRoles;
+import dev.mallard.watch.route.ChosenAllowances;
 import dev.mallard.watch.route.RouteListing;
 import dev.mallard.watch.view.Link;
 import dev.mallard.watch.view.Link.Fact;
@@ -261,6 +262,15 @@ final class NetworkWatch {
               AlertKind.GUARDIAN,
               "the key is a guardian's, but --pause-unchecked is missing, so it pauses only on proof",
               "restart the watcher with --pause-unchecked SECONDS or --pause-unchecked never"));
+    }
+    for (BridgeAddress named : context.settings().allowances().named().keySet()) {
+      if (members.stream().noneMatch(one -> one.listing.routes().contains(named))) {
+        return Optional.of(
+            Alert.general(
+                AlertKind.ALLOWANCE,
+                ChosenAllowances.OPTION + " names " + named.toHex() + ", which no chain file lists",
+                "list that route, or restart the watcher with the right address"));
+      }
     }
     return Optional.of(
             Alert.general(

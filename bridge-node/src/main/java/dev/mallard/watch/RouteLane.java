@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 final class RouteLane {
   /** A search for an old log can take this long. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+  static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   /** How long a quorum's result waits for the other endpoints. */
   private static final Duration LINGER = Duration.ofSeconds(2);
@@ -129,9 +129,7 @@ final class RouteLane {
     outcomes.ifPresent(found -> {
       Map<HeldPayout, Verdict> verdicts = new HashMap<>();
       for (HeldPayout payout : payouts) {
-        verdicts.put(
-            payout,
-            query.genuine().contains(payout.cause()) ? Verdict.GENUINE : verdict(payout, found));
+        verdicts.put(payout, verdict(payout, found));
       }
       backlog.onRead(current, verdicts, ended, context.now());
       task = Optional.empty();

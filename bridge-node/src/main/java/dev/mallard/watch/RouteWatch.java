@@ -3,19 +3,26 @@ package dev.mallard.watch;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.key.KeyRoles.RouteRole;
 import dev.mallard.watch.key.RouteSigner;
+import dev.mallard.watch.route.Allowance;
+import dev.mallard.watch.route.ChosenAllowances;
+import dev.mallard.watch.route.ListedRoutes;
 import dev.mallard.watch.route.PayoutBacklog;
-import dev.mallard.watch.route.PayoutBacklog.Purpose;
 import dev.mallard.watch.route.PayoutBacklog.Tracked;
 import dev.mallard.watch.route.PayoutBacklog.Verdict;
+import dev.mallard.watch.route.RouteSupplies;
 import dev.mallard.watch.route.RouteView;
 import dev.mallard.watch.route.WatchedRoute;
 import dev.mallard.watch.view.Witnesses;
+import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,11 +41,12 @@ import java.util.stream.Stream;
 final class RouteWatch {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
-  private static final int NAMES_MAX = 10;
+  private static final Duration FUNDS_INTERVAL = Duration.ofSeconds(10);
   static final String SUBJECT_PREFIX = "route-";
 
   private final WatchContext context;
   private final StreamId stream;
+  private final ListedRoutes listed;
   private final WatchedRoute route;
   private final String subject;
   private final Poller<RouteView, RouteView.State> states;
@@ -49,14 +56,18 @@ final class RouteWatch {
   private final PauseAttempts pauses;
   private final Poller<RouteSigner, Boolean> confirmations;
   private final Poller<RouteSigner, Boolean> checks;
+  private final Poller<RouteView, RouteView.Funds> funds;
+  private final Poller<RouteView, Optional<ReserveTopUp>> topUps;
+  private final Allowance allowance;
 
-  private Purpose lastOld = Purpose.REVIEW;
   private Optional<RouteRoles> roles = Optional.empty();
   private boolean wasRead;
   private boolean isLinked;
   private boolean namesOutbox;
   private boolean isPaused;
   private List<RsmId> linkedChains = List.of();
+  private Optional<BridgeAddress> successor = Optional.empty();
+  private Instant handedOverAt = Instant.EPOCH;
   private Instant lastComplete;
   private Instant lastConfirmation = Instant.EPOCH;
 
@@ -79,12 +90,16 @@ final class RouteWatch {
       long waiting,
       long unconfirmed,
       long refuted,
-      boolean complete) {}
+      boolean complete,
+      Optional<String> allowance,
+      Optional<String> allowanceUsed) {}
 
-  private RouteWatch(WatchContext context, StreamId stream, WatchedRoute route) {
+  private RouteWatch(WatchContext context, WatchedStream watched, BridgeAddress address)
+      throws IOException {
     this.context = context;
-    this.stream = stream;
-    this.route = route;
+    this.stream = watched.id();
+    this.listed = watched.routes();
+    this.route = listed.open(address);
     this.subject = subjectOf(route.address());
     this.states = new Poller<>(context, route.destination(), TIMEOUT);
     this.backlog = new PayoutBacklog(context.settings().auditInterval());
@@ -93,6 +108,14 @@ final class RouteWatch {
     this.pauses = new PauseAttempts(context, stream.destination(), route);
     this.confirmations = new Poller<>(context, route.key().stream().toList(), TIMEOUT);
     this.checks = new Poller<>(context, route.key().stream().toList(), TIMEOUT);
+    this.funds = new Poller<>(context, route.destination(), TIMEOUT);
+    this.topUps = new Poller<>(context, route.destination(), RouteLane.TIMEOUT);
+    String file = "allowance-" + stream + "-" + address.toHex();
+    this.allowance =
+        new Allowance(
+            name() + " from " + source(),
+            context.store().read(file, Allowance.Saved.class).orElse(Allowance.Saved.NONE),
+            saved -> context.store().write(file, saved));
     this.lastComplete = context.now();
     route.key().ifPresent(key -> key.onRole(RouteRole.UNREAD));
   }
@@ -102,17 +125,15 @@ final class RouteWatch {
    *
    * @param running the present watches, which keep their state
    */
-  static List<RouteWatch> of(WatchContext context, WatchedStream stream, List<RouteWatch> running) {
+  static List<RouteWatch> of(WatchContext context, WatchedStream stream, List<RouteWatch> running)
+      throws IOException {
     List<BridgeAddress> addresses = stream.routes().addresses();
     Map<BridgeAddress, RouteWatch> dropped = new HashMap<>();
     running.forEach(watch -> dropped.put(watch.address(), watch));
     List<RouteWatch> watches = new ArrayList<>();
     for (BridgeAddress address : addresses) {
       RouteWatch kept = dropped.remove(address);
-      watches.add(
-          kept != null
-              ? kept
-              : new RouteWatch(context, stream.id(), stream.routes().open(address)));
+      watches.add(kept != null ? kept : new RouteWatch(context, stream, address));
     }
     dropped
         .values()
@@ -146,8 +167,9 @@ final class RouteWatch {
     if (seen.size() >= context.quorum()) {
       adopt(seen);
       if (isLinked) {
+        readFunds();
         recent.poll(() -> backlog.nextRecent(context.now()));
-        old.poll(this::nextOld);
+        old.poll(() -> backlog.nextOld(context.now()));
       }
     }
     if (seen.size() >= context.quorum() && (backlog.isComplete() || !isLinked)) {
@@ -155,16 +177,44 @@ final class RouteWatch {
     }
   }
 
-  private Optional<PayoutBacklog.Task> nextOld() {
-    Optional<PayoutBacklog.Task> next = backlog.nextOld(lastOld, context.now());
-    next.ifPresent(task -> lastOld = task.purpose());
-    return next;
+  private void readFunds() {
+    funds.start(FUNDS_INTERVAL, RouteView::funds);
+    List<RouteView.Funds> seen = funds.values();
+    List<RouteView.Token> agreed =
+        context.agreed(seen.stream().map(one -> List.of(one.token())).toList());
+    if (!agreed.isEmpty()) {
+      RouteView.Token token = agreed.getFirst();
+      RouteSupplies supplies = context.supplies();
+      context
+          .reached(seen.stream().map(RouteView.Funds::supply).<BigInteger>flatMap(Optional::stream))
+          .ifPresent(units -> supplies.put(stream.destination(), address(), token, units));
+      if (isVerifier()) {
+        allowance.resize(
+            token,
+            context.settings().allowances().of(address(), token.peers().values()),
+            supplies.total(stream.destination(), address()));
+      }
+    }
+  }
+
+  /** Has the source check the payouts beyond an entry again. */
+  void doubtAfter(long entry) {
+    backlog.doubtAfter(entry);
   }
 
   private void adopt(List<RouteView.State> seen) {
+    Optional<BridgeAddress> next =
+        context
+            .agreed(seen.stream().map(one -> one.successor().stream().toList()).toList())
+            .stream()
+            .findFirst();
+    if (wasRead && successor.isEmpty() && next.isPresent()) {
+      handedOverAt = context.now();
+    }
     wasRead = true;
-    // A link is permanent, so a lagging quorum does not undo it.
-    isLinked |= shows(seen, RouteView.State::isLinked);
+    // Only a hand-over ends a link, so a lagging quorum undoes neither.
+    successor = successor.or(() -> next);
+    isLinked = successor.isEmpty() && (isLinked || shows(seen, RouteView.State::isLinked));
     namesOutbox |= shows(seen, RouteView.State::namesOutbox);
     isPaused = shows(seen, RouteView.State::isPaused) && !shows(seen, one -> !one.isPaused());
     linkedChains = context.agreed(seen.stream().map(RouteView.State::linkedChains).toList());
@@ -191,8 +241,21 @@ final class RouteWatch {
     return account.isPresent() && route.key().filter(key -> key.is(account.get())).isPresent();
   }
 
-  private boolean isVerifier() {
+  boolean isVerifier() {
     return isKey(roles.flatMap(RouteRoles::verifier));
+  }
+
+  /** Returns whether only the verified prefix and the allowance keep a payout unconfirmed. */
+  boolean wantsToConfirm() {
+    return isVerifier() && backlog.hasConfirmable() && proven().isEmpty();
+  }
+
+  private Optional<StreamId> proven() {
+    return context.proven().against(routeChains());
+  }
+
+  private List<RsmId> routeChains() {
+    return Stream.concat(Stream.of(stream.source()), linkedChains.stream()).toList();
   }
 
   /** The issuer can pause too. */
@@ -211,7 +274,7 @@ final class RouteWatch {
   }
 
   private Stream<Tracked> suspects() {
-    return backlog.all().stream().filter(one -> one.verdict() != Verdict.GENUINE);
+    return backlog.all().stream().filter(one -> !one.verdict().wasGenuine());
   }
 
   /**
@@ -219,9 +282,10 @@ final class RouteWatch {
    *
    * @param witnesses the endpoints that show a reason to pause the stream's payouts; empty while no
    *     quorum shows the Inbox
-   * @param isProven whether a proof of a forgery stands
+   * @param isProven whether a proof of a forgery stands on this stream
+   * @param prefix how many accepted entries equal the source's finalized ones
    */
-  void act(Optional<Witnesses> witnesses, boolean isProven) {
+  void act(Optional<Witnesses> witnesses, boolean isProven, long prefix) {
     if (!wasRead) {
       // If the Inbox cannot be read either, the stream reports the outage.
       if (witnesses.isPresent() && isUnknown()) {
@@ -229,12 +293,17 @@ final class RouteWatch {
       }
       return;
     }
+    if (successor.isPresent()) {
+      context.report(subject + "-" + stream, successor.flatMap(this::handedOver).stream().toList());
+      status = Optional.empty();
+      return;
+    }
     boolean needsPause = witnesses.filter(this::isExposed).isPresent();
     if (needsPause && isGuardian()) {
       pauses.pause(witnesses.orElseThrow().endpoints(), /* fallsBackToInbox= */ false);
     }
     if (isVerifier() && namesOutbox) {
-      confirm();
+      confirm(proven().isPresent() ? 0 : prefix);
     }
     List<Tracked> payouts = backlog.all();
     List<Tracked> unconfirmed =
@@ -250,6 +319,8 @@ final class RouteWatch {
     forged(isProven).ifPresent(alerts::add);
     overdue(unconfirmed).ifPresent(alerts::add);
     alerts.addAll(keyAlerts());
+    allowanceReached().ifPresent(alerts::add);
+    emptyReserve(payouts).ifPresent(alerts::add);
     context.report(subject + "-" + stream, alerts);
     status =
         Optional.of(
@@ -262,7 +333,9 @@ final class RouteWatch {
                     payouts.size(),
                     unconfirmed.size(),
                     payouts.stream().filter(one -> one.verdict() == Verdict.REFUTED).count(),
-                    backlog.isComplete()))
+                    backlog.isComplete(),
+                    allowance.daily(),
+                    allowance.used(context.now())))
             .filter(_ -> isLinked);
   }
 
@@ -291,12 +364,14 @@ final class RouteWatch {
         && (witnesses.isOpen(Duration.ZERO) || isUnknown() || suspects().findAny().isPresent());
   }
 
-  private void confirm() {
-    List<Tracked> batch = backlog.confirmable(context.now());
+  private void confirm(long prefix) {
     boolean hasFailed = confirmations.error().isPresent();
-    if (batch.isEmpty()
-        || !confirmations.isIdle()
+    if (!confirmations.isIdle()
         || (hasFailed && !context.hasPassed(RETRY_INTERVAL, lastConfirmation))) {
+      return;
+    }
+    List<Tracked> batch = allowance.admit(backlog, prefix, context.now());
+    if (batch.isEmpty()) {
       return;
     }
     // An endpoint can also report a success that no quorum shows.
@@ -307,7 +382,60 @@ final class RouteWatch {
     List<HeldPayout> payouts = batch.stream().map(Tracked::payout).toList();
     lastConfirmation = context.now();
     backlog.onSent(batch, lastConfirmation);
-    confirmations.start(Duration.ZERO, key -> key.confirm(payouts, through));
+    List<RsmId> chains = routeChains();
+    confirmations.start(
+        Duration.ZERO,
+        key -> context.proven().confirm(chains, stop -> key.confirm(payouts, through, stop)));
+  }
+
+  private Optional<Alert> allowanceReached() {
+    String remedy =
+        "check that the chains are sound. Then wait, or restart the watcher with a higher "
+            + (ChosenAllowances.OPTION + " " + address().toHex() + "=AMOUNT");
+    return allowance
+        .describeDelay(context.now().minus(context.settings().grace()), context.now())
+        .map(detail -> alert(AlertKind.ALLOWANCE, detail, remedy))
+        .or(() -> earlier(AlertKind.ALLOWANCE).filter(_ -> !allowance.isDecided()))
+        .filter(_ -> isVerifier());
+  }
+
+  /** A top-up must not fund forged payouts. */
+  private Optional<Alert> emptyReserve(List<Tracked> payouts) {
+    List<Tracked> payable = payouts.stream().filter(one -> !one.payout().awaitsVerifier()).toList();
+    if (proven().isPresent()
+        || payable.stream().anyMatch(one -> one.verdict() == Verdict.REFUTED)) {
+      return Optional.empty();
+    }
+    if (payable.stream().noneMatch(one -> one.verdict().wasGenuine())) {
+      return earlier(AlertKind.RESERVE).filter(_ -> !payable.isEmpty() || !backlog.isComplete());
+    }
+    topUps.start(context.settings().auditInterval(), RouteView::topUp);
+    List<Optional<ReserveTopUp>> agreed =
+        context.agreed(topUps.values().stream().map(List::of).toList());
+    if (agreed.isEmpty()) {
+      return earlier(AlertKind.RESERVE);
+    }
+    return agreed
+        .getFirst()
+        .map(topUp ->
+            alert(
+                AlertKind.RESERVE,
+                ("refunds or payouts wait in " + name() + ", whose reserve lacks ")
+                    + (Amounts.ofWei(topUp.missing()) + " of the native token"),
+                "the route's issuer tops it up with `" + topUp.command() + "`"));
+  }
+
+  /** The alert lasts while the successor is unwatched. */
+  private Optional<Alert> handedOver(BridgeAddress next) {
+    return Optional.of(
+            alert(
+                AlertKind.CHANGE,
+                name() + " has handed its token to the successor " + next.toHex(),
+                "check that the route's issuer meant to do this, and list the successor with `mallard route list "
+                    + (next.toHex() + " --at " + stream.destination() + "`")))
+        .filter(_ ->
+            !listed.addresses().contains(next)
+                || !context.hasPassed(ChangeWatch.ALERT_TIME, handedOverAt));
   }
 
   private Alert notPaused() {
@@ -334,7 +462,7 @@ final class RouteWatch {
           alert(
               AlertKind.FORGED_PAYOUTS,
               ("payouts wait in " + name() + " whose entries were not found on " + source() + ": ")
-                  + names(forged),
+                  + backlog.describe(forged),
               remedy));
     }
     if (isProven && isUnknown()) {
@@ -366,16 +494,20 @@ final class RouteWatch {
     String remedy = "the route's verifier must run `mallard watch` with its key";
     if (roles.flatMap(RouteRoles::verifier).isEmpty()) {
       remedy = "the route has no verifier now: its issuer names one, or cancels these payouts";
+    } else if (proven().isPresent()) {
+      remedy = "see the `forgery` alert: a verifier confirms nothing while that proof stands";
     } else if (!isChecked) {
       remedy = "check that chain's finality, and that the RPCs of both chains have these logs";
     } else if (isVerifier()) {
-      remedy = "see the `verifier` alert and the log";
+      remedy = "see the other alerts and the log";
     }
     return Optional.of(
         alert(
             AlertKind.UNCONFIRMED,
             ("payouts from " + source() + " await the verifier of " + name() + " since ")
-                + (late.getFirst().since().truncatedTo(ChronoUnit.SECONDS) + ": " + names(late))
+                + (late.getFirst().since().truncatedTo(ChronoUnit.SECONDS)
+                    + ": "
+                    + backlog.describe(late))
                 + (isChecked
                     ? ""
                     : ". No quorum shows all of their entries as finalized" + reason()),
@@ -438,19 +570,6 @@ final class RouteWatch {
 
   private String reason() {
     return states.error().or(recent::error).or(old::error).map(why -> ": " + why).orElse("");
-  }
-
-  private String names(List<Tracked> payouts) {
-    return payouts.stream()
-            .limit(NAMES_MAX)
-            .map(one -> one.payout().describe())
-            .collect(Collectors.joining(", "))
-        + (payouts.size() > NAMES_MAX
-            ? " and "
-                + (backlog.isComplete() ? "" : "at least ")
-                + (payouts.size() - NAMES_MAX)
-                + " more"
-            : "");
   }
 
   private Optional<Alert> earlier(AlertKind kind) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * combines their responses. A position that is slow to check thus delays no other endpoint's.
  */
 final class SourceQuorum {
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final WatchContext context;
   private final Poller<ChainView, Map<Sighting, SourceCheck.Result>> poller;

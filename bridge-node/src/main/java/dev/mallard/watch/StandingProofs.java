@@ -92,6 +92,11 @@ final class StandingProofs {
     return standing.isEmpty();
   }
 
+  /** Returns whether a proof stands, or older evidence is not yet known to be rewound. */
+  boolean mayStand() {
+    return !standing.isEmpty() || !unlisted.isEmpty();
+  }
+
   List<Proof> all() {
     return standing.stream().map(one -> one.file().proof()).toList();
   }

@@ -6,6 +6,7 @@ import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.InboxTrack;
 import dev.mallard.watch.view.Witnesses;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -59,6 +60,7 @@ final class StreamWatch {
   /** The last hour in which the watcher knew that no recovery had begun. */
   private Optional<Instant> lastBeforeRecovery;
 
+  private long replacements;
   private Instant lastProtected;
   private Instant lastPaused;
 
@@ -123,6 +125,7 @@ final class StreamWatch {
     this.memory = new StreamMemory(context, stream);
     this.deadlines = new DeadlineWatch(context, stream, texts);
     this.routes = RouteWatch.of(context, stream, List.of());
+    publish(proofs.mayStand());
   }
 
   /** Returns empty until a quorum has responded. Thread-safe. */
@@ -168,10 +171,8 @@ final class StreamWatch {
                   stream.isGuarded(),
                   context.now()));
     }
-    if (!routes.stream().map(RouteWatch::address).toList().equals(stream.routes().addresses())) {
-      routes = RouteWatch.of(context, stream, routes);
-    }
-    routes.forEach(this::poll);
+    publish(proof.isPresent() || proofs.mayStand());
+    pollRoutes();
     proofs.save();
     memory.save();
     context
@@ -194,15 +195,39 @@ final class StreamWatch {
                 .isPresent());
   }
 
+  private void publish(boolean isProven) {
+    context.proven().update(stream.id(), isProven, !stream.routes().addresses().isEmpty());
+  }
+
+  private void pollRoutes() {
+    if (!routes.stream().map(RouteWatch::address).toList().equals(stream.routes().addresses())) {
+      try {
+        routes = RouteWatch.of(context, stream, routes);
+      } catch (IOException damaged) {
+        throw new UncheckedIOException(damaged);
+      }
+    }
+    routes.forEach(RouteWatch::read);
+    if (inbox.hasQuorum()) {
+      // A route of 0.5.0 still lists a rewound payout, whose index another entry can take.
+      routes.forEach(route -> route.doubtAfter(inbox.accepted()));
+    }
+    long prefix =
+        routes.stream().anyMatch(RouteWatch::isVerifier)
+            ? inbox.recheck(routes.stream().anyMatch(RouteWatch::wantsToConfirm))
+            : 0;
+    routes.forEach(route -> act(route, prefix));
+  }
+
   /** A route's link has the TokenBridge's reasons for a pause, but payouts of its own. */
-  private void poll(RouteWatch route) {
-    route.read();
+  private void act(RouteWatch route, long prefix) {
     route.act(
         inbox.hasQuorum()
             ? Optional.of(
                 witnesses(() -> route.mayPaySuspectBefore(inbox.time().plus(PAYOUT_LEAD))))
             : Optional.empty(),
-        !proofs.isEmpty());
+        !proofs.isEmpty(),
+        prefix);
   }
 
   /** Returns the endpoints that show a forgery, or else entries that are unchecked for too long. */
@@ -214,7 +239,12 @@ final class StreamWatch {
   }
 
   private void update(Optional<Proof> proof) {
+    boolean hadProof = !proofs.isEmpty();
     proofs.update(inbox, proof);
+    if (hadProof == proofs.isEmpty() || replacements != inbox.replacements()) {
+      routes.forEach(route -> route.doubtAfter(0));
+    }
+    replacements = inbox.replacements();
     memory.update(inbox);
     boolean isProven = proof.isPresent() || proofs.all().stream().anyMatch(inbox::stillShows);
     unchecked =

@@ -1,6 +1,8 @@
 package dev.mallard.watch;
 
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.route.ProvenStreams;
+import dev.mallard.watch.route.RouteSupplies;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,6 +27,8 @@ record WatchContext(
     Executor workers,
     WatchStore store,
     Alerts alerts,
+    ProvenStreams proven,
+    RouteSupplies supplies,
     Scope scope) {
   /**
    * Keeps the files and alerts of one connection apart from those of the others.
@@ -68,12 +72,20 @@ record WatchContext(
       Executor workers,
       WatchStore store,
       Alerts alerts) {
-    this(settings, clock, workers, store, alerts, Scope.NONE);
+    this(
+        settings,
+        clock,
+        workers,
+        store,
+        alerts,
+        new ProvenStreams(),
+        new RouteSupplies(),
+        Scope.NONE);
   }
 
   /** Returns the context of one connection's checks. */
   WatchContext within(Scope connection) {
-    return new WatchContext(settings, clock, workers, store, alerts, connection);
+    return new WatchContext(settings, clock, workers, store, alerts, proven, supplies, connection);
   }
 
   /** Replaces the alerts of one of this connection's checks. */

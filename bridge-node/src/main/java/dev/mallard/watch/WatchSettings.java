@@ -3,6 +3,7 @@ package dev.mallard.watch;
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.stake.RsmId;
+import dev.mallard.watch.route.ChosenAllowances;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +32,8 @@ public record WatchSettings(
     Duration headAgeMax,
     Map<Set<RsmId>, List<Acknowledgement>> acknowledged,
     Set<RsmId> ignored,
-    RouteBounds routeBounds) {
+    RouteBounds routeBounds,
+    ChosenAllowances allowances) {
   public WatchSettings {
     acknowledged = Map.copyOf(acknowledged);
     ignored = Set.copyOf(ignored);
@@ -56,12 +58,16 @@ public record WatchSettings(
         headAgeMax,
         Map.of(),
         Set.of(),
-        RouteBounds.DEFAULT);
+        RouteBounds.DEFAULT,
+        ChosenAllowances.NONE);
   }
 
-  /** Returns these settings with other acknowledged shortfalls, ignored chains and route bounds. */
+  /** Returns these settings with other shortfalls, ignored chains, route bounds and allowances. */
   public WatchSettings expecting(
-      Map<Set<RsmId>, List<Acknowledgement>> shortfalls, Set<RsmId> unwatched, RouteBounds bounds) {
+      Map<Set<RsmId>, List<Acknowledgement>> shortfalls,
+      Set<RsmId> unwatched,
+      RouteBounds bounds,
+      ChosenAllowances chosen) {
     return new WatchSettings(
         quorum,
         poll,
@@ -72,7 +78,8 @@ public record WatchSettings(
         headAgeMax,
         shortfalls,
         unwatched,
-        bounds);
+        bounds,
+        chosen);
   }
 
   /** Returns whether an endpoint whose newest block has this time counts as stalled. */

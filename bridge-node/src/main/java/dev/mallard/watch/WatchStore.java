@@ -102,16 +102,18 @@ final class WatchStore implements AutoCloseable {
     return files().read(name, type);
   }
 
-  /** Stores an immutable value, unless it is stored already. */
-  void write(String name, Object value) {
+  /** Stores an immutable value, unless it is stored already. Returns whether it is durable. */
+  boolean write(String name, Object value) {
     try {
       if (lock.isOpen() && !value.equals(written.get(name))) {
         replace(name, value);
         written.put(name, value);
       }
       failures.remove(name);
+      return lock.isOpen();
     } catch (IOException failure) {
       failures.put(name, path(name) + " could not be written: " + FileErrors.describe(failure));
+      return false;
     }
   }
 

@@ -67,6 +67,8 @@ components:
         unconfirmed: { type: integer, description: "Those that await the verifier, and are not refuted." }
         refuted: { type: integer, description: Those whose entries the source has not sent. }
         complete: { type: boolean, description: "False while the counts are lower bounds, as after a start or in a flood." }
+        allowance: { type: [string, "null"], description: "The whole tokens that the verifier confirms on this link in 24 hours; null for another key, or while it is unknown." }
+        allowanceUsed: { type: [string, "null"], description: How much of that is taken. }
     Alert:
       type: object
       properties:

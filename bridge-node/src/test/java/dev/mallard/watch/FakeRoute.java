@@ -1,8 +1,13 @@
 package dev.mallard.watch;
 
+import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.ReserveTopUp;
+import dev.mallard.bridge.family.model.route.RouteCustody;
+import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.flow.audit.SourceCheck.Outcome;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.BridgeAddress;
@@ -11,9 +16,11 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.key.KeyRoles;
 import dev.mallard.watch.key.RouteSigner;
+import dev.mallard.watch.route.ListedRoutes;
 import dev.mallard.watch.route.RouteView;
 import dev.mallard.watch.route.WatchedRoute;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -21,14 +28,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A route's link with chain 1, that chain's verdicts, and a key that has both of its roles. */
-final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
+final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, ListedRoutes {
   private static final BridgeAddress KEY = BridgeAddress.fromHex("0x" + "11".repeat(20));
-  private static final BridgeAddress OTHER = BridgeAddress.fromHex("0x" + "22".repeat(20));
+  static final BridgeAddress PEER = BridgeAddress.fromHex("0x" + "33".repeat(20));
+  static final BridgeAddress OTHER = BridgeAddress.fromHex("0x" + "22".repeat(20));
   private static final RsmId SOURCE = new RsmId(1);
 
   final Map<Long, HeldPayout> waiting = new HashMap<>();
@@ -40,6 +50,14 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
   boolean failsToRead;
   boolean isUnreadable;
   long count;
+  RouteMode mode = RouteMode.LOCK;
+  boolean isNative;
+  long supply = 1_000_000;
+  Optional<ReserveTopUp> topUp = Optional.empty();
+  Optional<BridgeAddress> successor = Optional.empty();
+
+  /** Runs before a confirmation is sent. */
+  Step.Task beforeSending = () -> {};
 
   private final InstantSource clock;
   private long causes;
@@ -52,6 +70,25 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
     return new WatchedRoute(OTHER, List.of(this), List.of(this), Optional.of(this), Set.of(SOURCE));
   }
 
+  /** Returns the watch of a stream whose destination lists only this route. */
+  StreamWatch watch(WatchContext context, StreamId stream, FakeView source, FakeView inbox)
+      throws IOException {
+    return new StreamWatch(
+        context,
+        new WatchedStream(
+            stream, List.of(source), List.of(inbox), Optional.empty(), Map.of(), true, this));
+  }
+
+  @Override
+  public List<BridgeAddress> addresses() {
+    return List.of(OTHER);
+  }
+
+  @Override
+  public WatchedRoute open(BridgeAddress address) {
+    return watched();
+  }
+
   /** Adds payouts that await the verifier, and returns their ids. */
   Set<Long> add(int number, Outcome outcome) {
     return Stream.generate(() -> add(outcome, Optional.empty()))
@@ -60,11 +97,18 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
   }
 
   long add(Outcome outcome, Optional<Instant> readyAt) {
+    return add(outcome, readyAt, count + 1, 1);
+  }
+
+  /** Adds the payout of the entry with this index, and returns its id. */
+  long add(Outcome outcome, Optional<Instant> readyAt, long entry, long amount) {
     count++;
     Hash32 cause = FakeView.hash(++causes);
-    MessageId transfer = new MessageId(new StreamId(SOURCE, new RsmId(2)), count);
-    var delivery = new HeldPayout.Delivery(transfer, count, count, count, clock.instant());
-    waiting.put(count, new HeldPayout(count, cause, readyAt, Optional.of(delivery)));
+    MessageId transfer = new MessageId(new StreamId(SOURCE, new RsmId(2)), entry);
+    var delivery = new HeldPayout.Delivery(transfer, entry, entry, count, clock.instant());
+    waiting.put(
+        count,
+        new HeldPayout(count, cause, BigInteger.valueOf(amount), readyAt, Optional.of(delivery)));
     outcomes.put(cause, outcome);
     return count;
   }
@@ -76,7 +120,24 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
     }
     var roles = new RouteRoles(OTHER, Optional.of(KEY).filter(_ -> isGuardian), Optional.of(KEY));
     return new RouteView.State(
-        true, namesOutbox, isPaused, Optional.of(roles), List.of(SOURCE), count);
+        true, namesOutbox, isPaused, Optional.of(roles), List.of(SOURCE), count, successor);
+  }
+
+  @Override
+  public RouteView.Funds funds() {
+    var metadata = new TokenMetadata("", "T", OptionalInt.of(0));
+    var token =
+        new RouteView.Token(
+            new RouteCustody(mode, isNative ? BridgeAddress.ZERO : OTHER, 0),
+            metadata,
+            Map.of(SOURCE, PEER),
+            true);
+    return new RouteView.Funds(token, Optional.of(BigInteger.valueOf(supply)));
+  }
+
+  @Override
+  public Optional<ReserveTopUp> topUp() {
+    return topUp;
   }
 
   @Override
@@ -103,7 +164,12 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner {
 
   /** A node releases each payout as soon as it is confirmed. */
   @Override
-  public boolean confirm(List<HeldPayout> genuine, int endpoint) {
+  public boolean confirm(List<HeldPayout> genuine, int endpoint, CompletionStage<?> stop)
+      throws IOException {
+    beforeSending.execute();
+    if (stop.toCompletableFuture().isDone()) {
+      throw new IOException("interrupted");
+    }
     for (HeldPayout payout : genuine) {
       if (waiting.containsKey(payout.id())
           && waiting.get(payout.id()).cause().equals(payout.cause())) {

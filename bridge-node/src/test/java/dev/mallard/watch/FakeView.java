@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 /** One endpoint's view of a stream. It serves as the source or as the destination. */
 final class FakeView implements ChainView {
@@ -38,6 +39,10 @@ final class FakeView implements ChainView {
   StreamPosition failsFor = StreamPosition.START;
   Optional<RecoveryFacts> recovery = Optional.empty();
   long sent;
+
+  /** The source's position after a number of entries. */
+  LongFunction<StreamPosition> history = FakeView::genuine;
+
   long prunedBelow;
   Set<Hash32> sentHashes = Set.of();
 
@@ -143,13 +148,13 @@ final class FakeView implements ChainView {
       throw new IOException("timeout");
     }
     Outcome outcome =
-        position.equals(genuine(position.last())) ? Outcome.GENUINE : Outcome.CONFLICT;
+        position.equals(history.apply(position.last())) ? Outcome.GENUINE : Outcome.CONFLICT;
     if (position.last() > sent) {
       outcome = clock.instant().isAfter(sentBy) ? Outcome.ABSENT : Outcome.PENDING;
     } else if (position.last() < prunedBelow) {
       outcome = Outcome.UNREADABLE;
     }
-    return respond(new SourceCheck.Result(outcome, 1, clock.instant(), genuine(sent)));
+    return respond(new SourceCheck.Result(outcome, 1, clock.instant(), history.apply(sent)));
   }
 
   @Override

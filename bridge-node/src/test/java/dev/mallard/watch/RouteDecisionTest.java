@@ -31,9 +31,14 @@ final class RouteDecisionTest extends StreamWatchTestBase {
     restart();
   }
 
+  /** Unless a test forges the stream, each payout has an entry in the verified prefix. */
   private void poll(int seconds) {
     for (int passed = 0; passed < seconds; passed++) {
       now = now.plusSeconds(1);
+      if (inbox.accepted.equals(FakeView.genuine(source.sent)) || source.sent == 0) {
+        source.sent = route.count;
+        inbox.accepted = FakeView.genuine(route.count);
+      }
       watch.poll();
       assertTrue(watch.routes().getFirst().waiting() <= PayoutBacklog.TRACKED_MAX);
     }

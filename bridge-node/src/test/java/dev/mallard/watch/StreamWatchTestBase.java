@@ -48,6 +48,7 @@ abstract class StreamWatchTestBase extends WatchTestBase {
   final Set<Integer> prolongedChains = new HashSet<>();
   boolean refuses;
   boolean servesOnlyRoutes;
+  WatchContext context;
   StreamWatch watch;
 
   final class FakeGuardian implements Guardian {
@@ -83,9 +84,10 @@ abstract class StreamWatchTestBase extends WatchTestBase {
   @BeforeEach
   void restart() throws IOException {
     reopen();
+    context = context(Runnable::run);
     watch =
         new StreamWatch(
-            context(Runnable::run),
+            context,
             new WatchedStream(
                 new StreamId(new RsmId(1), new RsmId(2)),
                 List.copyOf(sources),

@@ -2,12 +2,15 @@ package dev.mallard.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.family.model.audit.RouteBounds;
+import dev.mallard.watch.route.ChosenAllowances;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -23,6 +26,7 @@ abstract class WatchTestBase {
   final InstantSource clock = () -> now;
   Alerts alerts;
   int quorum = 1;
+  ChosenAllowances allowances = ChosenAllowances.NONE;
   Optional<Duration> pauseUnchecked = Optional.empty();
 
   @BeforeEach
@@ -39,13 +43,14 @@ abstract class WatchTestBase {
     Duration minute = Duration.ofMinutes(1);
     return new WatchContext(
         new WatchSettings(
-            quorum,
-            Duration.ZERO,
-            minute,
-            minute,
-            minute.multipliedBy(2),
-            pauseUnchecked,
-            minute.multipliedBy(5)),
+                quorum,
+                Duration.ZERO,
+                minute,
+                minute,
+                minute.multipliedBy(2),
+                pauseUnchecked,
+                minute.multipliedBy(5))
+            .expecting(Map.of(), Set.of(), RouteBounds.DEFAULT, allowances),
         clock,
         workers,
         store,

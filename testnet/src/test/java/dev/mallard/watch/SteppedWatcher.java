@@ -3,8 +3,10 @@ package dev.mallard.watch;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.model.audit.Acknowledgement;
 import dev.mallard.bridge.family.model.audit.RouteBounds;
+import dev.mallard.watch.route.ChosenAllowances;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +19,9 @@ import java.util.stream.Collectors;
 /** The watcher's real checks, run on the test's thread and by the test's clock. */
 public final class SteppedWatcher implements AutoCloseable {
   public static final Duration MARGIN = Duration.ofSeconds(30);
+
+  private static final ChosenAllowances ALLOWANCES =
+      new ChosenAllowances(Optional.of(BigDecimal.TEN), Map.of());
 
   private final WatchContext context;
   private final NetworkWatch watch;
@@ -63,7 +68,8 @@ public final class SteppedWatcher implements AutoCloseable {
             .expecting(
                 Map.of(Set.of(sides.getFirst().id(), sides.getLast().id()), acknowledged),
                 Set.of(),
-                RouteBounds.DEFAULT),
+                RouteBounds.DEFAULT,
+                ALLOWANCES),
         start);
   }
 
@@ -91,7 +97,8 @@ public final class SteppedWatcher implements AutoCloseable {
   private static WatchSettings settings(
       int quorum, Duration headAgeMax, Optional<Duration> pauseUnchecked) {
     return new WatchSettings(
-        quorum, Duration.ZERO, Duration.ofHours(1), MARGIN, MARGIN, pauseUnchecked, headAgeMax);
+            quorum, Duration.ZERO, Duration.ofHours(1), MARGIN, MARGIN, pauseUnchecked, headAgeMax)
+        .expecting(Map.of(), Set.of(), RouteBounds.DEFAULT, ALLOWANCES);
   }
 
   /** Polls the stream from the first chain, and returns its number of verified entries. */

@@ -31,6 +31,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
@@ -227,12 +229,13 @@ public final class ChainKey {
         }
       }
       // A prolongation has days to spare, so it ranks with the confirmations.
-      return confirm(endpoint, planner -> planner.prolongPause(remote));
+      return confirm(endpoint, new CompletableFuture<>(), planner -> planner.prolongPause(remote));
     };
   }
 
-  /** Sends a confirmation, and returns false if it had to give way to a pause. */
-  boolean confirm(int endpoint, IoFunction<Planner, Plan> planning) throws IOException {
+  /** Sends a confirmation until it is stopped. Returns false if it had to give way to a pause. */
+  boolean confirm(int endpoint, CompletionStage<?> stop, IoFunction<Planner, Plan> planning)
+      throws IOException {
     try {
       turn.acquire();
     } catch (InterruptedException closed) {
@@ -240,6 +243,7 @@ public final class ChainKey {
       throw new InterruptedIOException("interrupted");
     }
     Runner runner = runner(confirmations, "mallard watch confirm", /* isUrgent= */ false);
+    var _ = stop.thenRun(runner::interrupt);
     boolean isMined = false;
     try (Chains chains = new Chains(Access.COMMAND)) {
       if (beginConfirmation(runner)) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Pauses a route's link with one source, and confirms its payouts.
@@ -73,13 +74,16 @@ public record RouteKey(
   }
 
   @Override
-  public boolean confirm(List<HeldPayout> genuine, int endpoint) throws IOException {
+  public boolean confirm(List<HeldPayout> genuine, int endpoint, CompletionStage<?> stop)
+      throws IOException {
     return key.confirm(
         endpoint,
+        stop,
         planner -> {
           Plan plan = planner.confirmPayouts(route, source, genuine);
           ChainKey.requireFunds(plan.payer(), plan.cost() + plan.payer().reserve(reserve()));
-          return plan;
+          // A later run replaces a guarded step's open transaction, and never sends it again.
+          return plan.guardedBy((_, execution) -> execution.execute());
         });
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The watcher's key in one link of a token route. A link has a single switch, without a cooldown.
@@ -16,6 +17,11 @@ public interface RouteSigner extends Guardian {
   /** Notes the key's present role. */
   void onRole(KeyRoles.RouteRole role);
 
-  /** Confirms genuine payouts in one transaction. Returns false if it gave way to a pause. */
-  boolean confirm(List<HeldPayout> genuine, int endpoint) throws IOException;
+  /**
+   * Confirms genuine payouts in one transaction. Returns false if it gave way to a pause.
+   *
+   * @param stop once it completes, nothing more is sent, not even with higher fees
+   */
+  boolean confirm(List<HeldPayout> genuine, int endpoint, CompletionStage<?> stop)
+      throws IOException;
 }

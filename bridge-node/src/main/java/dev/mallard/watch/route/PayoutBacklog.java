@@ -45,6 +45,8 @@ public final class PayoutBacklog {
   /** How long new ids may stay unread while the list counts as complete. */
   private static final Duration LAG_MAX = Duration.ofSeconds(30);
 
+  private static final int NAMES_MAX = 10;
+
   private final Duration reviewInterval;
 
   /** In the order of their last read. Endpoints may disagree on an id's cause. */
@@ -69,6 +71,8 @@ public final class PayoutBacklog {
   private long sweep;
 
   private long sweepBlock = Long.MAX_VALUE;
+  private boolean wasSweep;
+  private long lowestSwept = Long.MAX_VALUE;
   private Instant sweptAt = Instant.EPOCH;
 
   /** Whether a payout was lost since the last sweep began, or during the one before. */
@@ -79,8 +83,14 @@ public final class PayoutBacklog {
   /** The source's verdict on the entry that caused a payout. */
   public enum Verdict {
     GENUINE,
+    /** It was genuine, and must be checked again before it is confirmed. */
+    DOUBTED,
     REFUTED,
-    UNDECIDED
+    UNDECIDED;
+
+    public boolean wasGenuine() {
+      return this == GENUINE || this == DOUBTED;
+    }
   }
 
   /** The three reasons to read ids. */
@@ -106,6 +116,10 @@ public final class PayoutBacklog {
           .map(HeldPayout.Delivery::time)
           .filter(seenAt::isAfter)
           .orElse(seenAt);
+    }
+
+    private boolean isAmongFirst(long entries) {
+      return payout.delivery().filter(by -> by.lastEntry() <= entries).isPresent();
     }
 
     private boolean isConfirmable() {
@@ -139,6 +153,7 @@ public final class PayoutBacklog {
     count = newest;
     top = Math.min(top, newest);
     sweep = Math.min(sweep, newest);
+    lowestSwept = Math.min(lowestSwept, sweep + 1);
     tracked.keySet().removeIf(key -> key.id() > newest);
     unread.keySet().removeIf(id -> id > newest);
     countedAt = now;
@@ -169,7 +184,7 @@ public final class PayoutBacklog {
   }
 
   /** Returns the next ids of a review or a sweep, which take turns. */
-  public Optional<Task> nextOld(Purpose previous, Instant now) {
+  public Optional<Task> nextOld(Instant now) {
     if (review.isEmpty() && hasPassed(reviewInterval, reviewedAt, now)) {
       reviewedAt = now;
       // A reorg can give the newest ids to other payouts.
@@ -187,7 +202,8 @@ public final class PayoutBacklog {
       hadLost = hasLost;
       hasLost = false;
     }
-    if (sweep > 0 && (review.isEmpty() || previous == Purpose.REVIEW)) {
+    wasSweep = sweep > 0 && (review.isEmpty() || !wasSweep);
+    if (wasSweep) {
       return task(
           Purpose.SWEEP,
           LongStream.rangeClosed(Math.max(1, sweep - PAGE + 1), sweep).boxed(),
@@ -280,12 +296,12 @@ public final class PayoutBacklog {
                 before.seenAt(),
                 before.sentAt()));
     if (tracked.size() > TRACKED_MAX) {
-      // Payouts that can be confirmed keep their place, so no flood of others starves them.
+      // Payouts that can be confirmed keep their place, oldest first, so no flood starves them.
       Tracked evicted =
           Stream.<Predicate<Tracked>>of(Tracked::isSettled, one -> !one.isConfirmable())
               .flatMap(isEvictable -> tracked.values().stream().filter(isEvictable))
               .findFirst()
-              .orElse(tracked.lastEntry().getValue());
+              .orElseGet(() -> all().getLast());
       tracked.remove(Key.of(evicted.payout()));
       hasLost = true;
     }
@@ -307,13 +323,58 @@ public final class PayoutBacklog {
         .toList();
   }
 
-  /** Returns the next payouts to confirm. Those that were tried least recently come first. */
-  public List<Tracked> confirmable(Instant now) {
+  /** Returns the payouts to confirm among a stream's first entries, oldest first. */
+  List<Tracked> confirmable(long entries, Instant now) {
     return all().stream()
         .filter(one -> one.isConfirmable() && hasPassed(RESEND_INTERVAL, one.sentAt(), now))
-        .sorted(Comparator.comparing(Tracked::sentAt))
-        .limit(PAGE)
+        .filter(one -> one.isAmongFirst(entries))
         .toList();
+  }
+
+  /** Returns whether a genuine payout awaits the verifier. */
+  public boolean hasConfirmable() {
+    return tracked.values().stream().anyMatch(Tracked::isConfirmable);
+  }
+
+  /** Returns the id of the oldest genuine payout that awaits the verifier, or else the next id. */
+  long oldestConfirmable() {
+    return tracked.values().stream()
+        .filter(one -> one.verdict().wasGenuine() && one.payout().awaitsVerifier())
+        .mapToLong(one -> one.payout().id())
+        .min()
+        .orElse(top + 1);
+  }
+
+  /** Returns whether the first sweep has reached an id. */
+  boolean hasReadFrom(long id) {
+    return lowestSwept <= id;
+  }
+
+  /** Returns whether a payout is known to be confirmed, refuted or ended. */
+  boolean needsNoConfirmation(long id, Hash32 cause) {
+    Tracked known = tracked.get(new Key(id, cause));
+    return known == null ? isComplete() && top == count : known.isSettled();
+  }
+
+  /**
+   * Has the source check the payouts beyond an entry again, because it may replace their entries.
+   */
+  public void doubtAfter(long entry) {
+    tracked.replaceAll((_, one) ->
+        one.verdict() == Verdict.GENUINE && !one.isAmongFirst(entry)
+            ? new Tracked(one.payout(), Verdict.DOUBTED, one.seenAt(), one.sentAt())
+            : one);
+  }
+
+  /** Names the first of some payouts, and counts the others. */
+  public String describe(List<Tracked> payouts) {
+    return payouts.stream()
+            .limit(NAMES_MAX)
+            .map(one -> one.payout().describe())
+            .collect(Collectors.joining(", "))
+        + (payouts.size() > NAMES_MAX
+            ? " and " + (isComplete() ? "" : "at least ") + (payouts.size() - NAMES_MAX) + " more"
+            : "");
   }
 
   /** Notes an attempt to confirm these payouts. */

@@ -1,11 +1,17 @@
 package dev.mallard.watch.route;
 
+import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.ReserveTopUp;
+import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +25,7 @@ public interface RouteView {
    * @param isLinked whether the contract has a release's code, and links the source
    * @param namesOutbox whether the connection names the Outbox in the source's file
    * @param payouts the id of the route's newest payout, from any chain
+   * @param successor the contract to which this one has handed its token
    */
   record State(
       boolean isLinked,
@@ -26,8 +33,10 @@ public interface RouteView {
       boolean isPaused,
       Optional<RouteRoles> roles,
       List<RsmId> linkedChains,
-      long payouts) {
-    static final State NO_ROUTE = new State(false, false, false, Optional.empty(), List.of(), 0);
+      long payouts,
+      Optional<BridgeAddress> successor) {
+    static final State NO_ROUTE =
+        new State(false, false, false, Optional.empty(), List.of(), 0, Optional.empty());
   }
 
   /**
@@ -41,7 +50,31 @@ public interface RouteView {
   /** Those requested payouts that wait. The endpoint knows no id above {@code count}. */
   record Page(long count, List<HeldPayout> waiting) {}
 
+  /**
+   * A contract's token, and the contracts that it links.
+   *
+   * @param isOpen whether the link with the source has been opened
+   */
+  record Token(
+      RouteCustody custody,
+      TokenMetadata metadata,
+      Map<RsmId, BridgeAddress> peers,
+      boolean isOpen) {}
+
+  /**
+   * A token, and its supply on this chain.
+   *
+   * @param supply for a native lock, the locked balance; empty if it cannot be read
+   */
+  record Funds(Token token, Optional<BigInteger> supply) {}
+
   State state() throws IOException;
+
+  /** Reads the funds of a contract whose {@link #state} is linked. */
+  Funds funds() throws IOException;
+
+  /** Runs {@link RoutePort#topUp}. */
+  Optional<ReserveTopUp> topUp() throws IOException;
 
   Page read(Query query) throws IOException;
 

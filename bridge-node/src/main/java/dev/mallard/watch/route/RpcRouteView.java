@@ -5,11 +5,16 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.bridge.family.model.route.ReserveTopUp;
+import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
+import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +46,32 @@ public record RpcRouteView(
         link.filter(RouteLink::isPaused).isPresent(),
         Optional.of(route.roles()),
         route.linkedChains(),
-        link.isPresent() ? route.payoutCount() : 0);
+        link.isPresent() ? route.payoutCount() : 0,
+        route.successor());
+  }
+
+  @Override
+  public Funds funds() throws IOException {
+    RoutePort route = route();
+    RouteCustody custody = route.custody().orElseThrow();
+    Map<RsmId, RouteLink> links = route.links();
+    Map<RsmId, BridgeAddress> peers = new HashMap<>();
+    links.forEach((chain, link) -> peers.put(chain, link.peer()));
+    RouteLink link = links.get(source.id());
+    boolean isOpen = link != null && link.stage() != RouteLink.Stage.CLOSED;
+    Token token = new Token(custody, route.metadata(), Map.copyOf(peers), isOpen);
+    boolean isNativeLock = custody.isNative() && custody.mode() == RouteMode.LOCK;
+    try {
+      return new Funds(token, Optional.of(isNativeLock ? route.balance() : route.supply()));
+    } catch (IOException unread) {
+      // A chosen allowance needs no supply.
+      return new Funds(token, Optional.empty());
+    }
+  }
+
+  @Override
+  public Optional<ReserveTopUp> topUp() throws IOException {
+    return route().topUp();
   }
 
   @Override

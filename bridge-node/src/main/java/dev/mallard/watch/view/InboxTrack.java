@@ -99,6 +99,15 @@ public final class InboxTrack {
     return Stream.concat(oldest.stream(), newest.stream()).distinct().toList();
   }
 
+  /** Has the Inbox's next position checked from the start, as after a reorg of the source. */
+  public void forgetVerified() {
+    verified = StreamPosition.START;
+  }
+
+  public StreamPosition verifiedPosition() {
+    return verified;
+  }
+
   /** Returns the number of entries that are known to be genuine. */
   public long verified() {
     return verified.last();

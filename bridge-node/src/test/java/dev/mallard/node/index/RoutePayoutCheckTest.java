@@ -96,7 +96,12 @@ final class RoutePayoutCheckTest {
 
     public Optional<HeldPayout> held(RsmId remote, long id) {
       return Optional.of(
-          new HeldPayout(id, hash(2), Optional.of(Instant.ofEpochSecond(60)), Optional.empty()));
+          new HeldPayout(
+              id,
+              hash(2),
+              BigInteger.ONE,
+              Optional.of(Instant.ofEpochSecond(60)),
+              Optional.empty()));
     }
 
     void set(StreamId stream, long number, RouteTransfer.State state, long payout) {

@@ -228,12 +228,17 @@ final class RouteWatchTest {
       send(lock, mint, RECIPIENT, COIN);
     }
     net.deliver(A, B);
+    setRoles(mint, BridgeAddress.ZERO, key(6).address());
+    startVerifier();
+    pollAfter(Duration.ofSeconds(1));
+    setRoles(mint, BridgeAddress.ZERO, KEY.address());
     for (int bundle = 0; bundle < 3; bundle++) {
       net.forge(lock, mint, Collections.nCopies(25, RouteChains.transfer(lock, ONE)));
     }
     BigInteger nonce = mint.chain().chain().nonce(KEY.address().toHex());
     startVerifier();
 
+    pollAfter(Duration.ofSeconds(1)); // The source is not yet late enough for a proof.
     pollAfter(Duration.ofDays(2));
 
     for (long payout = 1; payout <= 78; payout++) {
@@ -247,8 +252,6 @@ final class RouteWatchTest {
     useVerifier();
     BigInteger genuine = send(lock, mint, RECIPIENT, COIN);
     net.deliver(A, B);
-    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
-    String forgedHash = Numeric.toHexStringNoPrefix(mint.wrapper().causeOf(TWO).send());
     List<String> sent = new CopyOnWriteArrayList<>();
     DialectProxy rpc = net.network.newRpc(B);
     rpc.setRules(
@@ -265,6 +268,9 @@ final class RouteWatchTest {
               logs.replace(word(genuine.add(ONE)) + "\"]", word(genuine) + "\"]"));
         }));
     start(1, List.of(), List.of(URI.create(rpc.url())), /* hasPausePolicy= */ false);
+    pollAfter(Duration.ofSeconds(1));
+    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+    String forgedHash = Numeric.toHexStringNoPrefix(mint.wrapper().causeOf(TWO).send());
 
     Map<String, String> alerts = pollAfter(Duration.ofSeconds(1));
 
@@ -273,6 +279,24 @@ final class RouteWatchTest {
     assertTrue(isConfirmed(mint, 1));
     assertEquals(1, sent.size());
     assertFalse(sent.getFirst().contains(forgedHash));
+  }
+
+  @Test
+  void nothingIsConfirmedOnceTheSourceHasReplacedAFinalizedTransfer() throws Exception {
+    useVerifier();
+    startVerifier();
+    String fork = net.network.rpc(A).ask("evm_snapshot");
+    send(lock, mint, RECIPIENT, COIN);
+    net.deliver(A, B);
+    pollAfter(Duration.ofSeconds(1));
+    assertTrue(isConfirmed(mint, 1));
+
+    net.network.revert(Map.of(A, fork));
+    send(lock, mint, RECIPIENT, ONE);
+    send(lock, mint, RECIPIENT, COIN);
+    net.deliver(A, B);
+    assertTrue(pollAfter(Duration.ofSeconds(1)).containsKey("forgery"));
+    assertFalse(isConfirmed(mint, 2));
   }
 
   private static String word(BigInteger value) {
@@ -318,6 +342,7 @@ final class RouteWatchTest {
       arguments.add(pathOf(chain).toString());
     }
     arguments.addAll(List.of("--key", TestCli.account(folder, "verifier", 5), "--head-age-max=0"));
+    arguments.add("--daily-allowance=" + address(lock).toHex() + "=1");
     try (WatcherProcess process =
         WatcherProcess.start(
             folder,

@@ -54,6 +54,7 @@ final class RouteWatcherSample {
               "--webhook=" + webhook.url(),
               "--key=" + TestCli.account(folder, "verifier", 5),
               "--head-age-max=0",
+              "--daily-allowance=10",
               "--audit-interval=2")) {
         await(watcher, watcher::isUpToDate);
         await(

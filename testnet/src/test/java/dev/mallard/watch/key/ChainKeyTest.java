@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -51,7 +52,9 @@ final class ChainKeyTest {
         BigInteger nonce = chain.nonce(address);
         chain.node().order("evm_setAutomine", false);
         // Any plan can stand for a confirmation.
-        var _ = threads.submit(() -> key.confirm(0, planner -> pause(planner, 92)));
+        var _ =
+            threads.submit(
+                () -> key.confirm(0, new CompletableFuture<>(), planner -> pause(planner, 92)));
         waitForProcess("the confirmation", TIMEOUT, () -> !chain.nonce(address).equals(nonce));
 
         // An attempt that fails, as through a faulty endpoint, must not make the next one wait.
@@ -81,7 +84,14 @@ final class ChainKeyTest {
         assertEquals(nonce.add(BigInteger.ONE), chain.nonce(address));
 
         chain.node().order("evm_setAutomine", true);
-        assertTrue(key.confirm(0, planner -> pause(planner, 92)));
+        CompletableFuture<Boolean> proof = new CompletableFuture<>();
+        assertThrows(
+            IOException.class,
+            () ->
+                key.confirm(
+                    0, proof, planner -> pause(planner, 92).after(() -> proof.complete(true))));
+        assertEquals(nonce.add(BigInteger.ONE), chain.nonce(address), "a stopped one is not sent");
+        assertTrue(key.confirm(0, new CompletableFuture<>(), planner -> pause(planner, 92)));
         assertTrue(bridge.isPaused(BigInteger.valueOf(92)).send());
       } finally {
         threads.shutdownNow(); // After a failure, they would wait for a block.

@@ -19,6 +19,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.watch.WatchService;
 import dev.mallard.watch.WatchSettings;
 import dev.mallard.watch.WatchedEndpoints;
+import dev.mallard.watch.route.ChosenAllowances;
 import dev.mallard.watch.webhook.Receiver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Needs no stake and no bridge node. Without the guardian's key it only alerts.",
       "If that key is the administrator's too, it prolongs a pause that is still needed.",
-      "With the key of a listed token route's verifier, it confirms that route's genuine payouts.",
+      "With the key of a listed token route's verifier, it confirms that route's genuine payouts,",
+      "up to a daily allowance, and none while a proof of a forgery stands.",
       "It follows changes to the routes that the chain files list.",
       "It never resumes and never slashes. docs/operate/WATCHER.md lists the alerts.",
       "Put options with secrets into a file, and give it as @FILE."
@@ -83,6 +85,8 @@ public final class WatchCommand extends BaseCommand {
   private List<String> ignored = List.of();
 
   @Mixin private WatchTimes times = new WatchTimes();
+
+  @Mixin private AllowanceOption allowances = new AllowanceOption();
   @Mixin private ShortfallOptions shortfalls = new ShortfallOptions();
   @Mixin private RouteBoundsOption routeBounds = new RouteBoundsOption();
 
@@ -152,7 +156,10 @@ public final class WatchCommand extends BaseCommand {
     }
     WatchSettings settings =
         timing.expecting(
-            shortfalls.byConnection(chains), ignored(chains), routeBounds.watcherBounds());
+            shortfalls.byConnection(chains),
+            ignored(chains),
+            routeBounds.watcherBounds(),
+            allowances.chosen());
     Optional<AccountKey> key = openGuardian();
     List<WatchedEndpoints> watched = new ArrayList<>();
     for (ChainDescriptor chain : chains) {
@@ -238,6 +245,9 @@ public final class WatchCommand extends BaseCommand {
     if (guardian.isChosen()) {
       return Optional.of(guardian.open(Optional.empty()));
     }
+    require(
+        !isGiven(ChosenAllowances.OPTION),
+        ChosenAllowances.OPTION + " needs the verifier's key: add --key, --signer or --wallet");
     Stream.concat(TransactionOptions.NAMES.stream(), Stream.of("--at", "--pause-unchecked"))
         .forEach(name ->
             require(

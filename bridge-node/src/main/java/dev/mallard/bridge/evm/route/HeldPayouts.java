@@ -50,7 +50,7 @@ record HeldPayouts(DeployedChain chain, TokenRoute route, RsmId remote) {
             .map(ChainTime::instant);
     return Optional.of(Hash32.of(callView(route.causeOf(BigInteger.valueOf(id)))))
         .filter(cause -> !cause.equals(Hash32.ZERO))
-        .map(cause -> new HeldPayout(id, cause, readyAt, Optional.empty()));
+        .map(cause -> new HeldPayout(id, cause, stored.component5(), readyAt, Optional.empty()));
   }
 
   Map<Long, HeldPayout.Delivery> deliveriesOf(Set<Long> ids, long lastBlock) throws IOException {

@@ -41,7 +41,7 @@ public final class RouteTrust {
     }
     return ("Holders trust the route's issuer (" + String.join(", ", issuers) + ")")
         + (hasVerifiers && new RouteTrust(chains).hasVerifiersFrom(contracts.getFirst())
-            ? ". Every chain of the route has a verifier. Unless a verifier colludes with them, validators and administrators can take no more than the rate limits allow."
+            ? ". Every chain of the route has a verifier. Unless a verifier colludes with them, validators and administrators can take no more than the rate limits allow. Validators who also make a chain's blocks can spend their own tokens twice, up to the verifier's daily allowance."
             : ", and the validators and administrators of every chain of the route.");
   }
 

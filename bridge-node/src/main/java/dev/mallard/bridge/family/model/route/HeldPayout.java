@@ -2,6 +2,7 @@ package dev.mallard.bridge.family.model.route;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -10,11 +11,16 @@ import java.util.Optional;
  *
  * @param id its number in the route
  * @param cause the hash of the entry that caused it
+ * @param amount in the paying chain's unit
  * @param readyAt when it may be released; empty while it awaits the verifier's confirmation
  * @param delivery empty if it was not requested, or the RPC did not return its log
  */
 public record HeldPayout(
-    long id, Hash32 cause, Optional<Instant> readyAt, Optional<Delivery> delivery) {
+    long id,
+    Hash32 cause,
+    BigInteger amount,
+    Optional<Instant> readyAt,
+    Optional<Delivery> delivery) {
 
   /**
    * The delivery that caused a payout. It only says where to look on the source, and proves
@@ -43,7 +49,7 @@ public record HeldPayout(
 
   /** Returns a copy with the given delivery. */
   public HeldPayout with(Optional<Delivery> found) {
-    return new HeldPayout(id, cause, readyAt, found);
+    return new HeldPayout(id, cause, amount, readyAt, found);
   }
 
   /** Returns its number, and its transfer if that is known. */
