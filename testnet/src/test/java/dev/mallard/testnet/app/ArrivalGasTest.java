@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -186,17 +187,21 @@ final class ArrivalGasTest {
     String deploy =
         ROUTE + " --issuer 81=" + safe.address + " --issuer 82=" + recent.b.admin().address();
     assertContains(recent.run(deploy + " --dry-run"), "727520");
-    TestCli.runUnfinished(recent.line(deploy + " --yes --key " + recent.a.key));
-    assertEquals(
-        75,
-        TestCli.execute(
-            recent.line(deploy + " --yes --export " + batches + " --account " + safe.address)));
-    try (Stream<Path> written = Files.list(batches)) {
-      for (Path batch : written.toList()) {
-        safe.execute(batch);
+    Set<Path> executed = new HashSet<>();
+    // The first round links, and the second opens.
+    for (int round = 0; round < 2; round++) {
+      TestCli.runUnfinished(recent.line(deploy + " --yes --key " + recent.a.key));
+      assertEquals(
+          75,
+          TestCli.execute(
+              recent.line(deploy + " --yes --export " + batches + " --account " + safe.address)));
+      try (Stream<Path> written = Files.list(batches)) {
+        for (Path batch : written.filter(executed::add).toList()) {
+          safe.execute(batch);
+        }
       }
+      assertEquals(List.of(727_520, 200_000), recent.routeGas());
     }
-    assertEquals(List.of(727_520, 200_000), recent.routeGas());
 
     recent.run("route arrival-gas 250000 --to 81");
     List<BigInteger> nonces = recent.nonces();
