@@ -214,7 +214,7 @@ final class RouteReplaceCommand extends BaseCommand {
     List<String> ids = open.ids().stream().filter(id -> !abandoned.contains(id)).toList();
     if (!ids.isEmpty()) {
       return postpone(
-          ("The tokens were not handed over, because these transfers are neither paid nor refunded: ")
+          "The tokens were not handed over, because these transfers are neither paid nor refunded: "
               + ids.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
               + (ids.size() > NAMED_MAX ? " and " + (ids.size() - NAMED_MAX) + " more" : "")
               + ". `mallard message ID` shows how to finish one. Then repeat this command."
@@ -224,7 +224,7 @@ final class RouteReplaceCommand extends BaseCommand {
         .forEach(id -> warn("the abandoned transfer " + id + " will never be paid or refunded"));
     return open.notFinal().isEmpty()
         || postpone(
-            ("No transfer is open. Repeat this command once the route's last changes are final on ")
+            "No transfer is open. Repeat this command once the route's last changes are final on "
                 + (String.join(" and ", open.notFinal()) + "." + CLOSED));
   }
 
