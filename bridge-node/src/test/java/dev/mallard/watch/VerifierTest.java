@@ -161,7 +161,9 @@ final class VerifierTest extends StreamWatchTestBase {
 
   @Test
   void aPayoutIsChargedDurablyAndOnceBeforeItIsSent() throws IOException {
+    run(10, 0);
     Path file = store.path("allowance-1-2-" + FakeRoute.OTHER.toHex());
+    Files.delete(file);
     Files.createDirectories(file.resolve("obstacle"));
     transfer(60);
     assertConfirmed();
