@@ -73,7 +73,7 @@ const mutants = [
     name: 'dust is taken',
     fails: { [supply]: 'the supply is conserved' },
     file: 'route/TokenRoute.sol',
-    from: 'amount -= amount % 10 ** (decimals - link_.decimals);',
+    from: 'amount -= amount % _unit(decimals - link_.decimals);',
     to: '{}',
   },
   {

@@ -235,8 +235,11 @@ contract GasPool is MallardApp {
         if (outcome == EXECUTED) return;
         _count(destination, true, price);
         emit GasRefunded(destination, index, buyer, price);
-        // solhint-disable-next-line avoid-low-level-calls
-        (bool isPaid,) = buyer.call{value: price, gas: gasleft() / 2}("");
+        bool isPaid;
+        // The buyer gets half of the gas, and what it returns is not copied.
+        assembly ("memory-safe") {
+            isPaid := call(div(gas(), 2), buyer, price, 0, 0, 0, 0)
+        }
         if (!isPaid) (owed[buyer], held) = (owed[buyer] + price, held + price);
     }
 

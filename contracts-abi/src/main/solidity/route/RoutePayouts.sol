@@ -177,7 +177,8 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
 
     /// Records a transfer as refunded if this chain has sent it, and otherwise as paid. Then it pays.
     function _settle(bytes32 transfer, address to, uint256 amount) internal {
-        recordOf[transfer] = Record(recordOf[transfer].state == State.Sent ? State.Refunded : State.Paid, 0);
+        Record storage record = recordOf[transfer];
+        (record.state, record.payout) = (record.state == State.Sent ? State.Refunded : State.Paid, 0);
         _pay(to, amount);
     }
 

@@ -111,7 +111,7 @@ contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC
         uint256 change = _change(token == NATIVE ? amount : 0, fee);
         _take(amount);
         index = _post(destination, fee, deadline, abi.encodePacked(chain, token, amount, refundTo, recipient));
-        recordOf[transferId(chain, destination, index, amount, refundTo, recipient)] = Record(State.Sent, 0);
+        recordOf[transferId(chain, destination, index, amount, refundTo, recipient)].state = State.Sent;
         emit TransferSent(destination, index, msg.sender, token, recipient, amount);
         sending = 0;
         // An account that refuses even an empty payment could not be refunded in the native token.
@@ -176,7 +176,7 @@ contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC
         if (state == State.Rejected) revert AlreadyRejected(transfer);
         _requireNoneWaits(id);
         _checkRecipient(recipient);
-        uint128 amount = (sent * 10 ** decimals / 10 ** link_.decimals).toUint128();
+        uint128 amount = (sent * _unit(decimals) / _unit(link_.decimals)).toUint128();
         if (amount == 0) revert NothingSent();
         uint256 readyAt = _admit(source, amount);
         if (readyAt <= block.timestamp && !link_.isPaused) {
@@ -222,7 +222,7 @@ contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC
         if (recipient == address(0) || recipient == link_.peer) revert RecipientNotAllowed(recipient);
         if (refundTo == address(0)) revert RefundToMissing(msg.sender);
         _checkRecipient(refundTo);
-        if (decimals > link_.decimals) amount -= amount % 10 ** (decimals - link_.decimals);
+        if (decimals > link_.decimals) amount -= amount % _unit(decimals - link_.decimals);
         if (amount == 0) revert NothingSent();
         sent = amount.toUint128();
         _checkWay(destination, link_, sent);
@@ -245,6 +245,13 @@ contract TokenRoute is RouteSuccession, IMessageReceiver, IReceiptReceiver, IERC
         uint32 gas = payload.length == REJECTION_BYTES ? 2 * link_.gas : link_.gas;
         // solhint-disable-next-line check-send-result
         return outbox.send{value: fee}(other, link_.peer, gas, FLAG_RECEIPT, deadline, payload);
+    }
+
+    /// Cannot overflow, because no token of a route has more than `DECIMALS_MAX` decimals.
+    function _unit(uint256 digits) private pure returns (uint256) {
+        unchecked {
+            return 10 ** digits;
+        }
     }
 
     function _decode(bytes calldata terms) private pure returns (uint256 amount, address refundTo, address recipient) {

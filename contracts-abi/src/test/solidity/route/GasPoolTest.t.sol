@@ -157,8 +157,10 @@ contract GasPoolTest is PoolWorld {
     function test_aBuyerThatRefusesItsRefundBlocksNoLaterSale() public {
         pools[B].setPaused(true);
         buyForBob(1 ether);
-        vm.etch(ALICE, hex"fe");
+        // This code reverts with 200,000 bytes, which the pool must not copy.
+        vm.etch(ALICE, hex"62030d406000fd");
         failAndAnswer(GasPool.IsPaused.selector);
+        assertEq(pools[A].owed(ALICE), 2 ether);
         pass(1 days);
         assertEq(pools[A].refundRoom(B), DAILY_MAX);
         assertEq(pools[A].available(), FUNDS, "the sponsor cannot take the refund");

@@ -126,7 +126,7 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         for (uint256 id = routes[chain].delayedCount(); id > 0; id--) {
             if (waitingAmount(chain, id) == 0) continue;
             (,,, uint64 other,) = routes[chain].delayed(id);
-            bool isAll = draw(seed, "all", 3) == 0;
+            bool isAll = draw(seed, "all", 3) == 0 && !isReleased(chain);
             if (isAll) markVoid(chain, other, 0);
             vm.prank(guardian);
             isAll ? routes[chain].cancelAll(other) : routes[chain].cancel(id);

@@ -72,12 +72,14 @@ abstract contract RouteWorld is ThreeChains {
             TokenRoute peer = routes[there];
             if (address(routes[here]) == address(0) || address(peer) == address(0)) continue;
             routes[here].link(there, address(peer), peer.decimals(), peer.mode() == RouteCustody.Mode.Lock, UNLIMITED, 1);
-            // solhint-disable-next-line no-empty-blocks
-            try routes[here].setOpen(there, true) {}
-            catch (bytes memory reason) {
-                assertEq(reason, "", "only a route of 0.5.0, which has no such function, cannot be opened");
-            }
+            if (!isReleased(here)) routes[here].setOpen(there, true);
         }
+    }
+
+    /// @dev Whether a route has the code of release 0.5.0, which lacks `setOpen` and `cancelAll`.
+    function isReleased(uint64 chain) internal view returns (bool) {
+        (bool ok,) = address(routes[chain]).staticcall(abi.encodeCall(routes[chain].successor, ()));
+        return !ok;
     }
 
     function setVerifier(uint64 chain, address verifier) internal {
