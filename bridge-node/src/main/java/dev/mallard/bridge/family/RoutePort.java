@@ -59,9 +59,6 @@ public interface RoutePort {
   /** Returns the contract to which this one has handed its token. It then never pays again. */
   Optional<BridgeAddress> successor() throws IOException;
 
-  /** Returns whether this contract is a successor that does not have the token yet. */
-  boolean awaitsHandOver() throws IOException;
-
   List<RsmId> linkedChains() throws IOException;
 
   Optional<RouteLink> link(RsmId remote) throws IOException;

@@ -9,9 +9,10 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.HolderChains.Result;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.crypto.Keys;
 
 /** {@code mallard route replace}, on chains whose newest blocks are not final. */
 @Tag("system")
@@ -73,7 +75,7 @@ final class RouteReplaceTest {
       assertEquals(List.of(), listed(next.a));
       assertContains(
           asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
-      assertContains(audit(old), open + " is on its way");
+      assertContains(audit(old), open + " is in flight");
       old.deliver(open).expect(0);
       assertContains(
           asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
@@ -128,7 +130,13 @@ final class RouteReplaceTest {
       asIssuer(bridge, replace).expect(75);
       asIssuer(bridge, replace + " --abandon " + lost).expect(0);
 
-      assertNotEquals(List.of(mint.contract().address()), listed(bridge.b));
+      // A holder's file still lists the predecessor.
+      List<BridgeAddress> successor = listed(bridge.b);
+      new ListingFile(bridge.b.file())
+          .write(ListedApplications.NONE.withRoute(mint.contract().address()));
+      TestCli.run(
+          bridge.readOnlyCommand("route", "list", successor.getFirst().toHex(), "--at", "72"));
+      assertEquals(successor, listed(bridge.b));
       assertContains(TestCli.run(bridge.readOnlyCommand("route", "status")), "RT: ok");
       assertEquals(tokens(4), chains.a.client.balance(listed(bridge.a).getFirst().toHex()));
     }
@@ -157,14 +165,46 @@ final class RouteReplaceTest {
   }
 
   @Test
+  void eachIssuerTakesItsTurnOnceTheSuccessorCanMint() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+      var token = IssuerTokens.erc7802(bridge.b.file(), 18);
+      asIssuer(
+              bridge,
+              "route deploy --lock 71=native --mint 72=" + token.address().toHex() + " --limit 4")
+          .expect(0);
+      token.allow(listed(bridge.b).getFirst(), ONE);
+      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+      asIssuer(bridge, "route roles --at 72 --issuer " + Keys.toChecksumAddress(address(HOLDER)))
+          .expect(0);
+      String route = listed(bridge.a).getFirst().toHex();
+      String replace = "route replace " + route + " --at 71";
+
+      assertContains(asIssuer(bridge, replace).expect(75).text(), "so that the successor can mint");
+      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+      token.allow(listed(bridge.b).getLast(), ONE);
+      asIssuer(bridge, replace).expect(75);
+      bridge.run(replace).expect(75);
+      chains.finalizeBlocks();
+      asIssuer(bridge, replace).expect(75);
+      assertEquals(ZERO, chains.a.client.balance(route));
+      asIssuer(bridge, replace + " --abort").expect(1);
+      bridge.run(replace).expect(75);
+      asIssuer(bridge, replace).expect(0);
+      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+      assertContains(audit(bridge), "and owes 3");
+    }
+  }
+
+  @Test
   void anAbortedReplacementOpensTheRouteAgain() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
       asIssuer(bridge, "route deploy --lock 71=native --reserve 72=5 --limit 4").expect(0);
       List<BridgeAddress> before = listed(bridge.a);
       String replace = "route replace " + before.getFirst().toHex() + " --at 71";
-      bridge.deliver(bridge.sendByRoute(ONE)).expect(0);
+      bridge.sendByRoute(ONE);
       asIssuer(bridge, replace + " --without 72").expect(2);
       asIssuer(bridge, replace).expect(75);
+      asIssuer(bridge, "route limit --limit 3").expect(0);
       asIssuer(bridge, replace + " --abort").expect(0);
       assertEquals(before, listed(bridge.a));
       bridge.sendByRoute(ONE);

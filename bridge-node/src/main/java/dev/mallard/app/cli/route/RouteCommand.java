@@ -78,7 +78,7 @@ public final class RouteCommand extends CommandGroup {
     route.closures().forEach(this::warn);
     LinkedRoute.partialVerification(route.roles()).ifPresent(this::warn);
     for (LinkedRoute other : RouteOptions.matching(search.listed(), route.token().symbol())) {
-      if (route.ends().stream().noneMatch(other.ends()::contains)) {
+      if (other.isInService() && route.ends().stream().noneMatch(other.ends()::contains)) {
         warn("the listed route " + other.label() + " has the same symbol");
       }
     }
@@ -89,6 +89,10 @@ public final class RouteCommand extends CommandGroup {
     boolean hasChanged = false;
     for (RouteEnd end : route.ends()) {
       hasChanged |= files.update(end.id(), listed -> listed.withRoute(end.address()));
+      Optional<BridgeAddress> former = end.contract().predecessor();
+      if (former.isPresent() && !end.awaitsHandOver()) {
+        hasChanged |= files.update(end.id(), listed -> listed.withoutRoute(former.get()));
+      }
     }
     println(hasChanged ? "The route is listed now." : "The route is listed already.");
     files.reportChanges();

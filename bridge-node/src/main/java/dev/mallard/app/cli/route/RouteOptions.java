@@ -59,9 +59,15 @@ final class RouteOptions extends CommandSupport {
     List<Step> plan(RouteEnd end, Wallet wallet) throws IOException;
   }
 
-  /** Returns the only listed route with the name, or without a name the only listed route. */
+  /**
+   * Returns the only listed route with the name, or without a name the only listed route. Of a
+   * route and its successor, it takes the one that has the tokens.
+   */
   static LinkedRoute select(RouteSearch.Listed listed, @Nullable String name) throws IOException {
     List<LinkedRoute> named = matching(listed, name);
+    if (named.size() > 1 && named.stream().anyMatch(LinkedRoute::isInService)) {
+      named = named.stream().filter(LinkedRoute::isInService).toList();
+    }
     if (named.size() > 1) {
       throw new Refusal(
           "several routes fit: give --route with the address of one of "

@@ -314,6 +314,9 @@ final class RouteReplaceCommand extends BaseCommand {
     if (exitCode != ExitCode.FAILED) {
       ChainPlans.leaveTo("issuer", others, options);
     }
+    if (exitCode == ExitCode.OK && !others.isEmpty() && !options.isDryRun()) {
+      exitCode = ExitCode.UNFINISHED;
+    }
     return exitCode == ExitCode.OK && others.isEmpty() && (own.isEmpty() || !options.isDryRun());
   }
 

@@ -200,6 +200,11 @@ public record LinkedRoute(
     return "its issuer " + Eip55.checksummed(end.roles().issuer());
   }
 
+  /** Returns whether all of the route's contracts have their tokens. */
+  public boolean isInService() {
+    return ends().stream().allMatch(RouteEnd::isInService);
+  }
+
   /** Returns a sentence for each contract that has handed its token to a successor. */
   public List<String> successors() {
     List<String> found = new ArrayList<>();
@@ -213,7 +218,7 @@ public record LinkedRoute(
                           + next
                           + " --at "
                           + end.id()
-                          + "`")));
+                          + "`. If the successor is on another bridge, also unlist this route")));
     }
     return found;
   }

@@ -4,7 +4,6 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.Refusal;
-import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
@@ -73,7 +72,7 @@ final class RouteBacking {
 
   private static boolean isUnused(LinkedRoute route, WantedEnd end) {
     RouteEnd deployed = route.byChain().get(end.chain());
-    return deployed == null || deployed.links().values().stream().noneMatch(RouteLink::isPermanent);
+    return deployed == null || !deployed.isUsed();
   }
 
   private static BigInteger supplyOf(KnownChains chains, LinkedRoute route, WantedEnd end)

@@ -114,6 +114,11 @@ public record RouteEnd(
     return !awaitsHandOver && successor.isEmpty();
   }
 
+  /** Returns whether one of the contract's links has carried a transfer. */
+  boolean isUsed() {
+    return links.values().stream().anyMatch(RouteLink::isPermanent);
+  }
+
   /** Returns whether this contract has sent a transfer to that one. */
   boolean hasSentTo(RouteEnd other) throws IOException {
     RouteLink link = links.get(other.id());

@@ -139,7 +139,7 @@ public record RouteSuccession(
       if (peersOf(old).isEmpty()) {
         throw new Refusal(
             old.label()
-                + " has no link that the other end returns: first run `mallard route deploy`");
+                + " has no link that a readable contract returns: first link it with `mallard route deploy`");
       }
       for (RouteEnd peer : peersOf(old)) {
         if (!target.verifyConnection(old.id(), peer.id())) {
@@ -236,11 +236,11 @@ public record RouteSuccession(
    * backed.
    */
   private Stream<RouteEnd> usedPeersOf(RouteEnd old) {
-    return peersOf(old).stream().filter(peer -> isUsed(old) && isUsed(peer));
-  }
-
-  private static boolean isUsed(RouteEnd end) {
-    return end.links().values().stream().anyMatch(RouteLink::isPermanent);
+    return peersOf(old).stream()
+        .filter(peer ->
+            (old.isUsed() && peer.isUsed())
+                || linkOf(old, peer.id()).isPermanent()
+                || linkOf(peer, old.id()).isPermanent());
   }
 
   private static boolean isMutual(RouteEnd one, RouteEnd other) {

@@ -131,7 +131,7 @@ public final class RouteContract implements RoutePort {
         : unlessZero(BridgeAddress.fromHex(reads.call(contract.successor())));
   }
 
-  @Override
+  /** Returns whether this contract is a successor that does not have the token yet. */
   public boolean awaitsHandOver() throws IOException {
     return predecessor().isPresent() && reads.call(contract.awaitsHandOver());
   }
