@@ -102,6 +102,7 @@ final class NodeIndexer implements AutoCloseable {
             incoming,
             ContractServices.traits(config).of(config.chain().id()).capabilities(),
             replaced.eventsFrom(),
+            replaced.recovery(),
             NodeClock.SYSTEM::nowMillis);
     OutgoingStream outgoing =
         new StoredStream(
@@ -115,7 +116,7 @@ final class NodeIndexer implements AutoCloseable {
         new LinkIndex(
             setup, chain.history().map(past -> new LinkIndex.PastChain(past, outgoing)), others);
     if (contracts.isPresent()) {
-      link.checkRoutes(() -> contracts.orElseThrow(), replaced.recovery());
+      link.checkPayouts(() -> contracts.orElseThrow());
     }
     links.put(incoming.source(), link);
     remoteStatus.useHistory(new IndexedHistory(() -> new IndexStatus(link.status())));

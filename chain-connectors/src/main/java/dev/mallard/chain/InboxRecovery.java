@@ -21,4 +21,9 @@ public record InboxRecovery(long replacements, long anchorCount, long voidUntil)
   public boolean hasRewound() {
     return voidUntil > 0;
   }
+
+  /** Returns whether the last rewind has undone an entry with this index, which may be repeated. */
+  public boolean mayRepeat(long index) {
+    return anchorCount < index && index <= voidUntil;
+  }
 }

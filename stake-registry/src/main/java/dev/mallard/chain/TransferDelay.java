@@ -23,6 +23,12 @@ public record TransferDelay(long id, State state, long untilMillis) {
    */
   public static final long AWAITS_VERIFIER_SECONDS = (1L << 40) - 1;
 
+  /**
+   * The record of a TokenBridge's payout that did not wait. Only a rewind makes it necessary: a
+   * missing delay otherwise proves the payment.
+   */
+  public static final TransferDelay PAID_AT_ONCE = new TransferDelay(0, State.RELEASED, 0);
+
   /** The highest number of a route's payout that an id can hold. */
   public static final long ROUTE_NUMBER_MAX = (1L << 32) - 2;
 
@@ -155,7 +161,7 @@ public record TransferDelay(long id, State state, long untilMillis) {
   }
 
   public boolean wasPaidAtOnce() {
-    return isOfRoute() && numberOf(id) == AT_ONCE;
+    return isOfRoute() ? numberOf(id) == AT_ONCE : equals(PAID_AT_ONCE);
   }
 
   /** Returns whether the payout waits for its route's verifier. */

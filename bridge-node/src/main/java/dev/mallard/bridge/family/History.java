@@ -16,6 +16,7 @@ import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -137,6 +138,14 @@ public interface History {
 
   /** Reads the payout of an incoming transfer that this chain has executed. */
   PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException;
+
+  /**
+   * Like {@link #payout}, as the message index stores it; empty if the chain does not tell. Only
+   * families whose streams can be rewound serve it.
+   */
+  default Optional<TransferDelay> payoutRecord(MessageId id, Hash32 executedIn) throws IOException {
+    return Optional.empty();
+  }
 
   /**
    * Returns the age of an undelivered message from this chain, if it exists and is overdue. The age

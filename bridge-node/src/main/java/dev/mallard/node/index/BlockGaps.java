@@ -1,5 +1,6 @@
 package dev.mallard.node.index;
 
+import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EntryFact;
@@ -8,6 +9,7 @@ import dev.mallard.node.status.IndexStatus.Gap;
 import dev.mallard.node.status.IndexStatus.Reason;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.coverage.Ranges;
+import dev.mallard.node.store.index.coverage.RewindSearch;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -40,13 +42,13 @@ final class BlockGaps {
 
   private final MessageIndex index;
   private final StreamId incoming;
-  private final long rewoundAt;
   private final Optional<ChainHistory> history;
   private final ChainCounts counts;
   private final EventLog log;
   private final PruningCheck pruning;
   private final RetryPause prunedRetry = RetryPause.afterPruned();
   private int pageBlocks = PAGE_BLOCKS_MIN;
+  private RewindSearch rewind;
 
   /** The first block that can concern a message within the history setting. */
   private volatile long floor;
@@ -61,12 +63,13 @@ final class BlockGaps {
       LinkIndex.Setup link, Optional<ChainHistory> history, ChainCounts counts, EventLog log) {
     this.index = link.index();
     this.incoming = link.incoming();
-    this.rewoundAt = link.rewoundAt();
+    this.rewind = new RewindSearch(link.rewoundAt(), 0);
     this.history = history;
     this.counts = counts;
     this.log = log;
     this.pruning = new PruningCheck(incoming, counts);
     try {
+      rewind = index.progress(incoming, RewindSearch.RECORD).map(RewindSearch::of).orElse(rewind);
       index
           .progress(incoming, RECORD)
           .ifPresent(stored -> {
@@ -96,6 +99,10 @@ final class BlockGaps {
   /** Reads one page if one is due, and returns whether it did. */
   boolean step(long nowMillis) throws IOException {
     Ranges gaps = log.passedGaps(firstBlock());
+    if (!rewind.isOver()) {
+      // Even if these blocks were read, the store's rewind has deleted their facts.
+      gaps = gaps.with(firstBlock(), rewind.reliableFrom() - 1);
+    }
     Optional<ChainCounts.Inbox> inbox = counts.inbox();
     if (gaps.isEmpty()
         || inbox.isEmpty()
@@ -111,11 +118,12 @@ final class BlockGaps {
       reached = new Mark(inbox.get().block(), inbox.get().millis());
     }
     // Events before a rewind may concern forged entries ([EPOCH-9]).
-    if (history.isEmpty() || last < rewoundAt) {
+    boolean isInDoubt = last < rewind.reliableFrom();
+    if (history.isEmpty() || (isInDoubt && rewind.isOver())) {
       onPruned(last, nowMillis);
       return false;
     }
-    long first = Math.max(gaps.list().getLast().first(), rewoundAt);
+    long first = Math.max(gaps.list().getLast().first(), isInDoubt ? 0 : rewind.reliableFrom());
     try {
       apply(history.get().events(incoming, Math.max(first, last - pageBlocks + 1), last), last);
     } catch (ChainUnavailableException failure) {
@@ -131,13 +139,22 @@ final class BlockGaps {
   }
 
   private void apply(ChainHistory.Page<InboxEvent> page, long last) throws IOException {
-    long first = page.first().ref().number();
-    List<InboxEvent> events = page.items();
+    RewindSearch next = last < rewind.reliableFrom() ? rewind.after(page) : rewind;
+    long first = Math.max(page.first().ref().number(), next.reliableFrom());
+    List<InboxEvent> events =
+        page.items().stream().filter(event -> EventProjection.block(event) >= first).toList();
     // No event precedes the Inbox's first entry. After a rewind, that entry is not the first.
-    boolean isStart = rewoundAt == 0 && accepts(events, 1);
+    boolean isStart = rewind.reliableFrom() == 0 && accepts(events, 1);
     pruning.onSuccess();
     Backfill.requireStored(log.fill(isStart ? 0 : first, last, events));
-    reached = new Mark(first, EventProjection.millis(page.first()));
+    if (!next.equals(rewind)) {
+      Backfill.requireStored(
+          index.write(facts -> facts.onProgress(incoming, RewindSearch.RECORD, next.encode())));
+      rewind = next;
+    }
+    BlockHead oldest =
+        first > page.first().ref().number() ? events.getFirst().block() : page.first();
+    reached = new Mark(first, EventProjection.millis(oldest));
     pageBlocks =
         events.size() < FEW_EVENTS ? Math.min(PAGE_BLOCKS_MAX, 2 * pageBlocks) : PAGE_BLOCKS_MIN;
     if (last <= pruned.block()) {

@@ -31,8 +31,9 @@ public final class LinkIndex {
    * The index and the streams.
    *
    * @param capabilities those of the local chain
-   * @param rewoundAt the block of the Inbox's last rewind, or 0. Earlier events may concern forged
-   *     entries
+   * @param rewoundAt the block at which the node has noticed the Inbox's last rewind, or 0. Earlier
+   *     events may concern forged entries
+   * @param recovery the rewinds that the store reflects
    * @param clock a monotonic time in milliseconds
    */
   public record Setup(
@@ -40,6 +41,7 @@ public final class LinkIndex {
       StreamId incoming,
       Capabilities capabilities,
       long rewoundAt,
+      InboxRecovery recovery,
       LongSupplier clock) {}
 
   /** The local chain as a source of past events and outgoing entries. */
@@ -52,7 +54,7 @@ public final class LinkIndex {
   private final BlockGaps blocks;
   private final EntryGaps incoming;
   private final EntryGaps outgoing;
-  private volatile Optional<RoutePayoutCheck> routes = Optional.empty();
+  private volatile Optional<PayoutCheck> payouts = Optional.empty();
 
   /**
    * Creates the index of a link. Blocks on a disk read.
@@ -75,21 +77,23 @@ public final class LinkIndex {
   public static LinkIndex withoutBackfill(
       MessageIndex index, StreamId incoming, Capabilities capabilities, LongSupplier clock) {
     return new LinkIndex(
-        new Setup(index, incoming, capabilities, 0, clock), Optional.empty(), EntrySource.NONE);
+        new Setup(index, incoming, capabilities, 0, InboxRecovery.NONE, clock),
+        Optional.empty(),
+        EntrySource.NONE);
   }
 
-  /** Has the backfill check the local routes' payouts. Call it before {@link Backfill#add}. */
-  public void checkRoutes(Supplier<WatchedChain> local, InboxRecovery recovery) {
-    routes =
+  /** Has the backfill check the local payouts. Call it before {@link Backfill#add}. */
+  public void checkPayouts(Supplier<WatchedChain> local) {
+    payouts =
         Optional.of(
-            new RoutePayoutCheck(
-                link.index(), link.incoming(), recovery, local, watch::isAwaitingEvents));
+            new PayoutCheck(
+                link.index(), link.incoming(), link.recovery(), local, watch::isAwaitingEvents));
   }
 
   /** Notes that a client has read a message. Never blocks. */
   public void onRead(MessageRecord message) {
     watch.onRead(message);
-    routes.ifPresent(check -> check.onRead(message));
+    payouts.ifPresent(check -> check.onRead(message));
   }
 
   public ChainCounts counts() {
@@ -147,7 +151,9 @@ public final class LinkIndex {
     StreamId in = link.incoming();
     Optional<ChainCounts.Inbox> known = counts.inbox();
     if (known.isEmpty()) {
-      return List.of(StreamIndex.unread(in.reverse()), StreamIndex.unread(in));
+      return List.of(
+          StreamIndex.unread(in.reverse()),
+          new StreamIndex(in, OptionalLong.empty(), 0, List.of(), List.of(), link.recovery()));
     }
     ChainCounts.Inbox inbox = known.get();
     List<IndexStatus.Gap> unread = blocks.status(inbox.block());
@@ -165,13 +171,14 @@ public final class LinkIndex {
             OptionalLong.of(accepted),
             inbox.settled(),
             incoming.status(accepted, /* isBehind= */ false),
-            unread));
+            unread,
+            link.recovery()));
   }
 
   List<Backfill.Task> tasks() {
     List<Backfill.Task> tasks =
         new ArrayList<>(List.of(blocks::step, this::fillOutgoing, this::fillIncoming));
-    routes.ifPresent(check -> tasks.add(check::step));
+    payouts.ifPresent(check -> tasks.add(check::step));
     return tasks;
   }
 

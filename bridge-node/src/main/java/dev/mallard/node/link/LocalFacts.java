@@ -1,6 +1,7 @@
 package dev.mallard.node.link;
 
 import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.node.store.index.IndexWriter;
@@ -25,6 +26,15 @@ record LocalFacts(RsmId chain, MessageIndex index, LocalHistory history) {
     boolean isIncoming = id.stream().destination().equals(chain);
     if (facts.isEmpty()) {
       return response(id, facts, isIncoming && history.isPending(id, predatesStart));
+    }
+    InboxRecovery recovery = history.recovery(id.stream());
+    if (recovery.mayRepeat(id.index())
+        && index
+            .find(id.stream(), id.index())
+            .map(it -> it.mayRepeatPayout(recovery))
+            .orElse(true)) {
+      // A peer takes an execution without a delay as proof of the payment.
+      return response(id, List.of(), /* isComplete= */ false);
     }
     boolean hasNoGap =
         history.eventsSince(id.stream(), millis(facts.getFirst())) == LocalHistory.Events.INDEXED;

@@ -1,5 +1,6 @@
 package dev.mallard.node.link;
 
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.stake.StreamId;
 import java.util.OptionalLong;
@@ -42,6 +43,11 @@ public interface LocalHistory {
    */
   default OptionalLong count(StreamId stream) {
     return OptionalLong.of(0);
+  }
+
+  /** Returns the rewinds of an incoming stream. */
+  default InboxRecovery recovery(StreamId incoming) {
+    return InboxRecovery.NONE;
   }
 
   /** Returns the state of the events at or after a time of the local chain. */

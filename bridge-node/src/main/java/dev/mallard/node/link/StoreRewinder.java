@@ -9,6 +9,7 @@ import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.FinalizedState;
+import dev.mallard.node.store.index.coverage.RewindSearch;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.journal.RecoveredSource;
 import dev.mallard.picsou.internal.journal.StoreWrite;
@@ -120,9 +121,7 @@ public final class StoreRewinder {
       boolean isNewAnchor =
           recovery.anchorCount() != before.recovery().anchorCount()
               || recovery.voidUntil() != before.recovery().voidUntil();
-      store
-          .messages()
-          .onRewound(incoming, isNewAnchor ? recovery.anchorCount() : inbox.count(), true);
+      rewindIndex(incoming, isNewAnchor ? recovery.anchorCount() : inbox.count(), inbox);
     }
     commit(writes);
     long eventsFrom = recovery.hasRewound() ? inbox.at().number() : before.eventsFrom();
@@ -133,6 +132,21 @@ public final class StoreRewinder {
         incoming,
         inbox.sequence(),
         inbox.epoch());
+  }
+
+  /** Deletes the facts after {@code kept}, and has the backfill read any new deliveries again. */
+  private void rewindIndex(StreamId incoming, long kept, InboxState inbox) {
+    RewindSearch search = new RewindSearch(inbox.at().number() + 1, kept + 1);
+    // Relaying must recover even if the index has stopped.
+    boolean _ =
+        store
+            .messages()
+            .write(facts -> {
+              facts.onRewound(incoming, kept, /* isIncoming= */ true);
+              if (inbox.count() > kept) {
+                facts.onProgress(incoming, RewindSearch.RECORD, search.encode());
+              }
+            });
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.mallard.node.status;
 
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.stake.StreamId;
 import java.util.Comparator;
 import java.util.List;
@@ -69,12 +70,28 @@ public record IndexStatus(List<StreamIndex> streams) {
    * @param entryGaps the missing entries, up to {@code count}
    * @param blockGaps the finalized local blocks whose events are missing. The newest blocks, which
    *     the follower is about to read, are not a gap
+   * @param recovery the rewinds of an incoming stream
    */
   public record StreamIndex(
-      StreamId stream, OptionalLong count, long settled, List<Gap> entryGaps, List<Gap> blockGaps) {
+      StreamId stream,
+      OptionalLong count,
+      long settled,
+      List<Gap> entryGaps,
+      List<Gap> blockGaps,
+      InboxRecovery recovery) {
     public StreamIndex {
       entryGaps = List.copyOf(entryGaps);
       blockGaps = List.copyOf(blockGaps);
+    }
+
+    /** Creates the status of a stream that no local Inbox has rewound. */
+    public StreamIndex(
+        StreamId stream,
+        OptionalLong count,
+        long settled,
+        List<Gap> entryGaps,
+        List<Gap> blockGaps) {
+      this(stream, count, settled, entryGaps, blockGaps, InboxRecovery.NONE);
     }
 
     /** Returns the status of a stream whose chain has not been read yet. */

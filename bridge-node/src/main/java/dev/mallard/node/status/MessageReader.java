@@ -116,7 +116,9 @@ public record MessageReader(NodeView view, boolean isPublic) {
     OutcomeCheck check =
         facts.outcome().isPresent() ? view.checkOutcome(message) : OutcomeCheck.NONE;
     Optional<Unknown> doubt =
-        facts.outcome().isPresent() ? doubt(message, check, gaps, bridges) : Optional.empty();
+        facts.outcome().isPresent()
+            ? doubt(message, check, gaps, bridges).or(() -> repeated(message, index))
+            : Optional.empty();
     if (doubt.isPresent()) {
       gaps = new MessageGaps(gaps.source(), doubt);
     } else if (facts.has(MessageFacts.Flag.PAYOUT_UNSEEN)) {
@@ -145,6 +147,16 @@ public record MessageReader(NodeView view, boolean isPublic) {
         // The nodes that were asked may stay silent.
         .map(gap -> gap.equals(Unknown.REMOTE_ASKED) ? gaps.destination().orElse(gap) : gap)
         .or(() -> bridges.of(message, gaps));
+  }
+
+  private static Optional<Unknown> repeated(MessageRecord message, IndexStatus index) {
+    return index
+        .of(message.stream())
+        .filter(stream -> message.mayRepeatPayout(stream.recovery()))
+        .map(_ ->
+            Unknown.of(
+                Reason.NOT_READ,
+                "the stream was rewound, and the node has yet to find the transfer's payout"));
   }
 
   private static boolean awaitsFinality(MessageRecord message, Optional<Unknown> localGap) {

@@ -11,11 +11,14 @@ import dev.mallard.bridge.family.model.traits.Capabilities;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.link.PrunedChain;
+import dev.mallard.node.link.StoreRewinder;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.IndexStatus.Gap;
 import dev.mallard.node.status.IndexStatus.Reason;
@@ -82,7 +85,8 @@ final class BackfillTest {
             StoreLimits.defaults());
     link =
         new LinkIndex(
-            new LinkIndex.Setup(index(), IN, capabilities, rewoundAt, () -> now),
+            new LinkIndex.Setup(
+                index(), IN, capabilities, rewoundAt, InboxRecovery.NONE, () -> now),
             Optional.of(new LinkIndex.PastChain(chain, chain)),
             (missing, millis) -> peers.fill(missing, millis));
     backfill = new Backfill(10);
@@ -255,6 +259,35 @@ final class BackfillTest {
     run(120);
     assertEquals(300, chain.lowestRead);
     assertEquals(299, status(IN).missingBlocks(Reason.PRUNED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {600, HEAD})
+  @Tag("EPOCH-9")
+  void deliveriesBeforeTheNodeNoticesARewindAreRead(long block) throws IOException {
+    deliver(100, Outcome.EXECUTED);
+    chain.events.add(new InboxEvent.TransferDelayed(head(block - 1), TX, 2, false, DELAY));
+    deliver(block - 1, Outcome.FAILED);
+    accepted = 1;
+    deliver(block, Outcome.EXECUTED);
+    deliver(HEAD, Outcome.EXECUTED);
+    restart();
+    run(5);
+
+    InboxState inbox = new InboxState(head(HEAD).ref(), 3, 3, Epoch.FIRST, Hash32.ZERO);
+    new StoreRewinder(new PrunedChain(), store)
+        .apply(new StoreRewinder.Replacement(IN, new InboxRecovery(1, 1, 2), inbox));
+    rewoundAt = store.finalizedState().replaced(IN.source()).eventsFrom();
+    for (int seconds : new int[] {1, 120}) {
+      restart();
+      run(seconds);
+    }
+
+    assertEquals(1, store.messages().facts(IN, 2).size());
+    assertTrue(find(IN, 2).status().isExecuted());
+    assertEquals(Optional.empty(), find(IN, 2).status().delay(), "the forged entry's delay");
+    assertTrue(find(IN, 3).status().isExecuted());
+    assertComplete();
   }
 
   @Test

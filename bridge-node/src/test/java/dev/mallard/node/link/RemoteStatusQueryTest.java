@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.index.entries.IndexedHistory;
+import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.store.index.MessageOutcome;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
@@ -30,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
@@ -464,6 +468,19 @@ class RemoteStatusQueryTest {
       query.retryDue();
     }
     assertTrue(query.isUnanswered(new MessageId(OUT, 7)));
+  }
+
+  @Test
+  void anExecutionAfterARewindIsWithheldUnlessTheMessageIsKnownToLackNoPayout()
+      throws StoreException {
+    IndexStatus.StreamIndex stream =
+        new IndexStatus.StreamIndex(
+            IN, OptionalLong.of(2), 2, List.of(), List.of(), new InboxRecovery(1, 0, 1));
+    LocalHistory history = new IndexedHistory(() -> new IndexStatus(List.of(stream)));
+    LocalFacts facts = new LocalFacts(IN.destination(), index, history);
+    index.known.putAll(Map.of(1L, EXECUTED, 2L, EXECUTED));
+    assertEquals(List.of(), facts.read(new MessageId(IN, 1), false, false).facts());
+    assertEquals(List.of(EXECUTED), facts.read(new MessageId(IN, 2), false, false).facts());
   }
 
   @Test

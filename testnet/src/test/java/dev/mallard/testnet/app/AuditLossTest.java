@@ -5,9 +5,15 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.mallard.bridge.evm.transfer.TransferPayout;
+import dev.mallard.bridge.family.model.transfer.PayoutStatus.State;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.fixture.Waiter;
+import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +22,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.web3j.tuples.generated.Tuple4;
 
 /** Tests what {@code mallard audit} says of possible and acknowledged losses. */
 @Tag("system")
@@ -149,6 +157,51 @@ final class AuditLossTest {
     }
   }
 
+  @Test
+  void aRepeatedTransferHasThePayoutOfItsFirstDelivery() throws Exception {
+    bridge.transfer(a, 1, HOLDER);
+    bridge.relay(a);
+    var before = b.inbox().stream(a.id).send();
+    bridge.transfer(a, 500, HOLDER);
+    bridge.relay(a);
+    bridge.limitPayouts(b);
+    bridge.transfer(a, 500_000, HOLDER);
+    bridge.relay(a);
+    List<Inbox.Entry> sent = bridge.sent(a);
+    List<Inbox.Entry> repeated = sent.subList(sent.size() - 2, sent.size());
+    rewind(a, before, repeated);
+    bridge.relay(a);
+    assertPayout(sent.size() - 1, State.PAID, TransferDelay.State.RELEASED);
+    assertPayout(sent.size(), State.DELAYED, TransferDelay.State.LIMIT);
+    b.send(b.bridge(), b.bridge().cancel(ONE));
+    assertPayout(sent.size(), State.CANCELLED, TransferDelay.State.CANCELLED);
+
+    rewind(a, before, repeated);
+    bridge.relay(a);
+    MessageId id = idOf(sent.size());
+    String delivery = lastDelivery();
+    assertThrows(IOException.class, () -> TransferPayout.read(b.deployed(), id, delivery));
+    assertEquals(Optional.empty(), TransferPayout.record(b.deployed(), id, delivery));
+  }
+
+  private MessageId idOf(long index) throws IOException {
+    return new MessageId(new StreamId(a.file().id(), b.file().id()), index);
+  }
+
+  private String lastDelivery() throws IOException {
+    return b.client
+        .logs(b.file().inbox().toHex(), Inbox.DELIVERED_EVENT, 0)
+        .getLast()
+        .getTransactionHash();
+  }
+
+  private void assertPayout(long index, State state, TransferDelay.State indexed) throws Exception {
+    assertEquals(state, TransferPayout.read(b.deployed(), idOf(index), lastDelivery()).state());
+    assertEquals(
+        indexed,
+        TransferPayout.record(b.deployed(), idOf(index), lastDelivery()).orElseThrow().state());
+  }
+
   /** Has a forged transfer paid, and rewinds the Inbox. */
   private void forgeAndRewind(SetupChain from, long amount) throws Exception {
     SetupChain to = bridge.other(from);
@@ -157,13 +210,22 @@ final class AuditLossTest {
         List.of(bridge.forged(from, before.component1().longValueExact() + 1, amount));
     bridge.deliver(from, forged);
     assertFalse(TestCli.output(bridge.auditCommand()).contains("--acknowledge-shortfall"));
+    rewind(from, before, forged);
+  }
+
+  private void rewind(
+      SetupChain from,
+      Tuple4<BigInteger, BigInteger, BigInteger, byte[]> before,
+      List<Inbox.Entry> undone)
+      throws Exception {
+    SetupChain to = bridge.other(from);
     to.send(to.outbox(), to.outbox().announceReplacement(from.id));
     to.advanceTime(Duration.ofHours(25));
     byte[] set = from.registry().tableUpdate(ONE).send();
     to.send(
         to.inbox(), to.inbox().reanchor(from.id, set, before.component1(), before.component2()));
     to.send(
-        to.inbox(), to.inbox().unwind(from.id, before.component4(), bridge.hashes(from, forged)));
+        to.inbox(), to.inbox().unwind(from.id, before.component4(), bridge.hashes(from, undone)));
   }
 
   private void assertAcknowledged(long amount) {

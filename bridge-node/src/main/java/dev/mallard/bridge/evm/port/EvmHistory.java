@@ -38,6 +38,7 @@ import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -183,6 +184,11 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   @Override
   public PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException {
     return TransferPayout.read(chain, id, executed.transaction());
+  }
+
+  @Override
+  public Optional<TransferDelay> payoutRecord(MessageId id, Hash32 executedIn) throws IOException {
+    return TransferPayout.record(chain, id, executedIn.toHex());
   }
 
   @Override

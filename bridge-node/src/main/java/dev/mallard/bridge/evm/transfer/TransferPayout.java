@@ -10,6 +10,7 @@ import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus.State;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the payout of a transfer that an EVM chain has executed. */
@@ -30,16 +32,99 @@ public final class TransferPayout {
    */
   public static PayoutStatus read(DeployedChain deployment, MessageId id, String transaction)
       throws IOException {
-    ChainFile destination = deployment.file();
-    List<Log> logs =
-        deployment
-            .chain()
-            .receipt(transaction)
-            .orElseThrow(() ->
-                new IOException(destination.label() + " has no receipt of " + transaction + " yet"))
-            .getLogs();
-    Optional<Log> delay = delayOf(destination, id, logs);
+    List<Log> logs = logsOf(deployment, transaction);
+    if (isAmbiguous(deployment, id, logs)) {
+      throw new IOException(
+          "the payout is unknown, because several rewinds hide its first delivery");
+    }
+    Optional<Log> delay = firstDelay(deployment, id, logs);
     return delay.isEmpty() ? new PayoutStatus(State.PAID, "") : ofDelay(deployment, delay.get());
+  }
+
+  /** Like {@link #read}, as the message index stores it. Returns empty for an unknown state. */
+  public static Optional<TransferDelay> record(
+      DeployedChain deployment, MessageId id, String transaction) throws IOException {
+    List<Log> logs = logsOf(deployment, transaction);
+    if (isAmbiguous(deployment, id, logs)) {
+      return Optional.empty();
+    }
+    Optional<Log> log = firstDelay(deployment, id, logs);
+    if (log.isEmpty()) {
+      return Optional.of(TransferDelay.PAID_AT_ONCE);
+    }
+    var event = TokenBridge.getTransferDelayedEventFromLog(log.get());
+    long block = log.get().getBlockNumber().longValueExact();
+    long readyAt = event.readyAt.longValueExact();
+    boolean isLimit = readyAt > deployment.chain().blocks().header(block).timestampSeconds();
+    TransferDelay delay =
+        new TransferDelay(
+            event.id.longValueExact(),
+            isLimit ? TransferDelay.State.LIMIT : TransferDelay.State.PAUSE,
+            isLimit ? TimeUnit.SECONDS.toMillis(readyAt) : 0);
+    return switch (ofDelay(deployment, log.get()).state()) {
+      case PAID -> Optional.of(delay.ended(TransferDelay.State.RELEASED));
+      case CANCELLED -> Optional.of(delay.ended(TransferDelay.State.CANCELLED));
+      case DELAYED -> Optional.of(delay);
+      case UNKNOWN -> Optional.empty();
+    };
+  }
+
+  private static List<Log> logsOf(DeployedChain deployment, String transaction) throws IOException {
+    String label = deployment.file().label();
+    return deployment
+        .chain()
+        .receipt(transaction)
+        .orElseThrow(() -> new IOException(label + " has no receipt of " + transaction + " yet"))
+        .getLogs();
+  }
+
+  /** Returns whether the Inbox skipped the entry, because it had run before a rewind. */
+  private static boolean isRepeated(ChainFile destination, MessageId id, List<Log> logs) {
+    long source = id.stream().source().value();
+    return !EventLogs.of(logs, destination.inbox(), Inbox.ENTRYREPEATED_EVENT, source, id.index())
+        .isEmpty();
+  }
+
+  /** No log shows which of several undone entries with one index was the repeated one. */
+  private static boolean isAmbiguous(DeployedChain deployment, MessageId id, List<Log> logs)
+      throws IOException {
+    if (!isRepeated(deployment.file(), id, logs)) {
+      return false;
+    }
+    BigInteger source = BigInteger.valueOf(id.stream().source().value());
+    int undone = 0;
+    long before = 0;
+    // A rewind first logs the count from which it starts.
+    for (Log log : deployment.events(deployment.inbox(), Inbox.UNWOUND_EVENT, source).all()) {
+      long count = Inbox.getUnwoundEventFromLog(log).count.longValueExact();
+      undone += count < id.index() && id.index() <= before ? 1 : 0;
+      before = count;
+    }
+    return undone != 1;
+  }
+
+  /** Finds the delay in a delivery's logs or, for a repeated entry, in its first delivery. */
+  private static Optional<Log> firstDelay(DeployedChain deployment, MessageId id, List<Log> logs)
+      throws IOException {
+    ChainFile destination = deployment.file();
+    if (!isRepeated(destination, id, logs)) {
+      return delayOf(destination, id, logs);
+    }
+    BigInteger source = BigInteger.valueOf(id.stream().source().value());
+    BigInteger index = BigInteger.valueOf(id.index());
+    for (Log log :
+        deployment
+            .events(deployment.bridge(), TokenBridge.TRANSFERDELAYED_EVENT, source, index)
+            .all()) {
+      List<Log> earlier = logsOf(deployment, log.getTransactionHash());
+      Optional<Log> delay = delayOf(destination, id, earlier);
+      // A claim's refund has the same event, but outside a delivery.
+      if (delay.isPresent()
+          && !EventLogs.of(earlier, destination.inbox(), Inbox.DELIVERED_EVENT).isEmpty()) {
+        return delay;
+      }
+    }
+    return Optional.empty();
   }
 
   private static Optional<Log> delayOf(ChainFile destination, MessageId id, List<Log> logs) {

@@ -1,5 +1,6 @@
 package dev.mallard.node.index.entries;
 
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.node.link.LocalHistory;
 import dev.mallard.node.status.IndexStatus;
@@ -27,6 +28,11 @@ public record IndexedHistory(Supplier<IndexStatus> status) implements LocalHisto
   @Override
   public OptionalLong count(StreamId stream) {
     return of(stream).count();
+  }
+
+  @Override
+  public InboxRecovery recovery(StreamId incoming) {
+    return of(incoming).recovery();
   }
 
   @Override

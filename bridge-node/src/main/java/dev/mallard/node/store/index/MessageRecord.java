@@ -2,6 +2,7 @@ package dev.mallard.node.store.index;
 
 import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.EntryFact.Refund;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
@@ -199,6 +200,18 @@ public record MessageRecord(
     return status.delay().filter(TransferDelay::isOpen).isEmpty()
         ? Optional.empty()
         : status.outcome().map(o -> status.isExecuted() ? stream.destination() : stream.source());
+  }
+
+  /**
+   * Returns whether a TokenBridge's transfer counts as executed without a recorded payout, and may
+   * have been repeated after a rewind. The Inbox then skips it, so the tokens may still be unpaid.
+   */
+  public boolean mayRepeatPayout(InboxRecovery recovery) {
+    return recovery.mayRepeat(index)
+        && route == Route.NONE
+        && transfer.isPresent()
+        && status.isExecuted()
+        && status.delay().isEmpty();
   }
 
   /** Returns whether the delayed tokens were cancelled, and no refund is known to be paid. */

@@ -26,14 +26,18 @@ import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Completes the index from the local routes' finalized records, where no event tells a transfer's
- * fate. A waiting payout becomes void without an event of its own, and the Inbox does not call the
- * route for an entry that is delivered again after a rewind. Only {@link #onRead} may be called
- * outside the backfill's thread.
+ * Completes the index from the local contracts' finalized records, where no event tells a
+ * transfer's fate. A route's payout becomes void without an event of its own, and the Inbox calls
+ * neither a route nor the TokenBridge for an entry that is delivered again after a rewind. Only
+ * {@link #onRead} may be called outside the backfill's thread.
  */
-final class RoutePayoutCheck {
+final class PayoutCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(PayoutCheck.class);
+
   static final long ROUND_MILLIS = 60_000;
 
   /** The least time between two checks that clients have caused. */
@@ -47,7 +51,7 @@ final class RoutePayoutCheck {
 
   private final MessageIndex index;
   private final StreamId incoming;
-  private final long voidUntil;
+  private final InboxRecovery recovery;
   private final Supplier<WatchedChain> chain;
   private final BooleanSupplier mayHaveDelays;
 
@@ -60,6 +64,9 @@ final class RoutePayoutCheck {
   /** The next entry that may have been delivered twice. */
   private long nextRewound;
 
+  /** The first such entry whose payout could not be read. The next round returns to it. */
+  private long firstUnread = Long.MAX_VALUE;
+
   private long roundDue = Long.MIN_VALUE;
   private long readDue = Long.MIN_VALUE;
 
@@ -71,11 +78,11 @@ final class RoutePayoutCheck {
   }
 
   /**
-   * Creates a check that sends no request while no route's transfer is in doubt.
+   * Creates a check that sends no request while no transfer is in doubt.
    *
    * @param mayHaveDelays false if the index has no open delay, which saves a scan
    */
-  RoutePayoutCheck(
+  PayoutCheck(
       MessageIndex index,
       StreamId incoming,
       InboxRecovery recovery,
@@ -83,7 +90,7 @@ final class RoutePayoutCheck {
       BooleanSupplier mayHaveDelays) {
     this.index = index;
     this.incoming = incoming;
-    this.voidUntil = recovery.voidUntil();
+    this.recovery = recovery;
     this.nextRewound = recovery.anchorCount() + 1;
     this.chain = chain;
     this.mayHaveDelays = mayHaveDelays;
@@ -92,9 +99,8 @@ final class RoutePayoutCheck {
   /** Has a message that a client has read checked ahead of its turn. Never blocks. */
   void onRead(MessageRecord message) {
     boolean isDelayedHere = message.delayedOn().equals(Optional.of(incoming.destination()));
-    if (message.isOfListedRoute()
-        && message.status().finality() == MessageOutcome.Finality.FINALIZED
-        && (isDelayedHere || isRepeated(message))) {
+    if (message.status().finality() == MessageOutcome.Finality.FINALIZED
+        && ((message.isOfListedRoute() && isDelayedHere) || isRepeated(message))) {
       lastRead.set(Optional.of(new Suspect(message, message.status().delay())));
     }
   }
@@ -137,7 +143,7 @@ final class RoutePayoutCheck {
     Coverage coverage = index.coverage(incoming);
     long first = Math.max(nextRewound, coverage.keptFrom(coverage.entries().highest()));
     for (nextRewound = first;
-        nextRewound <= Math.min(voidUntil, first + ENTRIES_MAX - 1);
+        nextRewound <= Math.min(recovery.voidUntil(), first + ENTRIES_MAX - 1);
         nextRewound++) {
       Optional<MessageRecord> message =
           index.facts(incoming, nextRewound).isEmpty()
@@ -153,6 +159,8 @@ final class RoutePayoutCheck {
     if (nextRewound > first) {
       return true;
     }
+    nextRewound = Math.min(nextRewound, firstUnread);
+    firstUnread = Long.MAX_VALUE;
     if (mayHaveDelays.getAsBoolean()) {
       for (StreamId stream : List.of(incoming, incoming.reverse())) {
         index
@@ -168,14 +176,17 @@ final class RoutePayoutCheck {
   }
 
   private boolean isRepeated(MessageRecord message) {
-    return message.stream().equals(incoming)
-        && message.index() <= voidUntil
-        && message.isOfListedRoute()
-        && message.status().isExecuted()
-        && message.status().delay().isEmpty();
+    boolean isOfRoute =
+        message.index() <= recovery.voidUntil()
+            && message.isOfListedRoute()
+            && message.status().isExecuted()
+            && message.status().delay().isEmpty();
+    return message.stream().equals(incoming) && (isOfRoute || message.mayRepeatPayout(recovery));
   }
 
-  /** Stores what the routes' records add to the index, and returns whether there was anything. */
+  /**
+   * Stores what the contracts' records add to the index, and returns whether there was anything.
+   */
   private boolean correct(List<Suspect> suspects) throws IOException {
     Map<MessageId, TransferDelay> found = chain.get().read(local -> read(local, suspects));
     Backfill.requireStored(
@@ -196,7 +207,9 @@ final class RoutePayoutCheck {
     Map<MessageId, TransferDelay> found = new LinkedHashMap<>();
     for (Suspect suspect : suspects) {
       Optional<RoutePort> listed = routeOf(suspect, local);
-      if (suspect.message().transfer().isPresent()
+      if (suspect.message().mayRepeatPayout(recovery)) {
+        bridgePayout(suspect.id(), finalized).ifPresent(delay -> found.put(suspect.id(), delay));
+      } else if (suspect.message().transfer().isPresent()
           && listed.isPresent()
           && listed.get().custody().isPresent()) {
         correction(suspect, routeOf(suspect, finalized.deployment()).orElseThrow())
@@ -204,6 +217,20 @@ final class RoutePayoutCheck {
       }
     }
     return found;
+  }
+
+  /** A failure must not hold up the routes' payouts, because old logs may be pruned for good. */
+  private Optional<TransferDelay> bridgePayout(MessageId id, Snapshot finalized) {
+    try {
+      List<EntryFact> facts = index.facts(incoming, id.index());
+      return facts.isEmpty()
+          ? Optional.empty()
+          : finalized.deployment().history().payoutRecord(id, facts.getLast().transaction());
+    } catch (IOException e) {
+      firstUnread = Math.min(firstUnread, id.index());
+      LOG.debug("could not read the payout of {}, will retry: {}", id, e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private static Optional<RoutePort> routeOf(Suspect suspect, Deployment local) {

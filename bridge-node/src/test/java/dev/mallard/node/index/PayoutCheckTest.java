@@ -1,8 +1,8 @@
 package dev.mallard.node.index;
 
-import static dev.mallard.node.index.RoutePayoutCheck.READ_MILLIS;
-import static dev.mallard.node.index.RoutePayoutCheck.RECORDS_MAX;
-import static dev.mallard.node.index.RoutePayoutCheck.ROUND_MILLIS;
+import static dev.mallard.node.index.PayoutCheck.READ_MILLIS;
+import static dev.mallard.node.index.PayoutCheck.RECORDS_MAX;
+import static dev.mallard.node.index.PayoutCheck.ROUND_MILLIS;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
@@ -21,28 +21,34 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.route.RouteTransfer.Progress;
 import dev.mallard.bridge.flow.node.WatchedChain;
+import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.TransferDelay.State;
+import dev.mallard.node.status.IndexStatus;
+import dev.mallard.node.status.MessageStatus;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.picsou.internal.journal.StoreFixtures;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +57,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a real index learns of void payouts from a route whose records are faked. */
-final class RoutePayoutCheckTest {
+final class PayoutCheckTest {
   private static final BridgeAddress ROUTE = address(51);
   private static final long BLOCK = 5;
 
@@ -63,6 +69,7 @@ final class RoutePayoutCheckTest {
   /** The methods of a chain and of its route that the check calls. */
   public static final class Records {
     final Map<MessageId, Progress> transfers = new HashMap<>();
+    final Map<Long, TransferDelay> payouts = new HashMap<>();
     long finalized = BLOCK;
     int requests;
 
@@ -104,6 +111,14 @@ final class RoutePayoutCheckTest {
               Optional.empty()));
     }
 
+    public Optional<TransferDelay> payoutRecord(MessageId id, Hash32 executedIn)
+        throws IOException {
+      if (!payouts.containsKey(id.index())) {
+        throw new IOException("pruned history");
+      }
+      return Optional.of(payouts.get(id.index()));
+    }
+
     void set(StreamId stream, long number, RouteTransfer.State state, long payout) {
       transfers.put(new MessageId(stream, number), new Progress(state, payout));
     }
@@ -130,12 +145,16 @@ final class RoutePayoutCheckTest {
     store.close();
   }
 
-  private RoutePayoutCheck check(InboxRecovery recovery) {
+  private PayoutCheck check(InboxRecovery recovery) {
+    return check(index, recovery);
+  }
+
+  private PayoutCheck check(MessageIndex messages, InboxRecovery recovery) {
     WatchedChain chain =
         new WatchedChain(
             IN.destination(),
             List.of(() -> FakePorts.of(Deployment.class, () -> records.requests++, records)));
-    return new RoutePayoutCheck(index, IN, recovery, () -> chain, () -> true);
+    return new PayoutCheck(messages, IN, recovery, () -> chain, () -> true);
   }
 
   /** Indexes an incoming transfer as executed, or an outgoing one as failed. */
@@ -163,7 +182,7 @@ final class RoutePayoutCheckTest {
   }
 
   /** Takes all steps that are due at a time. */
-  private static void run(RoutePayoutCheck check, long nowMillis) throws IOException {
+  private static void run(PayoutCheck check, long nowMillis) throws IOException {
     int steps = 0;
     while (check.step(nowMillis)) {
       assertTrue(++steps < 10, "the check never rests");
@@ -192,7 +211,7 @@ final class RoutePayoutCheckTest {
   void aLaggingRpcCancelsNothing() throws IOException {
     delay(IN, 1, 1);
     records.finalized = BLOCK - 1;
-    RoutePayoutCheck check = check(InboxRecovery.NONE);
+    PayoutCheck check = check(InboxRecovery.NONE);
     assertThrows(IOException.class, () -> check.step(0));
     assertEquals(Optional.of(State.PAUSE), state(IN, 1));
 
@@ -203,7 +222,7 @@ final class RoutePayoutCheckTest {
 
   @Test
   void anEntryThatIsDeliveredAgainGetsTheFateOfItsFirstDelivery() throws IOException {
-    RoutePayoutCheck check = check(new InboxRecovery(1, 0, 3));
+    PayoutCheck check = check(new InboxRecovery(1, 0, 3));
     records.set(IN, 2, RouteTransfer.State.PAID, 0);
     records.set(IN, 3, RouteTransfer.State.UNKNOWN, 7);
     run(check, 0);
@@ -224,8 +243,40 @@ final class RoutePayoutCheckTest {
   }
 
   @Test
+  void aTokenBridgesTransferAfterARewindIsUnknownUntilItsPayoutIsFound(@TempDir Path other)
+      throws IOException {
+    InboxRecovery recovery = new InboxRecovery(1, 0, 3);
+    try (IndexedNode node = new IndexedNode(other)) {
+      node.gaps =
+          new IndexStatus(
+              List.of(
+                  new IndexStatus.StreamIndex(
+                      IN, OptionalLong.of(3), 3, List.of(), List.of(), recovery)));
+      List<Outcome> outcomes = Collections.nCopies(3, Outcome.EXECUTED);
+      InboxEvent delivery =
+          new InboxEvent.Delivered(FakeHistory.head(BLOCK), hash(1), 1, 1, ROUTE, outcomes);
+      node.log().onFinalized(1, BLOCK, List.of(delivery), 1);
+      assertEquals(MessageStatus.UNKNOWN, node.report(IN, 1).verdict().status());
+      assertEquals(MessageStatus.DELIVERED, node.report(IN, 2).verdict().status(), "no transfer");
+
+      PayoutCheck check = check(node.index(), recovery);
+      records.payouts.put(3L, TransferDelay.PAID_AT_ONCE);
+      run(check, 0);
+      assertEquals(MessageStatus.UNKNOWN, node.report(IN, 1).verdict().status());
+      assertEquals(MessageStatus.DELIVERED, node.report(IN, 3).verdict().status());
+
+      records.payouts.put(1L, new TransferDelay(7, State.PAUSE, 0));
+      run(check, ROUND_MILLIS);
+      run(check, 2 * ROUND_MILLIS);
+      assertEquals(MessageStatus.PAYOUT_DELAYED, node.report(IN, 1).verdict().status());
+      node.index().onDelayEnded(IN, 7, State.CANCELLED, true);
+      assertEquals(MessageStatus.CANCELLED, node.report(IN, 1).verdict().status());
+    }
+  }
+
+  @Test
   void onlyAWaitingPayoutCostsRequestsAndAClientsReadSpeedsItsCheck() throws IOException {
-    RoutePayoutCheck check = check(InboxRecovery.NONE);
+    PayoutCheck check = check(InboxRecovery.NONE);
     finish(IN, 1);
     check.onRead(index.find(IN, 1).orElseThrow());
     run(check, 0);
