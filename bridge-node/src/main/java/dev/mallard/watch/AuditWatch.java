@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,7 +42,7 @@ final class AuditWatch {
   private final AuditPairs pairs;
   private final Poller<Integer, AuditPairs.Result> audits;
   private final ChangeWatch changes;
-  private final AuditFailures failures;
+  private final Failures failures;
 
   private Instant lastComplete;
   private Instant lastFinished;
@@ -54,7 +55,7 @@ final class AuditWatch {
     this.changes = new ChangeWatch(context);
     WatchSettings settings = context.settings();
     this.failures =
-        new AuditFailures(
+        new Failures(
             Math.max(0, pairs.audits().size() - context.quorum()),
             settings.auditInterval().multipliedBy(FAILED_INTERVALS_MAX).plus(settings.grace()));
     this.lastComplete = context.now();
@@ -327,5 +328,50 @@ final class AuditWatch {
         notice.kind().label() + "-" + Integer.toHexString(notice.text().hashCode()),
         chain.label() + ": " + notice.text(),
         "if you did not expect this, see `mallard audit` and docs/reference/SECURITY.md");
+  }
+
+  /**
+   * Tells when audits have kept failing for so long that a quorum cannot be expected. Thread-safe.
+   */
+  static final class Failures {
+    private final int spareAudits;
+    private final Duration limit;
+
+    /** The failure of each audit whose last run has ended with one. */
+    private final Map<Integer, Failure> failures = new ConcurrentSkipListMap<>();
+
+    private record Failure(String error, Instant time) {}
+
+    /**
+     * Creates a record without failures.
+     *
+     * @param spareAudits how many audits may fail while the others still make a quorum
+     */
+    Failures(int spareAudits, Duration limit) {
+      this.spareAudits = spareAudits;
+      this.limit = limit;
+    }
+
+    void onFailure(int audit, String error, Instant time) {
+      failures.put(audit, new Failure(error, time));
+    }
+
+    void onSuccess(int audit) {
+      failures.remove(audit);
+    }
+
+    /**
+     * Returns an error if too many audits still fail once the limit has passed. An earlier failure
+     * does not count, because the next run may be in a long first scan of the logs.
+     *
+     * @param lastFinished when a quorum of audits last had results
+     */
+    Optional<String> lastingError(Instant lastFinished) {
+      List<Failure> late =
+          failures.values().stream()
+              .filter(failure -> !failure.time().isBefore(lastFinished.plus(limit)))
+              .toList();
+      return late.size() > spareAudits ? Optional.of(late.getFirst().error()) : Optional.empty();
+    }
   }
 }

@@ -3,9 +3,7 @@ package dev.mallard.watch;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.route.HeldPayout;
-import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteRoles;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -57,7 +55,7 @@ final class RouteWatch {
   private final Poller<RouteSigner, Boolean> confirmations;
   private final Poller<RouteSigner, Boolean> checks;
   private final Poller<RouteView, RouteView.Funds> funds;
-  private final Poller<RouteView, Optional<ReserveTopUp>> topUps;
+  private final ReserveCheck reserve;
   private final Allowance allowance;
 
   private Optional<RouteRoles> roles = Optional.empty();
@@ -109,7 +107,7 @@ final class RouteWatch {
     this.confirmations = new Poller<>(context, route.key().stream().toList(), TIMEOUT);
     this.checks = new Poller<>(context, route.key().stream().toList(), TIMEOUT);
     this.funds = new Poller<>(context, route.destination(), TIMEOUT);
-    this.topUps = new Poller<>(context, route.destination(), RouteLane.TIMEOUT);
+    this.reserve = new ReserveCheck(context, stream, route, backlog);
     String file = "allowance-" + stream + "-" + address.toHex();
     this.allowance =
         new Allowance(
@@ -178,21 +176,28 @@ final class RouteWatch {
   }
 
   private void readFunds() {
+    RouteSupplies supplies = context.supplies();
+    if (isVerifier()) {
+      supplies.need();
+    } else if (!supplies.isNeeded()) {
+      return;
+    }
+    backlog.genuineTotal().ifPresent(units -> supplies.putWaiting(stream, address(), units));
     funds.start(FUNDS_INTERVAL, RouteView::funds);
     List<RouteView.Funds> seen = funds.values();
     List<RouteView.Token> agreed =
         context.agreed(seen.stream().map(one -> List.of(one.token())).toList());
     if (!agreed.isEmpty()) {
       RouteView.Token token = agreed.getFirst();
-      RouteSupplies supplies = context.supplies();
       context
           .reached(seen.stream().map(RouteView.Funds::supply).<BigInteger>flatMap(Optional::stream))
           .ifPresent(units -> supplies.put(stream.destination(), address(), token, units));
       if (isVerifier()) {
         allowance.resize(
+            address(),
             token,
-            context.settings().allowances().of(address(), token.peers().values()),
-            supplies.total(stream.destination(), address()));
+            context.settings().allowances(),
+            supplies.routeOf(stream.destination(), address()));
       }
     }
   }
@@ -320,7 +325,7 @@ final class RouteWatch {
     overdue(unconfirmed).ifPresent(alerts::add);
     alerts.addAll(keyAlerts());
     allowanceReached().ifPresent(alerts::add);
-    emptyReserve(payouts).ifPresent(alerts::add);
+    reserve.alert(name(), proven().isPresent()).ifPresent(alerts::add);
     context.report(subject + "-" + stream, alerts);
     status =
         Optional.of(
@@ -389,40 +394,19 @@ final class RouteWatch {
   }
 
   private Optional<Alert> allowanceReached() {
+    String option = ChosenAllowances.OPTION + " " + address().toHex() + "=AMOUNT";
     String remedy =
         "check that the chains are sound. Then wait, or restart the watcher with a higher "
-            + (ChosenAllowances.OPTION + " " + address().toHex() + "=AMOUNT");
+            + option;
     return allowance
-        .describeDelay(context.now().minus(context.settings().grace()), context.now())
-        .map(detail -> alert(AlertKind.ALLOWANCE, detail, remedy))
+        .describeMissing()
+        .map(detail -> alert(AlertKind.ALLOWANCE, detail, "restart the watcher with " + option))
+        .or(() ->
+            allowance
+                .describeDelay(context.now().minus(context.settings().grace()), context.now())
+                .map(detail -> alert(AlertKind.ALLOWANCE, detail, remedy)))
         .or(() -> earlier(AlertKind.ALLOWANCE).filter(_ -> !allowance.isDecided()))
         .filter(_ -> isVerifier());
-  }
-
-  /** A top-up must not fund forged payouts. */
-  private Optional<Alert> emptyReserve(List<Tracked> payouts) {
-    List<Tracked> payable = payouts.stream().filter(one -> !one.payout().awaitsVerifier()).toList();
-    if (proven().isPresent()
-        || payable.stream().anyMatch(one -> one.verdict() == Verdict.REFUTED)) {
-      return Optional.empty();
-    }
-    if (payable.stream().noneMatch(one -> one.verdict().wasGenuine())) {
-      return earlier(AlertKind.RESERVE).filter(_ -> !payable.isEmpty() || !backlog.isComplete());
-    }
-    topUps.start(context.settings().auditInterval(), RouteView::topUp);
-    List<Optional<ReserveTopUp>> agreed =
-        context.agreed(topUps.values().stream().map(List::of).toList());
-    if (agreed.isEmpty()) {
-      return earlier(AlertKind.RESERVE);
-    }
-    return agreed
-        .getFirst()
-        .map(topUp ->
-            alert(
-                AlertKind.RESERVE,
-                ("refunds or payouts wait in " + name() + ", whose reserve lacks ")
-                    + (Amounts.ofWei(topUp.missing()) + " of the native token"),
-                "the route's issuer tops it up with `" + topUp.command() + "`"));
   }
 
   /** The alert lasts while the successor is unwatched. */
@@ -432,7 +416,8 @@ final class RouteWatch {
                 AlertKind.CHANGE,
                 name() + " has handed its token to the successor " + next.toHex(),
                 "check that the route's issuer meant to do this, and list the successor with `mallard route list "
-                    + (next.toHex() + " --at " + stream.destination() + "`")))
+                    + (next.toHex() + " --at " + stream.destination() + "`")
+                    + ". If it is on a new bridge, unlist this route, and watch the new bridge's files"))
         .filter(_ ->
             !listed.addresses().contains(next)
                 || !context.hasPassed(ChangeWatch.ALERT_TIME, handedOverAt));
@@ -552,11 +537,13 @@ final class RouteWatch {
     if (!namesOutbox) {
       return Optional.of("the connection does not name the Outbox in the file of " + source());
     }
+    // The last error says nothing about a payout that was never sent.
     boolean isLate =
         backlog.all().stream()
             .anyMatch(one ->
                 one.verdict() == Verdict.GENUINE
                     && one.payout().awaitsVerifier()
+                    && one.sentAt().isAfter(Instant.EPOCH)
                     && context.hasPassed(context.settings().grace(), one.seenAt()));
     return checks
         .error()

@@ -14,7 +14,7 @@ final class AuditFailuresTest {
 
   @Test
   void oneEarlyFailureBeforeALongScanDoesNotCount() {
-    AuditFailures failures = new AuditFailures(0, LIMIT);
+    AuditWatch.Failures failures = new AuditWatch.Failures(0, LIMIT);
     failures.onFailure(0, "timeout", LATE.minusSeconds(1));
     assertEquals(Optional.empty(), failures.lastingError(FINISHED));
     failures.onFailure(0, "refused", LATE);
@@ -23,7 +23,7 @@ final class AuditFailuresTest {
 
   @Test
   void failuresCountOnlyWhileTheyPreventAQuorum() {
-    AuditFailures failures = new AuditFailures(1, LIMIT);
+    AuditWatch.Failures failures = new AuditWatch.Failures(1, LIMIT);
     failures.onFailure(0, "first", LATE);
     assertEquals(Optional.empty(), failures.lastingError(FINISHED));
     failures.onFailure(1, "second", LATE);

@@ -52,6 +52,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
   long count;
   RouteMode mode = RouteMode.LOCK;
   boolean isNative;
+  boolean isSuccessor;
   long supply = 1_000_000;
   Optional<ReserveTopUp> topUp = Optional.empty();
   Optional<BridgeAddress> successor = Optional.empty();
@@ -131,12 +132,16 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
             new RouteCustody(mode, isNative ? BridgeAddress.ZERO : OTHER, 0),
             metadata,
             Map.of(SOURCE, PEER),
-            true);
+            true,
+            isSuccessor);
     return new RouteView.Funds(token, Optional.of(BigInteger.valueOf(supply)));
   }
 
   @Override
-  public Optional<ReserveTopUp> topUp() {
+  public Optional<ReserveTopUp> topUp(BigInteger payable) throws IOException {
+    if (failsToRead) {
+      throw new IOException("timeout");
+    }
     return topUp;
   }
 

@@ -8,6 +8,7 @@ import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.flow.audit.SourceCheck.Outcome;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watch.route.ChosenAllowances;
@@ -28,10 +29,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what keeps a verifier from confirming genuine payouts, and what it says of a contract. */
 final class VerifierTest extends StreamWatchTestBase {
   private static final RsmId HERE = new RsmId(2);
+  private static final StreamId BACK = new StreamId(HERE, new RsmId(1));
 
   private final FakeRoute route = new FakeRoute(clock);
   private final FakeView otherInbox = new FakeView(clock);
@@ -201,27 +204,101 @@ final class VerifierTest extends StreamWatchTestBase {
     assertConfirmedAfter(Duration.ofMinutes(2));
     assertTrue(alert(AlertKind.ALLOWANCE).detail().contains("supply is unknown"));
 
-    var custody = new RouteCustody(RouteMode.ERC7802, FakeRoute.PEER, 2);
-    var peer =
-        new RouteView.Token(custody, TokenMetadata.UNKNOWN, Map.of(HERE, FakeRoute.OTHER), true);
-    context.supplies().put(new RsmId(1), FakeRoute.PEER, peer, BigInteger.valueOf(50_000));
+    putPeer(RouteMode.ERC7802, FakeRoute.PEER, 49_900);
+    context.supplies().putWaiting(BACK, FakeRoute.PEER, BigInteger.ZERO);
     assertConfirmed(1L);
     assertEquals(Optional.of("150"), allowance());
 
     route.supply = 1_000_000;
     restart();
-    context.supplies().put(new RsmId(1), FakeRoute.PEER, peer, BigInteger.ZERO);
+    putPeer(RouteMode.ERC7802, FakeRoute.PEER, 0);
+    context.supplies().putWaiting(BACK, FakeRoute.PEER, BigInteger.ZERO);
     run(30, 0);
     assertEquals(Optional.of("150"), allowance());
   }
 
   @Test
-  void theDefaultOfANativeLockFollowsItsBalance() {
-    route.isNative = true;
+  void theDefaultCountsTheGenuinePayoutsThatWaitOnAnyLink() {
+    route.mode = RouteMode.ERC7802;
+    route.supply = 10;
+    transfer(590);
+    route.add(Outcome.CONFLICT, Optional.empty(), 1, 5_000);
+    putPeer(RouteMode.ERC7802, FakeRoute.PEER, 0);
+    run(30, 0);
+    assertEquals(Optional.empty(), allowance());
+    context.supplies().putWaiting(BACK, FakeRoute.PEER, BigInteger.valueOf(40_000));
+    run(30, 0);
+    assertEquals(Optional.of("100"), allowance());
+  }
+
+  /** The peer's token has two decimals. */
+  private void putPeer(RouteMode mode, BridgeAddress token, long supply) {
+    var custody = new RouteCustody(mode, token, 2);
+    var peer =
+        new RouteView.Token(
+            custody, TokenMetadata.UNKNOWN, Map.of(HERE, FakeRoute.OTHER), true, false);
+    context.supplies().put(new RsmId(1), FakeRoute.PEER, peer, BigInteger.valueOf(supply));
+  }
+
+  private void assertNeedsTheOption(String reason, ChosenAllowances enough) throws IOException {
     run(10, 0);
-    route.supply = 5_000;
+    assertTrue(alert(AlertKind.ALLOWANCE).detail().contains(reason));
+    assertTrue(alert(AlertKind.ALLOWANCE).remedy().contains("--daily-allowance"));
+    transfer(1);
+    assertConfirmed();
+
+    allowances = enough;
+    restart();
+    assertConfirmed(1L);
+    assertAlerts();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noChainOfANativeLockHasADefault(boolean locksHere) throws IOException {
+    route.isNative = locksHere;
+    if (!locksHere) {
+      route.mode = RouteMode.ERC7802;
+      putPeer(RouteMode.LOCK, BridgeAddress.ZERO, 50_000);
+    }
+    assertNeedsTheOption(
+        "locks a native token", new ChosenAllowances(Optional.of(BigDecimal.ONE), Map.of()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSuccessorOfANamedRouteGetsNoOtherAllowance(boolean hasGeneral) throws IOException {
+    Optional<BigDecimal> general = Optional.of(BigDecimal.TEN).filter(_ -> hasGeneral);
+    var predecessor = BridgeAddress.fromHex("0x" + "44".repeat(20));
+    allowances = new ChosenAllowances(general, Map.of(predecessor, BigDecimal.ONE));
+    route.isSuccessor = true;
+    restart();
+    assertNeedsTheOption(
+        "is a successor", new ChosenAllowances(general, Map.of(FakeRoute.PEER, BigDecimal.ONE)));
+  }
+
+  @Test
+  void anOldErrorIsNotBlamedForAPayoutThatWaitsForTheAllowance() {
+    route.beforeSending =
+        () -> {
+          route.waiting.remove(1L);
+          throw new IOException("the receipt was lost");
+        };
+    transfer(60);
+    transfer(60);
+    run(180, 0);
+    assertAlerts(AlertKind.ALLOWANCE, AlertKind.UNCONFIRMED);
+  }
+
+  @Test
+  void aReserveThatCannotBeCheckedIsReportedOnceAPayoutIsOverdue() {
+    route.add(Outcome.GENUINE, Optional.of(now.plusSeconds(600)));
     run(10, 0);
-    assertEquals(Optional.of("500"), allowance());
+    route.failsToRead = true;
+    run(300, 0);
+    assertTrue(alerts.active().stream().noneMatch(one -> one.kind() == AlertKind.RESERVE));
+    run(600, 0);
+    assertTrue(alert(AlertKind.RESERVE).detail().endsWith("could not be checked: timeout"));
   }
 
   @Test

@@ -50,11 +50,16 @@ public interface RoutePort {
   /**
    * Returns what a reserve lacks for its waiting refunds and payouts, or empty if nothing is
    * missing. Those that await the verifier do not count, because they may be forged in any amount.
-   * For a reserve in which a payout has ever waited, it searches the contract's logs.
+   * Nor do void ones. The caller must rule out a forgery that is not yet rewound.
+   *
+   * @param waiting all waiting payouts, of which some may have ended since
    */
-  Optional<ReserveTopUp> topUp() throws IOException;
+  Optional<ReserveTopUp> topUp(List<Payout> waiting) throws IOException;
 
   RouteRoles roles() throws IOException;
+
+  /** Returns the contract whose token this one has taken over, or will take over. */
+  Optional<BridgeAddress> predecessor() throws IOException;
 
   /** Returns the contract to which this one has handed its token. It then never pays again. */
   Optional<BridgeAddress> successor() throws IOException;

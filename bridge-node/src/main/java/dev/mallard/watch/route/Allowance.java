@@ -3,6 +3,7 @@ package dev.mallard.watch.route;
 import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.watch.route.PayoutBacklog.Tracked;
 import java.math.BigDecimal;
@@ -40,6 +41,9 @@ public final class Allowance {
 
   /** Zero while it is unknown. */
   private BigInteger daily = BigInteger.ZERO;
+
+  /** Why the operator must choose the allowance, while none is chosen. */
+  private Optional<String> noDefault = Optional.empty();
 
   private Optional<Tracked> delayed = Optional.empty();
   private boolean isDecided;
@@ -93,16 +97,39 @@ public final class Allowance {
    * zero stays, so that forgers cannot raise the allowance by minting.
    */
   public void resize(
-      RouteView.Token token, Optional<BigDecimal> chosen, Optional<RouteSupplies.Total> supply) {
+      BridgeAddress contract,
+      RouteView.Token token,
+      ChosenAllowances given,
+      RouteSupplies.Route route) {
     int decimals = token.custody().decimals();
-    supply
-        .filter(
-            total -> token.isOpen() && (state.standard().signum() == 0 || total.isLockedBalance()))
-        .map(total -> total.tokens().movePointRight(decimals - 1).setScale(0, RoundingMode.UP))
+    List<RouteView.Token> all =
+        Stream.concat(Stream.of(token), route.contracts().stream()).toList();
+    Optional<BigDecimal> chosen = given.namedFor(contract, token.peers().values());
+    noDefault = Optional.empty();
+    if (chosen.isEmpty()
+        && !given.named().isEmpty()
+        && all.stream().anyMatch(RouteView.Token::isSuccessor)) {
+      // A name may be that of any earlier contract, on any chain, and those are no longer listed.
+      noDefault =
+          Optional.of(
+              "the route is a successor, which an amount for its predecessor does not cover");
+    } else {
+      chosen = chosen.or(given::general);
+      if (chosen.isEmpty() && all.stream().anyMatch(one -> one.custody().isNativeLock())) {
+        noDefault = Optional.of("the route locks a native token, and so has no default allowance");
+      }
+    }
+    route
+        .supply()
+        .filter(_ -> token.isOpen() && state.standard().signum() == 0 && noDefault.isEmpty())
+        .map(total -> total.movePointRight(decimals - 1).setScale(0, RoundingMode.UP))
         .ifPresent(tenth -> save(new Saved(tenth.toBigInteger(), state.nextId(), state.charges())));
     boolean wasKnown = daily.signum() > 0;
     unit = token.metadata();
-    daily = chosen.map(all -> all.movePointRight(decimals).toBigInteger()).orElse(state.standard());
+    daily =
+        chosen
+            .map(tokens -> tokens.movePointRight(decimals).toBigInteger())
+            .orElse(noDefault.isEmpty() ? state.standard() : BigInteger.ZERO);
     if (!wasKnown && daily.signum() > 0) {
       LOG.info(
           "Confirming at most {} a day for {} ({})",
@@ -238,15 +265,20 @@ public final class Allowance {
     return isDecided;
   }
 
+  /** Says why no payout is confirmed until the operator chooses an allowance, if that is so. */
+  public Optional<String> describeMissing() {
+    return noDefault.map(why -> "the watcher confirms nothing for " + link + ", because " + why);
+  }
+
   /**
    * Says which payout the allowance delays, if any.
    *
-   * @param patience a payout seen after this time may still wait for the first read of the supply
+   * @param graceStart a payout seen after this time may still wait for the first read of the supply
    */
-  public Optional<String> describeDelay(Instant patience, Instant now) {
+  public Optional<String> describeDelay(Instant graceStart, Instant now) {
     if (daily.signum() == 0) {
       return delayed
-          .filter(one -> !one.seenAt().isAfter(patience))
+          .filter(one -> !one.seenAt().isAfter(graceStart))
           .map(one ->
               "payout "
                   + one.payout().describe()

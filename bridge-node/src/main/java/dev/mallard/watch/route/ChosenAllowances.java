@@ -21,14 +21,13 @@ public record ChosenAllowances(Optional<BigDecimal> general, Map<BridgeAddress, 
     named = Map.copyOf(named);
   }
 
-  /** Returns a contract's own allowance, or else the lowest of its peers', or else the general. */
-  public Optional<BigDecimal> of(BridgeAddress contract, Collection<BridgeAddress> peers) {
+  /** Returns a contract's own allowance, or else the lowest of its peers'. */
+  public Optional<BigDecimal> namedFor(BridgeAddress contract, Collection<BridgeAddress> peers) {
     return Optional.ofNullable(named.get(contract))
         .or(() ->
             peers.stream()
                 .filter(named::containsKey)
                 .map(named::get)
-                .min(Comparator.naturalOrder()))
-        .or(() -> general);
+                .min(Comparator.naturalOrder()));
   }
 }

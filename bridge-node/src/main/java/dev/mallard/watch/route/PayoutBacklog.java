@@ -2,6 +2,7 @@ package dev.mallard.watch.route;
 
 import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -321,6 +322,21 @@ public final class PayoutBacklog {
     return tracked.values().stream()
         .sorted(Comparator.comparingLong(one -> one.payout().id()))
         .toList();
+  }
+
+  /** Returns the sum of the genuine payouts, or empty while one is unread or undecided. */
+  public Optional<BigInteger> genuineTotal() {
+    return Optional.of(total(one -> one.verdict().wasGenuine()))
+        .filter(
+            _ -> isComplete() && total(one -> one.verdict() == Verdict.UNDECIDED).signum() == 0);
+  }
+
+  /** Returns the sum of some tracked payouts. */
+  public BigInteger total(Predicate<Tracked> counts) {
+    return tracked.values().stream()
+        .filter(counts)
+        .map(one -> one.payout().amount())
+        .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
   /** Returns the payouts to confirm among a stream's first entries, oldest first. */

@@ -54,17 +54,19 @@ public interface RouteView {
    * A contract's token, and the contracts that it links.
    *
    * @param isOpen whether the link with the source has been opened
+   * @param isSuccessor whether the contract names a predecessor
    */
   record Token(
       RouteCustody custody,
       TokenMetadata metadata,
       Map<RsmId, BridgeAddress> peers,
-      boolean isOpen) {}
+      boolean isOpen,
+      boolean isSuccessor) {}
 
   /**
    * A token, and its supply on this chain.
    *
-   * @param supply for a native lock, the locked balance; empty if it cannot be read
+   * @param supply zero for a native lock; empty if it cannot be read
    */
   record Funds(Token token, Optional<BigInteger> supply) {}
 
@@ -73,8 +75,8 @@ public interface RouteView {
   /** Reads the funds of a contract whose {@link #state} is linked. */
   Funds funds() throws IOException;
 
-  /** Runs {@link RoutePort#topUp}. */
-  Optional<ReserveTopUp> topUp() throws IOException;
+  /** Runs {@link RoutePort#topUp}, which needs the logs, unless the balance covers an amount. */
+  Optional<ReserveTopUp> topUp(BigInteger payable) throws IOException;
 
   Page read(Query query) throws IOException;
 

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
@@ -13,6 +14,7 @@ import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,10 +61,12 @@ public record RpcRouteView(
     links.forEach((chain, link) -> peers.put(chain, link.peer()));
     RouteLink link = links.get(source.id());
     boolean isOpen = link != null && link.stage() != RouteLink.Stage.CLOSED;
-    Token token = new Token(custody, route.metadata(), Map.copyOf(peers), isOpen);
-    boolean isNativeLock = custody.isNative() && custody.mode() == RouteMode.LOCK;
+    Token token =
+        new Token(
+            custody, route.metadata(), Map.copyOf(peers), isOpen, route.predecessor().isPresent());
     try {
-      return new Funds(token, Optional.of(isNativeLock ? route.balance() : route.supply()));
+      return new Funds(
+          token, Optional.of(custody.isNativeLock() ? BigInteger.ZERO : route.supply()));
     } catch (IOException unread) {
       // A chosen allowance needs no supply.
       return new Funds(token, Optional.empty());
@@ -70,8 +74,12 @@ public record RpcRouteView(
   }
 
   @Override
-  public Optional<ReserveTopUp> topUp() throws IOException {
-    return route().topUp();
+  public Optional<ReserveTopUp> topUp(BigInteger payable) throws IOException {
+    RoutePort route = route();
+    return route.custody().orElseThrow().mode() == RouteMode.RESERVE
+            && route.balance().compareTo(payable) < 0
+        ? route.topUp(route.payoutsOf(Payout.Selection.ALL))
+        : Optional.empty();
   }
 
   @Override

@@ -327,7 +327,11 @@ final class RouteCommandsTest {
   void aGuardianPausesAndCancelsAndOnlyTheIssuerResumes() throws Exception {
     asIssuer(NATIVE_ROUTE + " --limit 0 --verifier " + address(OTHER))
         .expect(
-            0, "Every chain of the route has a verifier", "release-budget", "mallard watch --rpc");
+            0,
+            "Every chain of the route has a verifier",
+            "release-budget",
+            "mallard watch --rpc",
+            "SECONDS --daily-allowance 0x");
     String first = bridge.sendByRoute(tokens(1));
     bridge.sendByRoute(tokens(2));
     bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);

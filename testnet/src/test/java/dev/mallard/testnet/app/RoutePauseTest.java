@@ -11,6 +11,7 @@ import static dev.mallard.testnet.app.TestCli.runFailing;
 import static java.math.BigInteger.ONE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -339,6 +340,27 @@ final class RoutePauseTest {
     run(words("recover status --from " + A, files));
     assertContains(
         TestCli.output(words("message " + genuine, files)), "cancelled", "mallard claim");
+  }
+
+  @Test
+  void theStatusAsksForNoTopUpOfForgedOrVoidPayouts() throws Exception {
+    Link old =
+        new Link(net.deploy050(A, RouteMode.LOCK, 18), net.deploy050(B, RouteMode.RESERVE, 18));
+    List<String> files = open(old);
+    old.forge();
+    String status = "route status --json";
+    String forged = TestCli.output(words(status, files));
+    assertContains(forged, "may be forged");
+    for (String text : List.of(forged, TestCli.output(words(status, files.subList(1, 2))))) {
+      assertContains(text, "\"transfer\"");
+      assertFalse(text.contains("--reserve") || text.contains("\"missing\""), text);
+    }
+
+    net.reanchor(A, B);
+    run(asIssuer("recover run --confirm slash --accept reorg --from " + A, files));
+    String rewound = TestCli.output(words(status, files));
+    assertContains(rewound, "\"transfer\"", "is empty");
+    assertFalse(rewound.contains("lacks"), rewound);
   }
 
   @Test

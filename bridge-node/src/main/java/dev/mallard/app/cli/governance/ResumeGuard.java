@@ -154,7 +154,8 @@ public final class ResumeGuard extends CommandSupport {
           .map(count ->
               ("the route holds " + Plural.of(count, "forged payout") + ", which")
                   + (" `mallard route cancel --all-from " + remote + " --at " + chain.id())
-                  + (" --route " + route.address().toHex() + "` cancels"));
+                  + (" --route " + route.address().toHex() + "` cancels")
+                  + " along with that chain's genuine ones, whose senders must then claim refunds");
     }
 
     private Optional<Deployment> openSource() {

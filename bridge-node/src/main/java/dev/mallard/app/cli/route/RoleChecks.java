@@ -13,6 +13,7 @@ import dev.mallard.bridge.family.model.role.Nominee;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,13 @@ final class RoleChecks {
   }
 
   /** Returns the commands without which a guardian's or verifier's watcher ignores a route. */
-  static List<String> watcherSteps(LinkedRoute route) {
+  static List<String> watcherSteps(LinkedRoute route, Map<RsmId, RouteRoles> roles) {
+    String allowance =
+        route.ends().stream()
+            .filter(end -> end.custody().isNativeLock())
+            .filter(_ -> roles.values().stream().anyMatch(one -> one.verifier().isPresent()))
+            .map(lock -> " --daily-allowance " + Eip55.checksummed(lock.address()) + "=AMOUNT")
+            .collect(Collectors.joining());
     String rpcs =
         route.ends().stream()
             .map(end -> " --rpc " + end.id() + "=URL")
@@ -45,7 +52,7 @@ final class RoleChecks {
         "A watcher guards and verifies only listed routes. In the folder with each watcher's chain files, run:",
         "  " + listCommand(route),
         "A running watcher notices that. To start one, with your own RPC endpoints:",
-        "  mallard watch" + rpcs + " --key FILE --pause-unchecked SECONDS");
+        "  mallard watch" + rpcs + " --key FILE --pause-unchecked SECONDS" + allowance);
   }
 
   /** Returns the command that adds a route to the chain files. */

@@ -291,7 +291,7 @@ final class RouteDeployCommand extends BaseCommand {
           "A payout that has waited for the limit or the verifier still needs a release, which costs gas.",
           "Ask a node operator of each chain to list the route and to set routine.release-budget.",
           "Otherwise such a payout waits until an account with gas on that chain runs `mallard release`.");
-      RoleChecks.watcherSteps(route).forEach(this::println);
+      RoleChecks.watcherSteps(route, route.roles()).forEach(this::println);
     }
   }
 

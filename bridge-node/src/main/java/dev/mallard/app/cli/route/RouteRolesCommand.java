@@ -69,7 +69,7 @@ final class RouteRolesCommand extends BaseCommand {
         });
     LinkedRoute.partialVerification(after).ifPresent(this::warn);
     if (code == ExitCode.OK) {
-      RoleChecks.watcherSteps(route.route()).forEach(this::println);
+      RoleChecks.watcherSteps(route.route(), after).forEach(this::println);
     }
     return code;
   }

@@ -18,9 +18,10 @@ final class AllowanceOption extends CommandSupport {
       names = ChosenAllowances.OPTION,
       paramLabel = "[ROUTE=]AMOUNT",
       description =
-          "As verifier, confirm at most this many whole tokens on each link in 24 hours; further payouts wait."
+          "As verifier, allow each link this many whole tokens in 24 hours. Further payouts wait, and a larger one"
+              + " gathers the allowance of several days."
               + " ROUTE is the address of one of a route's contracts. Repeat it for each route"
-              + " (default: a tenth of the token's supply, or of the locked native tokens).")
+              + " (default: a tenth of the token's supply; none if the route locks a native token).")
   private List<String> values = List.of();
 
   /** Returns the chosen allowances. An invalid value is a usage error. */

@@ -50,7 +50,8 @@ public record RouteReport(
    * @param token zero for the native token
    * @param held the tokens that a lock or a reserve can pay
    * @param circulating the native tokens that a reserve has paid and not taken back
-   * @param topUp what a reserve lacks for its waiting refunds and payouts
+   * @param topUp what a reserve lacks for its waiting refunds and payouts; empty if they may be
+   *     forged
    * @param waiting the number of waiting payouts, of which {@code payouts} has the oldest
    */
   public record End(
@@ -118,8 +119,10 @@ public record RouteReport(
     List<End> ends = new ArrayList<>();
     for (RouteEnd end : route.ends()) {
       try {
-        ends.add(read(end, isProven, unverified));
-        check(end, ends.getLast(), problems, warnings);
+        boolean mayFund =
+            end.custody().mode() == RouteMode.RESERVE && hasGenuineStreams(chains, end);
+        ends.add(read(end, isProven, mayFund, unverified));
+        check(end, ends.getLast(), mayFund, problems, warnings);
         checkPeers(chains, route, end, findings);
       } catch (Refusal wrongConnection) {
         problems.add(String.valueOf(wrongConnection.getMessage()));
@@ -139,8 +142,22 @@ public record RouteReport(
         warnings);
   }
 
+  /** Returns whether each incoming stream was compared with its source, and equals it. */
+  private static boolean hasGenuineStreams(KnownChains chains, RouteEnd end) {
+    List<String> doubts = new ArrayList<>();
+    try {
+      for (RsmId source : end.links().keySet()) {
+        chains.forgerySign(end.id(), source, doubts::add).ifPresent(doubts::add);
+      }
+    } catch (IOException unchecked) {
+      // The other checks report the chain.
+      return false;
+    }
+    return doubts.isEmpty();
+  }
+
   /** An unproven route gets no advice on how to grant it minting rights. */
-  private static End read(RouteEnd end, boolean isProven, List<String> unverified)
+  private static End read(RouteEnd end, boolean isProven, boolean mayFund, List<String> unverified)
       throws IOException {
     RouteCustody custody = end.custody();
     List<Link> links = new ArrayList<>();
@@ -177,7 +194,7 @@ public record RouteReport(
         isReserve
             ? Optional.of(callView(end.contract().wrapper().circulating()))
             : Optional.empty(),
-        end.contract().topUp(),
+        mayFund ? end.contract().topUp(payouts) : Optional.empty(),
         end.successor(),
         end.awaitsHandOver(),
         MintingRights.of(end)
@@ -208,7 +225,8 @@ public record RouteReport(
         payout.readyAt().filter(_ -> !payout.awaitsVerifier()));
   }
 
-  private static void check(RouteEnd end, End state, List<String> problems, List<String> warnings) {
+  private static void check(
+      RouteEnd end, End state, boolean mayFund, List<String> problems, List<String> warnings) {
     String chain = chainLabel(end.id());
     if (!state.listed()) {
       problems.add(
@@ -233,9 +251,7 @@ public record RouteReport(
               + (" for its waiting refunds and payouts: its issuer runs `"
                   + state.topUp().get().command()
                   + "`"));
-    } else if (end.isInService()
-        && state.circulating().isPresent()
-        && state.held().equals(Optional.of(BigInteger.ZERO))) {
+    } else if (end.isInService() && mayFund && state.held().equals(Optional.of(BigInteger.ZERO))) {
       problems.add(
           "the reserve on " + chain + " is empty: fund it with `mallard route deploy --reserve`");
     }

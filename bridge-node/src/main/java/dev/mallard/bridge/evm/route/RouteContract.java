@@ -119,7 +119,7 @@ public final class RouteContract implements RoutePort {
         .isPresent();
   }
 
-  /** Returns the contract whose token this one has taken over, or will take over. */
+  @Override
   public Optional<BridgeAddress> predecessor() throws IOException {
     return isOf050() ? Optional.empty() : unlessZero(code().orElseThrow().address("predecessor"));
   }
@@ -205,23 +205,36 @@ public final class RouteContract implements RoutePort {
   }
 
   @Override
-  public Optional<ReserveTopUp> topUp() throws IOException {
+  public Optional<ReserveTopUp> topUp(List<Payout> waiting) throws IOException {
     if (custody().orElseThrow().mode() != RouteMode.RESERVE
-        || payoutCount() == 0
+        || waiting.isEmpty()
         || successor().isPresent()) {
       return Optional.empty();
     }
     // In this order, a release or a top-up between the reads cannot raise the total.
     BigInteger funded = funded();
-    BigInteger held = balance();
-    BigInteger missing =
-        payoutsOf(Payout.Selection.ALL).stream()
-            .filter(payout -> !payout.awaitsVerifier())
-            .map(Payout::amount)
-            .reduce(held.negate(), BigInteger::add);
+    BigInteger missing = balance().negate();
+    for (Payout payout : waiting) {
+      if (!payout.awaitsVerifier() && canPay(payout)) {
+        missing = missing.add(payout.amount());
+      }
+    }
     return missing.signum() > 0
         ? Optional.of(new ReserveTopUp(chain.id(), address, missing, funded.add(missing)))
         : Optional.empty();
+  }
+
+  /** Returns whether a payout still waits, and is not void. A route of 0.5.0 lists void ones. */
+  private boolean canPay(Payout payout) throws IOException {
+    Optional<HeldPayout> held =
+        payout.remote() > 0
+            ? held(new RsmId(payout.remote()), payout.key().longValue())
+            : Optional.empty();
+    return held.isPresent()
+        && !callView(
+            chain
+                .inbox()
+                .isVoid(BigInteger.valueOf(payout.remote()), held.get().cause().toBytes()));
   }
 
   @Override

@@ -22,9 +22,11 @@ final class AllowanceOptionTest {
   void aNamedAmountCoversItsContractAndThePeers() {
     ChosenAllowances chosen = parse("7 " + ROUTE + "=9.5");
     BridgeAddress named = BridgeAddress.fromHex(ROUTE);
-    assertEquals(Optional.of(new BigDecimal("9.5")), chosen.of(named, List.of()));
-    assertEquals(Optional.of(new BigDecimal("9.5")), chosen.of(BridgeAddress.ZERO, List.of(named)));
-    assertEquals(Optional.of(new BigDecimal("7")), chosen.of(BridgeAddress.ZERO, List.of()));
+    assertEquals(Optional.of(new BigDecimal("9.5")), chosen.namedFor(named, List.of()));
+    assertEquals(
+        Optional.of(new BigDecimal("9.5")), chosen.namedFor(BridgeAddress.ZERO, List.of(named)));
+    assertEquals(Optional.empty(), chosen.namedFor(BridgeAddress.ZERO, List.of()));
+    assertEquals(Optional.of(new BigDecimal("7")), chosen.general());
   }
 
   @ParameterizedTest

@@ -12,6 +12,10 @@ public record RouteCustody(RouteMode mode, BridgeAddress token, int decimals) {
     return token.equals(BridgeAddress.ZERO);
   }
 
+  public boolean isNativeLock() {
+    return isNative() && mode == RouteMode.LOCK;
+  }
+
   /** Returns whether a sender must give the route an ERC-20 allowance. */
   public boolean needsApproval() {
     return !isNative() && mode != RouteMode.ERC7802;
