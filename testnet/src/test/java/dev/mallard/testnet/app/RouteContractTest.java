@@ -93,7 +93,7 @@ final class RouteContractTest {
       assertEquals(TEN, lock.contract().limit(B).orElseThrow().capacity());
       assertEquals(Optional.empty(), mint.contract().limit(A));
 
-      BigInteger amount = TEN.pow(18);
+      BigInteger amount = TEN;
       BigInteger fee = callView(lock.wrapper().quote(mint.chain().number()));
       var call =
           lock.wrapper().send(mint.chain().number(), BOB.toHex(), amount, ZERO, BOB.toHex(), ZERO);
