@@ -11,7 +11,6 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
@@ -131,12 +130,9 @@ final class RouteReplaceTest {
       asIssuer(bridge, replace + " --abandon " + lost).expect(0);
 
       // A holder's file still lists the predecessor.
-      List<BridgeAddress> successor = listed(bridge.b);
-      new ListingFile(bridge.b.file())
-          .write(ListedApplications.NONE.withRoute(mint.contract().address()));
-      TestCli.run(
-          bridge.readOnlyCommand("route", "list", successor.getFirst().toHex(), "--at", "72"));
-      assertEquals(successor, listed(bridge.b));
+      var both =
+          ChainFile.read(bridge.b.file()).applications().withRoute(mint.contract().address());
+      new ListingFile(bridge.b.file()).write(both);
       assertContains(TestCli.run(bridge.readOnlyCommand("route", "status")), "RT: ok");
       assertEquals(tokens(4), chains.a.client.balance(listed(bridge.a).getFirst().toHex()));
     }

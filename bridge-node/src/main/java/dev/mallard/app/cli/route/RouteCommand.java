@@ -89,10 +89,6 @@ public final class RouteCommand extends CommandGroup {
     boolean hasChanged = false;
     for (RouteEnd end : route.ends()) {
       hasChanged |= files.update(end.id(), listed -> listed.withRoute(end.address()));
-      Optional<BridgeAddress> former = end.contract().predecessor();
-      if (former.isPresent() && !end.awaitsHandOver()) {
-        hasChanged |= files.update(end.id(), listed -> listed.withoutRoute(former.get()));
-      }
     }
     println(hasChanged ? "The route is listed now." : "The route is listed already.");
     files.reportChanges();

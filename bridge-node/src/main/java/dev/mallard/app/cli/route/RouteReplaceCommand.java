@@ -262,6 +262,10 @@ final class RouteReplaceCommand extends BaseCommand {
       println("It is paused, as the route was. `mallard route resume` ends that.");
     }
     reportClosed(route);
+    if (route.ends().stream().anyMatch(end -> end.roles().verifier().isPresent())) {
+      println(
+          "If the verifier's --daily-allowance names the route, it must now name the successor.");
+    }
     println(
         "The operators of nodes and watchers, and holders, add it to "
             + (successors.isEmpty() ? "their" : "the new bridge's")

@@ -57,6 +57,10 @@ final class RouteStatusCommand extends BaseCommand {
     }
     List<RouteReport> reports = new ArrayList<>();
     for (LinkedRoute route : routes) {
+      // A replaced route stays listed for the history of its transfers.
+      if (routes.stream().anyMatch(route::isReplacedBy)) {
+        continue;
+      }
       reports.add(RouteReport.read(files.chains(), route));
       print(route, reports.getLast());
     }

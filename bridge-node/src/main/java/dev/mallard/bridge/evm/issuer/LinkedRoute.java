@@ -205,6 +205,13 @@ public record LinkedRoute(
     return ends().stream().allMatch(RouteEnd::isInService);
   }
 
+  /** Returns whether each of this route's contracts has handed its token to that route. */
+  public boolean isReplacedBy(LinkedRoute other) {
+    return ends().stream()
+        .allMatch(end ->
+            end.successor().isPresent() && end.successor().equals(other.addressOn(end.id())));
+  }
+
   /** Returns a sentence for each contract that has handed its token to a successor. */
   public List<String> successors() {
     List<String> found = new ArrayList<>();

@@ -253,7 +253,10 @@ public record RouteReport(
                   + "`"));
     } else if (end.isInService() && mayFund && state.held().equals(Optional.of(BigInteger.ZERO))) {
       problems.add(
-          "the reserve on " + chain + " is empty: fund it with `mallard route deploy --reserve`");
+          "the reserve on "
+              + chain
+              + " is empty: fund it with `mallard route deploy --route "
+              + (Eip55.checksummed(end.address()) + " --reserve " + end.id() + "=NEW_TOTAL`"));
     }
     for (Link link : state.links()) {
       if (link.capacity().signum() == 0 && state.verifier().isEmpty()) {

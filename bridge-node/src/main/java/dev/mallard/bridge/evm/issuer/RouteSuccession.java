@@ -191,11 +191,12 @@ public record RouteSuccession(
 
   /** Gives the successor the token, after any change of roles, limits or pauses since its links. */
   public List<Step> handOver(RouteEnd old, Wallet issuer) throws IOException {
+    List<Step> steps = new ArrayList<>();
     if (old.successor().isPresent()) {
-      return List.of();
+      return steps;
     }
     RouteEnd heir = nextOf(old);
-    List<Step> steps = new ArrayList<>(List.of(heir.setRoles(issuer, old.roles())));
+    steps.add(heir.setRoles(issuer, old.roles()));
     for (RouteEnd peer : peersOf(old)) {
       steps.add(heir.setLimit(issuer, peer.id(), old.rate(peer.id())));
       if (linkOf(old, peer.id()).isPaused()) {

@@ -130,7 +130,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
                 CLOSED,
                 "The token route's link between these chains is closed on "
                     + (end.chain().label() + "."),
-                "Ask the route's issuer to open it.",
+                "Its issuer is setting the route up or replacing it: try again later.",
                 true));
   }
 

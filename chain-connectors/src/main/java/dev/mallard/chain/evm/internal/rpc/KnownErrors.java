@@ -163,7 +163,7 @@ public final class KnownErrors {
     add(
         Outbox.PAYMENTFAILED_ERROR,
         "{0} does not accept the payment: it rejects native tokens, or the token blocks the"
-            + " transfer");
+            + " transfer; or a route's reserve lacks the amount, as `mallard route status` would show");
     add(
         Outbox.CHANGEREFUSED_ERROR,
         "{0} does not accept the refund of the excess fee: pay the exact fee");
