@@ -256,7 +256,7 @@ public record RouteReport(
           "the reserve on "
               + chain
               + " is empty: fund it with `mallard route deploy --route "
-              + (Eip55.checksummed(end.address()) + " --reserve " + end.id() + "=NEW_TOTAL`"));
+              + (end.address().toHex() + " --reserve " + end.id() + "=NEW_TOTAL`"));
     }
     for (Link link : state.links()) {
       if (link.capacity().signum() == 0 && state.verifier().isEmpty()) {
