@@ -105,8 +105,7 @@ final class ContractCodeTest {
     }
     String release =
         switch (contract) {
-          case "TokenRoute", "RouteToken" -> "0.5.0";
-          case "GasPool" -> build.release();
+          case "TokenRoute", "RouteToken", "GasPool" -> build.release();
           case "Gateway", "GatewayInstaller" -> build.release().equals("0.6.0") ? "0.6.0" : "0.4.0";
           default -> "0.4.0";
         };

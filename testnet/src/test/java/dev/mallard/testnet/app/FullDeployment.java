@@ -175,7 +175,8 @@ final class FullDeployment {
     Address verifier = new Address(BigInteger.valueOf(0x63));
     BridgeAddress route =
         BridgeAddress.fromHex(
-            deploy("TokenRoute", outbox, OTHER, GUARDIAN, verifier, custody).getValue());
+            deploy("TokenRoute", outbox, OTHER, GUARDIAN, verifier, custody, Address.DEFAULT)
+                .getValue());
     creations.put(
         RouteContract.createdToken(route).toHex(),
         creation("RouteToken", new Utf8String("Routed"), new Utf8String("RT"), new Uint8(10)));

@@ -9,6 +9,7 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.FinalityProof;
 import dev.mallard.chain.InboxEvent;
+import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
@@ -139,7 +140,12 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
     index =
         new LinkIndex(
             new LinkIndex.Setup(
-                new NoOpIndex(), model.outgoing().reverse(), Capabilities.DEFAULT, 0, time::now),
+                new NoOpIndex(),
+                model.outgoing().reverse(),
+                Capabilities.DEFAULT,
+                0,
+                InboxRecovery.NONE,
+                time::now),
             chain
                 .history()
                 .map(past ->

@@ -120,7 +120,7 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
     own.payments().stream()
         .filter(one -> one.isRefund() && (one.waiting().isEmpty() || !forged.containsKey(one)))
         .forEach(refund -> settled.add(refund.index()));
-    RouteMatch reverse = new RouteMatch(peer, own);
+    RouteMatch reverse = new RouteMatch(/* own= */ peer, /* peer= */ own);
     peer.payments().stream()
         .filter(one -> !one.isRefund() && reverse.transferOf(one).isPresent())
         .forEach(payout -> settled.add(payout.index()));
