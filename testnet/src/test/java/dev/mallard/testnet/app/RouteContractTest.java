@@ -87,13 +87,13 @@ final class RouteContractTest {
   void readsLimitsAndTheRecordOfATransfer() throws IOException {
     try (TestRoute lock = deploy(A, RouteMode.LOCK);
         TestRoute mint = deploy(B, RouteMode.ERC7802)) {
-      lock.link(mint, TEN, ONE);
+      lock.link(mint, TEN, TEN.pow(18));
       mint.link(lock, ZERO, ZERO);
       assertEquals(List.of(B), lock.contract().linkedChains());
       assertEquals(TEN, lock.contract().limit(B).orElseThrow().capacity());
       assertEquals(Optional.empty(), mint.contract().limit(A));
 
-      BigInteger amount = TEN;
+      BigInteger amount = TEN.pow(18);
       BigInteger fee = callView(lock.wrapper().quote(mint.chain().number()));
       var call =
           lock.wrapper().send(mint.chain().number(), BOB.toHex(), amount, ZERO, BOB.toHex(), ZERO);
