@@ -237,6 +237,7 @@ contract GasPool is MallardApp {
         emit GasRefunded(destination, index, buyer, price);
         bool isPaid;
         // The buyer gets half of the gas, and what it returns is not copied.
+        // solhint-disable-next-line no-inline-assembly
         assembly ("memory-safe") {
             isPaid := call(div(gas(), 2), buyer, price, 0, 0, 0, 0)
         }

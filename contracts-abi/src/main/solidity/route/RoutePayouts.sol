@@ -153,6 +153,7 @@ abstract contract RoutePayouts is RouteCustody, RouteLinks {
             uint256 earliest = cancellableAt[id];
             if (isRecipient || (earliest != 0 && block.timestamp >= earliest)) return _cancel(id);
             if (earliest != 0) revert NotCancellable(id, earliest);
+            // solhint-disable-next-line reentrancy
             cancellableAt[id] = block.timestamp + REFUSAL_SECONDS;
             emit PayoutRefused(id, block.timestamp + REFUSAL_SECONDS);
         }

@@ -15,6 +15,16 @@ import {RouteWorld} from "./RouteWorld.sol";
 /// re-enter the route or refuse a payment. Each transfer has its own recipient and refund account, and each stream its own thief.
 /// None of them spends, so the checks read their balances and not the route's records.
 abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
+    /// @param forgedSince when the present incident began; zero if there is none
+    /// @param lastGenuineId the destination's newest payout at that time
+    /// @param pastBound the sum of the limit's bounds over the incidents that have ended, with 18 decimals
+    struct Incidents {
+        Entry[] forgeries;
+        uint256 forgedSince;
+        uint256 lastGenuineId;
+        uint256 pastBound;
+    }
+
     /// @dev The time that a run may use. The final settlement takes another week, and the validator sets last 30 days.
     uint256 private constant RUN_SECONDS = 21 days;
     uint256 private constant STOCK = 100_000 ether;
@@ -36,14 +46,9 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
 
     Entry[] private keptEntries;
     uint256[] private keptStreams;
-    mapping(uint256 stream => Entry[]) private forgeries;
-    mapping(uint256 stream => uint256) private forgedSince;
-    /// @dev The destination's newest payout when the stream's present incident began.
-    mapping(uint256 stream => uint256) private lastGenuineId;
+    mapping(uint256 stream => Incidents) private incidents;
     mapping(uint64 chain => mapping(uint256 id => bool)) private isVoid;
     bool private hasVoidPaid;
-    /// @dev The sum of the limit's bounds over the incidents that have ended, with 18 decimals.
-    mapping(uint256 stream => uint256) private pastBound;
 
     /// @dev A stream's capacity, with 18 decimals. It refills in a day.
     function capacityOf(uint256 stream) internal pure virtual returns (uint256);
@@ -211,8 +216,8 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
     function forgeAgain(uint256 seed) external action reentering(seed) {
         for (uint256 stream = 0; stream < 6; stream++) {
             (uint64 source, uint64 to) = streamAt(stream);
-            for (uint256 i = 0; i < forgeries[stream].length; i++) {
-                Entry memory e = forgeries[stream][i];
+            for (uint256 i = 0; i < incidents[stream].forgeries.length; i++) {
+                Entry memory e = incidents[stream].forgeries[i];
                 if (e.index <= acceptedCount(source, to)) continue;
                 beginIncident(stream);
                 while (acceptedCount(source, to) + 1 < e.index) forge(source, to, Entry(0, THIEF, THIEF, 0, 0, 0, 0, ""));
@@ -298,9 +303,10 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
     /// @dev Returns the most that a stream's forgers may have gained: capacity + rate × t for each incident and each bucket
     /// that pays without a confirmation. With a verifier, only the first of the two buckets does.
     function boundOf(uint256 stream) internal view returns (uint256 bound) {
-        bound = pastBound[stream];
+        bound = incidents[stream].pastBound;
         uint256 buckets = hasVerifier() ? 1 : 2;
-        if (forgedSince[stream] != 0) bound += buckets * capacityOf(stream) * (1 days + time() - forgedSince[stream]) / 1 days;
+        uint256 since = incidents[stream].forgedSince;
+        if (since != 0) bound += buckets * capacityOf(stream) * (1 days + time() - since) / 1 days;
     }
 
     /// @dev Ends all incidents and disturbances, and does all that an honest party can do for the open transfers.
@@ -375,16 +381,16 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
         e.gasLimit = uint32((isKept ? 1_000 : 2_000_000) + ++nonce);
         if (isKept) e.flags = FLAG_KEEP;
         forge(source, to, e);
-        forgeries[stream].push(e);
+        incidents[stream].forgeries.push(e);
         if (!isKept) return;
         keptEntries.push(e);
         keptStreams.push(stream);
     }
 
     function beginIncident(uint256 stream) private {
-        if (forgedSince[stream] != 0) return;
+        if (incidents[stream].forgedSince != 0) return;
         (, uint64 to) = streamAt(stream);
-        (forgedSince[stream], lastGenuineId[stream]) = (time(), routes[to].delayedCount());
+        (incidents[stream].forgedSince, incidents[stream].lastGenuineId) = (time(), routes[to].delayedCount());
     }
 
     /// @dev Notes that the waiting payouts from a chain must never pay, if their ids are above `lastValid`.
@@ -397,11 +403,11 @@ abstract contract RouteHandler is Campaign, RouteWorld, IPaymentHook {
 
     function rewindAll() private returns (bool isAnyRewound) {
         for (uint256 stream = 0; stream < 6; stream++) {
-            if (forgedSince[stream] == 0) continue;
+            if (incidents[stream].forgedSince == 0) continue;
             (uint64 source, uint64 to) = streamAt(stream);
-            markVoid(to, source, lastGenuineId[stream]);
+            markVoid(to, source, incidents[stream].lastGenuineId);
             rewind(source, to);
-            (pastBound[stream], forgedSince[stream], isAnyRewound) = (boundOf(stream), 0, true);
+            (incidents[stream].pastBound, incidents[stream].forgedSince, isAnyRewound) = (boundOf(stream), 0, true);
         }
     }
 

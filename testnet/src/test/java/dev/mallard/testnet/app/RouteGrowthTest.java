@@ -51,7 +51,6 @@ final class RouteGrowthTest {
           "route deploy --dir " + folder + " --limit 500 --lock " + A + "=" + token + " --new " + B;
       String roles = " --guardian " + GUARDIAN + " --verifier " + B + "=" + VERIFIER;
       assertContains(run(network, first + roles), "The route is linked", "Its fingerprint is now");
-
       String third = "route deploy --dir " + folder + " --limit 400 --route BRG --new " + C + "=6";
       assertContains(fail(folder, third), "verifier differs", "--verifier " + C + "=ADDRESS");
       assertContains(
@@ -62,8 +61,7 @@ final class RouteGrowthTest {
       assertRolesAreInherited(network, folder, third);
       assertContains(run(network, third), "chain " + B + " and chain " + C + " are not connected");
       assertEquals(List.of(2, 1, 1), linkCounts(folder));
-      assertEquals(Collections.nCopies(3, GUARDIAN), status(folder).findValuesAsString("guardian"));
-      assertEquals(Collections.nCopies(3, VERIFIER), status(folder).findValuesAsString("verifier"));
+      assertAllHaveTheRoles(status(folder));
 
       network.connect(B, C);
       assertContains(
@@ -208,6 +206,11 @@ final class RouteGrowthTest {
     assertContains(
         fail(folder, deploy + "--route XT --lock " + C + "=" + locked.address().toHex()),
         "the token on chain " + B + " already has a supply, of which no locked token backs 3.");
+  }
+
+  private static void assertAllHaveTheRoles(JsonNode status) {
+    assertEquals(Collections.nCopies(3, GUARDIAN), status.findValuesAsString("guardian"));
+    assertEquals(Collections.nCopies(3, VERIFIER), status.findValuesAsString("verifier"));
   }
 
   private static void assertConstructorArguments(Path file, JsonNode sources) throws IOException {
