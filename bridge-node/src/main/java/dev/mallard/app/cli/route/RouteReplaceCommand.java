@@ -264,7 +264,7 @@ final class RouteReplaceCommand extends BaseCommand {
     reportClosed(route);
     if (route.ends().stream().anyMatch(end -> end.roles().verifier().isPresent())) {
       println(
-          "If the verifier's --daily-allowance names the route, it must now name the successor.");
+          "If the verifier's --daily-allowance names any route, it must now name the successor too.");
     }
     println(
         "The operators of nodes and watchers, and holders, add it to "

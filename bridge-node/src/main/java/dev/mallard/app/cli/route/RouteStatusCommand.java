@@ -35,7 +35,9 @@ final class RouteStatusCommand extends BaseCommand {
   @Option(
       names = "--route",
       paramLabel = "ROUTE",
-      description = RouteOptions.ROUTE_HELP + " (default: all listed routes).")
+      description =
+          RouteOptions.ROUTE_HELP
+              + " (default: all listed routes, except those whose successor is listed).")
   private @Nullable String name;
 
   @Mixin private ChainOptions files = new ChainOptions();

@@ -225,7 +225,7 @@ public record LinkedRoute(
                           + next
                           + " --at "
                           + end.id()
-                          + "`. If the successor is on another bridge, also unlist this route")));
+                          + "`. If that route is on another bridge, or was replaced too, unlist this one")));
     }
     return found;
   }
