@@ -56,7 +56,6 @@ final class RouteGrowthTest {
       assertContains(
           fail(folder, third + " --verifier " + C + "=none"),
           "chain " + C + " is connected with none");
-
       network.connect(A, C);
       assertRolesAreInherited(network, folder, third);
       assertContains(run(network, third), "chain " + B + " and chain " + C + " are not connected");

@@ -117,7 +117,7 @@ final class RouteLinking {
   }
 
   /** Returns the steps that a contract's issuer can take towards one peer in this round. */
-  List<Step> steps(LinkedRoute route, RouteEnd end, RouteEnd peer, Wallet issuer)
+  List<Step> steps(LinkedRoute route, RouteEnd end, RouteEnd peer, Wallet issuer, boolean isFunded)
       throws IOException {
     StreamId id = new StreamId(end.id(), peer.id());
     Rate rate = missing.get(id);
@@ -129,7 +129,7 @@ final class RouteLinking {
       steps.add(end.link(issuer, peer, rate));
     }
     steps.add(end.setArrivalGas(issuer, peer.id(), RouteEnd.neededOn(peer.chain())));
-    if (unfinished.contains(id) && end.describes(peer) && mayOpen(route, end, peer)) {
+    if (isFunded && unfinished.contains(id) && end.describes(peer) && mayOpen(route, end, peer)) {
       steps.add(
           end.setOpen(issuer, peer.id(), true)
               .permanent("from the link's first transfer on, " + peer.describeTrust()));

@@ -323,13 +323,21 @@ public final class RouteSetup {
       requireOwn(route);
       RouteBacking.require(chains, route, planned.values());
     }
+    // A transfer to a reserve would fail before its funding, so no link opens until then.
+    boolean isFunded = true;
+    for (RouteRequest.End asked : request.ends()) {
+      RouteEnd end = route.byChain().get(asked.chain());
+      if (asked instanceof RouteRequest.Reserve reserve && end != null) {
+        isFunded &= end.contract().funded().compareTo(reserve.wei()) >= 0;
+      }
+    }
     SequencedMap<RouteEnd, Plan> plans = new LinkedHashMap<>();
     for (RouteEnd end : route.ends()) {
       Wallet wallet = chains.wallet(end.id(), key);
       List<Step> steps = new ArrayList<>();
       for (RouteEnd peer : route.ends()) {
         if (!peer.id().equals(end.id()) && !request.onlyPays()) {
-          steps.addAll(linking.steps(route, end, peer, wallet));
+          steps.addAll(linking.steps(route, end, peer, wallet, isFunded));
         }
       }
       // A payment to the reserve ends a Safe's batch, so it comes last.
