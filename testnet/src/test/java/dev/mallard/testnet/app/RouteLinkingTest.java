@@ -199,7 +199,8 @@ final class RouteLinkingTest {
     bridge.read("route list " + route + " --at 71").expect(1, listing);
     ChainFile file = ChainFile.read(bridge.a.file());
     file.with(file.applications().withRoute(BridgeAddress.fromHex(route))).write(bridge.a.file());
-    bridge.read("route status").expect(1, listing, "Route RT: ok");
+    bridge.read("route status").expect(0, "Route RT: ok");
+    bridge.read("route status --route " + route).expect(1, listing);
     asIssuer(DEPLOY).expect(0);
     asIssuer("route deploy --route " + route).expect(1, listing);
     assertEquals(nonces, nonces());
