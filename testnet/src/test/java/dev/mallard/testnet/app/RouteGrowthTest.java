@@ -67,9 +67,7 @@ final class RouteGrowthTest {
           TestCli.run("route", "status", "--dir", folder.toString()), "connected, but not linked");
       run(network, third);
       assertEquals(List.of(2, 2, 2), linkCounts(folder));
-      for (long chain : List.of(A, B, C)) {
-        assertEquals(1, ChainFile.read(network.file(chain)).applications().routes().size());
-      }
+      assertEachFileListsOneRoute(network);
 
       for (long chain : List.of(B, C)) {
         run(
@@ -205,6 +203,12 @@ final class RouteGrowthTest {
     assertContains(
         fail(folder, deploy + "--route XT --lock " + C + "=" + locked.address().toHex()),
         "the token on chain " + B + " already has a supply, of which no locked token backs 3.");
+  }
+
+  private static void assertEachFileListsOneRoute(ChainNetwork network) throws IOException {
+    for (long chain : List.of(A, B, C)) {
+      assertEquals(1, ChainFile.read(network.file(chain)).applications().routes().size());
+    }
   }
 
   private static void assertAllHaveTheRoles(JsonNode status) {
