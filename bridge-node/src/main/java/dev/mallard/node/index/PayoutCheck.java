@@ -219,7 +219,7 @@ final class PayoutCheck {
     return found;
   }
 
-  /** A failure must not hold up the routes' payouts, because old logs may be pruned for good. */
+  /** A failure must not hold up the routes' payouts, because the RPC may have pruned old logs. */
   private Optional<TransferDelay> bridgePayout(MessageId id, Snapshot finalized) {
     try {
       List<EntryFact> facts = index.facts(incoming, id.index());

@@ -34,7 +34,7 @@ public final class RouteSupplies {
   }
 
   /**
-   * What is known of a whole route.
+   * The totals of a route over all its chains.
    *
    * @param supply in whole tokens; empty while a part of it is unknown
    */

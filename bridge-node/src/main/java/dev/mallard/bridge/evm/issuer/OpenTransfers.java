@@ -21,7 +21,7 @@ import java.util.SequencedSet;
 import java.util.stream.Stream;
 
 /**
- * What the audits of all of a route's connections show of its transfers.
+ * A route's unfinished transfers, according to the audits of all its connections.
  *
  * @param ids the transfers that are neither paid nor refunded
  * @param mismatches the losses and wrong links that the audits have found
