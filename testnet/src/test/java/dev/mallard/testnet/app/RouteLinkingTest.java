@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests when {@code route deploy} opens, corrects or refuses a link, and what follows from it. */
@@ -160,6 +162,29 @@ final class RouteLinkingTest {
     bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
     bridge.read("route status").expect(0);
     assertEquals(List.of("used", "used"), stages());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noLinkOpensBeforeTheReserveIsFunded(boolean isOf050) throws Exception {
+    Path file = bridge.a.file();
+    TestRoute lock =
+        isOf050
+            ? TestRoute.deploy050(file, RouteMode.LOCK, NATIVE, 18)
+            : TestRoute.deploy(file, RouteMode.LOCK, NATIVE, 18);
+    ends.add(lock);
+    TestRoute reserve = deploy(bridge.b, RouteMode.RESERVE);
+    link(reserve, lock, RouteChains.address(lock).toHex(), 18, true);
+    if (!isOf050) {
+      lock.linkClosed(reserve, tokens(10), ONE);
+    }
+    String deploy =
+        "route deploy --lock 71=native --reserve 72=5" + (isOf050 ? " --limit 72=10" : "");
+    assertEquals(
+        "send 5 native tokens",
+        asIssuer(deploy).expect(0).find("done: (link|open|send 5 native tokens)"));
+    assertEquals(tokens(5), reserve.contract().funded());
+    bridge.read("route status").expect(0);
   }
 
   @Test

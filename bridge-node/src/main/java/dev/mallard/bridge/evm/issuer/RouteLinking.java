@@ -123,7 +123,7 @@ final class RouteLinking {
     Rate rate = missing.get(id);
     List<Step> steps = new ArrayList<>();
     if (!end.describes(peer)) {
-      if (rate == null || !mayLink(route, end, peer)) {
+      if (rate == null || !mayLink(route, end, peer, isFunded)) {
         return steps;
       }
       steps.add(end.link(issuer, peer, rate));
@@ -137,10 +137,11 @@ final class RouteLinking {
     return steps;
   }
 
-  private static boolean mayLink(LinkedRoute route, RouteEnd end, RouteEnd peer) {
+  private static boolean mayLink(LinkedRoute route, RouteEnd end, RouteEnd peer, boolean isFunded) {
     if (end.isOf050()) {
       // Such a link is open at once, so it comes last, unless its other end is no different.
-      return peer.isOf050() ? route.correctable().isEmpty() : mayOpen(route, end, peer);
+      return isFunded
+          && (peer.isOf050() ? route.correctable().isEmpty() : mayOpen(route, end, peer));
     }
     // The contract refuses a link with the lock while a wrong link names another lock.
     return peer.custody().mode() != RouteMode.LOCK
