@@ -30,7 +30,7 @@
     <module>chain-connectors</module>
     <module>bridge-node/picsou</module>
     <module>bridge-node</module>
-    <module>bridge-node/java-client</module>
+    <module>bridge-node/clients/java</module>
     <module>testnet</module>
   </modules>
 

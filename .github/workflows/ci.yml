@@ -70,6 +70,7 @@ jobs:
             */target/surefire-reports
             */target/failsafe-reports
             */*/target/surefire-reports
+            */clients/*/target/surefire-reports
           retention-days: 14
 
   symbolic:

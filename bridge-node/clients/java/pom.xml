@@ -7,7 +7,7 @@
     <groupId>dev.mallard</groupId>
     <artifactId>mallard-parent</artifactId>
     <version>0.6.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>mallard-client</artifactId>
@@ -47,7 +47,7 @@
               <goal>generate</goal>
             </goals>
             <configuration>
-              <inputSpec>${project.basedir}/../src/main/resources/dev/mallard/api/openapi.yaml</inputSpec>
+              <inputSpec>${project.basedir}/../../src/main/resources/dev/mallard/api/openapi.yaml</inputSpec>
               <skipIfSpecIsUnchanged>true</skipIfSpecIsUnchanged>
               <cleanupOutput>true</cleanupOutput>
               <generatorName>java</generatorName>

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class MessageFollowerTest {
   private static final String ID = "1-2-3";
   private static final JsonNode SUITE =
-      JsonMapper.shared().readTree(Path.of("../src/test/resources/client-cases.json"));
+      JsonMapper.shared().readTree(Path.of("../../src/test/resources/client-cases.json"));
 
   private final List<HttpServer> servers = new ArrayList<>();
 
