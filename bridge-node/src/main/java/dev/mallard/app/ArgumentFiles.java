@@ -1,12 +1,11 @@
 package dev.mallard.app;
 
+import dev.mallard.chain.TextFile;
 import dev.mallard.config.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -57,8 +56,7 @@ final class ArgumentFiles extends CommandLine {
     File file = new File(argument.substring(1));
     try {
       if (visited.add(file.getAbsolutePath())) {
-        for (String word :
-            split(new String(Files.readAllBytes(file.toPath()), StandardCharsets.UTF_8))) {
+        for (String word : split(TextFile.read(file.toPath()))) {
           expand(word, visited, words);
         }
       }
@@ -72,7 +70,7 @@ final class ArgumentFiles extends CommandLine {
 
   private static List<String> split(String text) throws IOException {
     List<String> words = new ArrayList<>();
-    Matcher word = WORD.matcher(text.replaceFirst("^\uFEFF", ""));
+    Matcher word = WORD.matcher(text);
     while (word.find()) {
       if (word.group("quoted") != null) {
         // The tokenizer removes the quotes, and decodes escapes such as \n.

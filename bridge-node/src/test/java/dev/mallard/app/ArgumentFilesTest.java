@@ -1,14 +1,22 @@
 package dev.mallard.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.mallard.chain.TextFile;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.ParameterException;
 
 final class ArgumentFilesTest {
   @TempDir private Path folder;
@@ -54,9 +62,18 @@ final class ArgumentFilesTest {
         parse(file("args", text)));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkIsSkipped(Charset charset) throws IOException {
+    Path file = Files.writeString(folder.resolve("args"), "\uFEFF--rpc é\r\n", charset);
+    assertEquals(List.of("é"), parse("@" + file));
+  }
+
   @Test
-  void aByteOrderMarkIsSkipped() throws IOException {
-    assertEquals(List.of("é"), parse(file("args", "\uFEFF--rpc é")));
+  void aFileInAnotherEncodingIsRefused() throws IOException {
+    Path file = Files.writeString(folder.resolve("args"), "--rpc é", StandardCharsets.ISO_8859_1);
+    ParameterException refusal = assertThrows(ParameterException.class, () -> parse("@" + file));
+    assertInstanceOf(TextFile.UnusableException.class, refusal.getCause());
   }
 
   @Test
