@@ -1,14 +1,13 @@
 package dev.mallard.app.cli.validator;
 
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.deploy.RuleText;
 import dev.mallard.bridge.family.model.validator.BondPlan;
 import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.bridge.family.model.validator.EpochOutlook.Member;
 import dev.mallard.bridge.family.model.validator.StakeLimits;
-import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +87,7 @@ final class StakeLimitsText {
     return "New stake is capped at "
         + amount(cap.allowance())
         + " in "
-        + period(cap.period())
+        + RuleText.duration(cap.period())
         + ", for all owners together; the allowance now covers "
         + amount(cap.available())
         + ".";
@@ -193,16 +192,5 @@ final class StakeLimitsText {
     return isInWei && units.compareTo(WEI_DISPLAY_THRESHOLD) < 0
         ? units + " wei"
         : AmountText.detailed(currency, units) + " " + currency.label();
-  }
-
-  /** Formats a duration in the largest of days, hours and seconds that gives a whole number. */
-  static String period(Duration time) {
-    if (!time.equals(Duration.ofHours(time.toHours()))) {
-      return time.toSeconds() + " s";
-    }
-    if (!time.equals(Duration.ofDays(time.toDays()))) {
-      return Plural.of(time.toHours(), "hour");
-    }
-    return Plural.of(time.toDays(), "day");
   }
 }

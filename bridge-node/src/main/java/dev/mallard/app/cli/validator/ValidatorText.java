@@ -2,6 +2,7 @@ package dev.mallard.app.cli.validator;
 
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.deploy.RuleText;
 import dev.mallard.bridge.family.model.validator.EpochOutlook;
 import dev.mallard.bridge.family.model.validator.EpochOutlook.Member;
 import dev.mallard.bridge.family.model.validator.KeyStatus;
@@ -228,7 +229,7 @@ final class ValidatorText {
     if (outlook.traits().shortensUnbondingOnRequest() && own.isTrusted() && !own.isSlashed()) {
       return Optional.of(
           "Repeat `mallard validator leave` once the node may be stopped: unbonding then ends within "
-              + StakeLimitsText.period(outlook.evidence())
+              + RuleText.duration(outlook.evidence())
               + ".");
     }
     return outlook
@@ -254,7 +255,7 @@ final class ValidatorText {
                 + free
                 + (mayUnbondSooner(member)
                     ? ", or, if that is sooner, until "
-                        + StakeLimitsText.period(outlook.evidence())
+                        + RuleText.duration(outlook.evidence())
                         + " after all connected chains have confirmed an epoch without it"
                     : "")
                 + ": keep it secret.");

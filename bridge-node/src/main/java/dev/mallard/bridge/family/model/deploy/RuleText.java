@@ -68,13 +68,13 @@ public final class RuleText {
             : "; any account may join later");
   }
 
-  /** Formats a duration exactly, in days, hours or seconds. */
+  /** Formats a duration in the largest of days, hours and seconds that gives a whole number. */
   public static String duration(Duration time) {
-    long days = time.toDays();
-    if (days == 0 || !time.equals(Duration.ofDays(days))) {
-      boolean isWholeHours = time.toHours() > 1 && time.equals(Duration.ofHours(time.toHours()));
-      return isWholeHours ? time.toHours() + " hours" : time.toSeconds() + " s";
+    if (time.isZero() || !time.equals(Duration.ofHours(time.toHours()))) {
+      return time.toSeconds() + " s";
     }
-    return Plural.of(days, "day");
+    return time.toHoursPart() == 0
+        ? Plural.of(time.toDays(), "day")
+        : Plural.of(time.toHours(), "hour");
   }
 }
