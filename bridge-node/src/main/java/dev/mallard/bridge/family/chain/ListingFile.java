@@ -5,8 +5,6 @@ import dev.mallard.config.SecretFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -54,14 +52,6 @@ public record ListingFile(Path path) {
   /** Replaces the lists atomically. The file keeps its owner and permissions. */
   public void write(ListedApplications listed) throws IOException {
     requireWritable();
-    Path file = path.toRealPath();
-    Path draft = Files.createTempFile(file.resolveSibling("."), ".listing-", "");
-    try {
-      Files.writeString(draft, textWith(listed), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-      SecretFile.copyAccess(file, draft);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(draft);
-    }
+    SecretFile.replace(path, textWith(listed));
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.localnet.node;
 
 import dev.mallard.app.setup.NodeFolder;
+import dev.mallard.config.TomlText;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
 import dev.mallard.testnet.localnet.chain.CometChain;
@@ -95,16 +96,12 @@ public final class NodeConfigText {
         """,
         local.chainNodeOf(validator).rpcUrl(),
         AlgodChain.urlWithToken(local.chainNodeOf(validator + 1)),
-        quoted(AlgodChain.tokenFile(local.chainNodeOf(validator))),
+        TomlText.quoted(AlgodChain.tokenFile(local.chainNodeOf(validator)).toString()),
         AlgodChain.client(local.chainNodeOf(0)).genesisHash().toBase64String(),
         applications.outbox(),
         applications.inbox(),
         applications.registry(),
         applications.deploymentRound());
-  }
-
-  private static String quoted(Path file) {
-    return '"' + file.toString().replace("\\", "\\\\") + '"';
   }
 
   /** Returns the TOML settings that tell the node how to read its own chain. */
@@ -145,7 +142,7 @@ public final class NodeConfigText {
    */
   private static String dappSettings(List<Path> chainFiles) {
     return chainFiles.stream()
-        .map(NodeConfigText::quoted)
+        .map(file -> TomlText.quoted(file.toString()))
         .collect(Collectors.joining(", ", "allowed-origins = [\"*\"]\nchain-files = [", "]\n"));
   }
 
