@@ -2,8 +2,6 @@ package dev.mallard.chain;
 
 import dev.mallard.stake.Hash32;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -83,7 +81,7 @@ public enum PayloadHash {
     byte[] bytes = payload.toArrayUnsafe();
     return switch (this) {
       case KECCAK -> KeccakAccumulator.keccak(bytes);
-      case SHA_256 -> Hash32.of(sha256().digest(bytes));
+      case SHA_256 -> Hash32.of(Sha256.newDigest().digest(bytes));
       case CHECKSUM ->
           Hash32.of(
               ByteBuffer.allocate(Hash32.HASH_BYTES)
@@ -97,13 +95,5 @@ public enum PayloadHash {
   private static int sum(Checksum checksum, byte[] bytes) {
     checksum.update(bytes);
     return (int) checksum.getValue();
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime lacks SHA-256", e);
-    }
   }
 }

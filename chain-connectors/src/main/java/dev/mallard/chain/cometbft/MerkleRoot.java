@@ -1,8 +1,8 @@
 package dev.mallard.chain.cometbft;
 
+import dev.mallard.chain.Sha256;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
-import org.bouncycastle.crypto.digests.SHA256Digest;
 
 /**
  * Computes the roots of CometBFT's Merkle trees, which use SHA-256 and a prefix byte that
@@ -26,12 +26,6 @@ final class MerkleRoot {
   }
 
   static Bytes sha256(Bytes... parts) {
-    SHA256Digest digest = new SHA256Digest();
-    for (Bytes part : parts) {
-      digest.update(part.toArrayUnsafe(), 0, part.size());
-    }
-    byte[] hash = new byte[digest.getDigestSize()];
-    digest.doFinal(hash, 0);
-    return Bytes.wrap(hash);
+    return Bytes.wrap(Sha256.newDigest().digest(Bytes.concatenate(parts).toArrayUnsafe()));
   }
 }

@@ -1,11 +1,10 @@
 package dev.mallard.bridge.family.chain;
 
+import dev.mallard.chain.Sha256;
 import dev.mallard.chain.TextFile;
 import dev.mallard.config.input.PastedText;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -26,12 +25,7 @@ public record Fingerprint(String hex) {
   }
 
   public static Fingerprint of(byte[] content) {
-    try {
-      return new Fingerprint(
-          HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime has no SHA-256", e);
-    }
+    return new Fingerprint(HexFormat.of().formatHex(Sha256.newDigest().digest(content)));
   }
 
   public static Fingerprint of(Path file) throws IOException {

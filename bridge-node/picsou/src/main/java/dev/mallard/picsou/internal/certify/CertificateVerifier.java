@@ -2,6 +2,7 @@ package dev.mallard.picsou.internal.certify;
 
 import dev.mallard.chain.Accumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Sha256;
 import dev.mallard.picsou.internal.bundle.BundleFormat;
 import dev.mallard.picsou.internal.c3b.base.PeerFault;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;
@@ -19,7 +20,6 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StakeTables;
 import dev.mallard.stake.StakeTally;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -179,16 +179,12 @@ public final class CertificateVerifier {
   }
 
   private static Hash32 digest(Hash32 statement, Certificate certificate) {
-    try {
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      sha.update(statement.toBytes());
-      sha.update(certificate.signers().toByteArray());
-      for (Signature signature : certificate.signatures()) {
-        signature.compact().update(sha);
-      }
-      return Hash32.of(sha.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime does not support SHA-256", e);
+    MessageDigest sha = Sha256.newDigest();
+    sha.update(statement.toBytes());
+    sha.update(certificate.signers().toByteArray());
+    for (Signature signature : certificate.signatures()) {
+      signature.compact().update(sha);
     }
+    return Hash32.of(sha.digest());
   }
 }

@@ -4,6 +4,7 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.Sha256;
 import dev.mallard.picsou.internal.buffer.PooledBytes;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.bundle.BundleFormat;
@@ -18,7 +19,6 @@ import dev.mallard.stake.registry.Registry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,13 +35,9 @@ public enum LogFormat implements BundleFormat {
   SHA_256 {
     @Override
     Hash32 digest(byte[] array, int offset, int length) {
-      try {
-        MessageDigest sha = MessageDigest.getInstance("SHA-256");
-        sha.update(array, offset, length);
-        return Hash32.of(sha.digest());
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("this Java runtime lacks SHA-256", e);
-      }
+      MessageDigest sha = Sha256.newDigest();
+      sha.update(array, offset, length);
+      return Hash32.of(sha.digest());
     }
   },
 

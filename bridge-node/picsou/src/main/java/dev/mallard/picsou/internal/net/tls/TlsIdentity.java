@@ -1,5 +1,6 @@
 package dev.mallard.picsou.internal.net.tls;
 
+import dev.mallard.chain.Sha256;
 import dev.mallard.stake.Hash32;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
@@ -108,12 +108,8 @@ public final class TlsIdentity {
    * Hello covers this hash.
    */
   public static Hash32 publicKeyHash(X509Certificate certificate) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return Hash32.of(digest.digest(certificate.getPublicKey().getEncoded()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime lacks SHA-256", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
+    return Hash32.of(digest.digest(certificate.getPublicKey().getEncoded()));
   }
 
   /** Returns the SHA-256 hash of this identity's SubjectPublicKeyInfo. */
