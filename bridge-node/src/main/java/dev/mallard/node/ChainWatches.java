@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.outcome.OutcomeWatch;
 import dev.mallard.node.routine.RoutineService;
 import dev.mallard.node.store.index.MessageIndex;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * configuration, so a reload replaces them together.
  */
 record ChainWatches(
+    MonitorScheduler scheduler,
     Optional<ContractServices> contracts,
     BridgeTraits traits,
     GovernanceWatch governance,
@@ -38,6 +40,7 @@ record ChainWatches(
       BridgeAddress key) {
     ContractServices contracts = new ContractServices(config, files);
     return new ChainWatches(
+        new MonitorScheduler(),
         Optional.of(contracts),
         ContractServices.traits(config),
         new GovernanceWatch(contracts.governance()),
@@ -51,21 +54,18 @@ record ChainWatches(
   }
 
   void start(LiveView view) {
-    governance.start(() -> arrivalGas.poll(new StoredArrivals(view)));
-    fees.start();
-    transfers.forEach(TransferWatch::start);
-    routes.start();
-    coverage.start(view::identity, view::finalizedBlock);
+    governance.start(scheduler, () -> arrivalGas.poll(new StoredArrivals(view)));
+    fees.start(scheduler);
+    transfers.forEach(watch -> watch.start(scheduler));
+    routes.start(scheduler);
+    coverage.start(scheduler, view::identity, view::finalizedBlock);
     routine.ifPresent(service -> service.start(view));
   }
 
+  /** Stops the monitors and closes their clients, without waiting for a read in progress. */
   @Override
   public void close() {
-    governance.close();
-    fees.close();
-    transfers.forEach(TransferWatch::close);
-    routes.close();
-    coverage.close();
+    scheduler.close();
     routine.ifPresent(RoutineService::close);
     contracts.ifPresent(ContractServices::close);
   }

@@ -1,6 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.bridge.family.model.guide.StakeCoverage;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.NodeStatus.Identity;
 import dev.mallard.stake.internal.Backoff;
@@ -8,21 +9,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads on its own thread the share of the local chain's stake that runs a bridge node. It reads
- * whenever the validator set changes, and at least every five minutes. No health check depends on
- * the result.
+ * Reads the share of the local chain's stake that runs a bridge node. It reads whenever the
+ * validator set changes, and at least every five minutes. No health check depends on the result.
  *
  * <p>The share is unknown after a failed read, after a change of the validator set, and once it is
  * older than {@link #AGE_MAX}.
  */
-final class CoverageWatch implements AutoCloseable {
+final class CoverageWatch {
   /**
    * The first interval after a start, a new validator set or a failure. It is short because new
    * members may not have sent their first heartbeat yet. Each later interval is twice as long.
@@ -34,11 +32,10 @@ final class CoverageWatch implements AutoCloseable {
   /** The age at which a share is withdrawn, in case the next read hangs. */
   private static final Duration AGE_MAX = Duration.ofMinutes(10);
 
-  private static final long TICK_MILLIS = 1_000;
+  private static final Duration TICK = Duration.ofSeconds(1);
 
   private final Optional<Reader> feed;
   private final InstantSource clock;
-  private final Semaphore stop = new Semaphore(0);
   private volatile @Nullable Reading last;
 
   /** A blocking reader of the local chain's coverage. */
@@ -73,19 +70,10 @@ final class CoverageWatch implements AutoCloseable {
     this.clock = clock;
   }
 
-  void start(Supplier<Identity> identity, LongSupplier finalizedBlock) {
+  void start(MonitorScheduler scheduler, Supplier<Identity> identity, LongSupplier finalizedBlock) {
     if (feed.isPresent()) {
-      Thread.ofPlatform().daemon().name("coverage").start(() -> run(identity, finalizedBlock));
-    }
-  }
-
-  private void run(Supplier<Identity> identity, LongSupplier finalizedBlock) {
-    try {
-      do {
-        readIfDue(identity.get(), finalizedBlock);
-      } while (!stop.tryAcquire(TICK_MILLIS, TimeUnit.MILLISECONDS));
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+      scheduler.startWithInterval(
+          "coverage", TICK, () -> readIfDue(identity.get(), finalizedBlock));
     }
   }
 
@@ -137,11 +125,5 @@ final class CoverageWatch implements AutoCloseable {
     return reading.hasAge(AGE_MAX.toMillis(), clock.millis())
         ? status.outdated("the last read is too old", "")
         : status;
-  }
-
-  /** Stops reading, without waiting for a read in progress. */
-  @Override
-  public void close() {
-    stop.release();
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.node;
 
 import dev.mallard.bridge.family.model.guide.FeeReport;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.picsou.internal.limit.ReadLimit;
@@ -11,17 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls whether the deliveries to this chain run at a loss. It has its own thread, because a search
- * for logs may be slow. A loss is only a warning: the node stays ready and keeps delivering.
+ * Polls whether the deliveries to this chain run at a loss. A loss is only a warning: the node
+ * stays ready and keeps delivering.
  */
-final class FeeWatch implements AutoCloseable {
+final class FeeWatch {
   private static final Logger LOG = LoggerFactory.getLogger(FeeWatch.class);
   private static final Duration POLL = Duration.ofMinutes(5);
   private static final String REMEDY =
@@ -31,7 +30,6 @@ final class FeeWatch implements AutoCloseable {
   private final List<StreamId> streams;
   private final List<ReadLimit.Read<FeeReport>> feeds;
   private final List<State> states = new CopyOnWriteArrayList<>();
-  private final Semaphore stop = new Semaphore(0);
 
   /** The last report of one stream. {@code failure} is empty unless the last poll failed. */
   private record State(FeeReport report, String failure) {}
@@ -42,19 +40,9 @@ final class FeeWatch implements AutoCloseable {
     streams.forEach(_ -> states.add(new State(new FeeReport(false, "not read yet"), "")));
   }
 
-  void start() {
+  void start(MonitorScheduler scheduler) {
     if (!feeds.isEmpty()) {
-      Thread.ofPlatform().daemon().name("fees").start(this::run);
-    }
-  }
-
-  private void run() {
-    try {
-      do {
-        poll(LOG::warn);
-      } while (!stop.tryAcquire(POLL.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+      scheduler.startWithInterval("fees", POLL, () -> poll(LOG::warn));
     }
   }
 
@@ -92,11 +80,5 @@ final class FeeWatch implements AutoCloseable {
               .result(true, state.report().text() + state.failure(), isLoss ? REMEDY : "", isLoss));
     }
     return checks;
-  }
-
-  /** Stops polling, without waiting for a poll in progress. */
-  @Override
-  public void close() {
-    stop.release();
   }
 }

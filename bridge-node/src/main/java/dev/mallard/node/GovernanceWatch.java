@@ -3,6 +3,7 @@ package dev.mallard.node;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
@@ -19,18 +20,16 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the chains' governance state on its own thread, and keeps the last result. Each new warning
- * ({@link Governance.Notice}), such as a pause or an open council proposal, is logged once. These
- * warnings never make the node unready.
+ * Polls the chains' governance state, and keeps the last result. Each new warning ({@link
+ * Governance.Notice}), such as a pause or an open council proposal, is logged once. These warnings
+ * never make the node unready.
  */
-final class GovernanceWatch implements AutoCloseable {
+final class GovernanceWatch {
   private static final Logger LOG = LoggerFactory.getLogger(GovernanceWatch.class);
 
   /**
@@ -42,44 +41,34 @@ final class GovernanceWatch implements AutoCloseable {
   /** The poll interval while a proposal can be executed, so that it is not long shown as open. */
   private static final Duration TICK = Duration.ofSeconds(10);
 
-  private final Duration tick;
   private final List<ReadLimit.Read<Governance>> sources;
   private final List<GovernanceStatus> statuses = new CopyOnWriteArrayList<>();
-  private final Semaphore stop = new Semaphore(0);
+  private long ticks;
 
   GovernanceWatch(SequencedMap<RsmId, ReadLimit.Read<Governance>> sources) {
-    this(sources, TICK);
-  }
-
-  GovernanceWatch(SequencedMap<RsmId, ReadLimit.Read<Governance>> sources, Duration tick) {
-    this.tick = tick;
     this.sources = List.copyOf(sources.values());
     sources.keySet().forEach(chain -> statuses.add(GovernanceStatus.unread(chain)));
   }
 
-  /** Starts to poll. The thread also runs {@code eachMinute}, after each regular poll. */
-  void start(Runnable eachMinute) {
+  /** Starts to poll. The same monitor runs {@code eachMinute}, after each regular poll. */
+  void start(MonitorScheduler scheduler, Runnable eachMinute) {
     if (!sources.isEmpty()) {
-      Thread.ofPlatform().daemon().name("governance").start(() -> run(eachMinute));
+      scheduler.startWithInterval("governance", TICK, () -> tick(eachMinute));
     }
   }
 
-  private void run(Runnable eachMinute) {
-    try {
-      long ticks = 0;
-      do {
-        boolean isRegular = ticks++ % POLL.dividedBy(TICK) == 0;
-        for (int i = 0; i < sources.size(); i++) {
-          if (isRegular || hasExecutableProposal(statuses.get(i))) {
-            statuses.set(i, poll(statuses.get(i), sources.get(i), LOG::warn));
-          }
-        }
-        if (isRegular) {
-          eachMinute.run();
-        }
-      } while (!stop.tryAcquire(tick.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+  /**
+   * Polls every chain if a regular poll is due, and otherwise those with an executable proposal.
+   */
+  void tick(Runnable eachMinute) {
+    boolean isRegular = ticks++ % POLL.dividedBy(TICK) == 0;
+    for (int i = 0; i < sources.size(); i++) {
+      if (isRegular || hasExecutableProposal(statuses.get(i))) {
+        statuses.set(i, poll(statuses.get(i), sources.get(i), LOG::warn));
+      }
+    }
+    if (isRegular) {
+      eachMinute.run();
     }
   }
 
@@ -160,11 +149,5 @@ final class GovernanceWatch implements AutoCloseable {
     texts.forEach((remote, text) ->
         checks.add(HealthCode.PRICE.of(new StreamId(status.chain(), remote)).notice(text, remedy)));
     return checks;
-  }
-
-  /** Stops polling, without waiting for a poll in progress. */
-  @Override
-  public void close() {
-    stop.release();
   }
 }

@@ -1,6 +1,7 @@
 package dev.mallard.node;
 
-import java.util.concurrent.Executors;
+import dev.mallard.node.monitors.MonitorScheduler;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -30,6 +31,7 @@ final class HeapTrimmer {
   /** The minimum time between collections, as a multiple of the last collection's duration. */
   static final int COOLDOWN_FACTOR = 25;
 
+  private static final Duration POLL = Duration.ofSeconds(1);
   private static final int GROWTH_DIVISOR = 4;
   private static final AtomicBoolean IS_STARTED = new AtomicBoolean();
 
@@ -52,10 +54,7 @@ final class HeapTrimmer {
     if (Boolean.getBoolean(PROPERTY) && IS_STARTED.compareAndSet(false, true)) {
       Runtime jvm = Runtime.getRuntime();
       HeapTrimmer trimmer = new HeapTrimmer(jvm::totalMemory, System::nanoTime, jvm::gc);
-      var _ =
-          Executors.newSingleThreadScheduledExecutor(
-                  Thread.ofPlatform().daemon().name("heap-trimmer").factory())
-              .scheduleWithFixedDelay(trimmer::trimIfDue, 1, 1, TimeUnit.SECONDS);
+      new MonitorScheduler().startWithInterval("heap-trimmer", POLL, trimmer::trimIfDue);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.flow.node.ListingCheck;
 import dev.mallard.bridge.flow.node.WatchedChain;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.RsmId;
@@ -16,24 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks on its own thread that the listed token routes are genuine. A contract's code is
- * permanent, so a chain that has passed is not read again.
+ * Checks that the listed token routes are genuine. A contract's code is permanent, so a chain that
+ * has passed is not read again.
  */
-final class ListingWatch implements AutoCloseable {
+final class ListingWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ListingWatch.class);
 
   private final List<WatchedChain> unverified;
   private final Map<RsmId, Health> checks = new ConcurrentSkipListMap<>();
-  private final FactsWatch thread = new FactsWatch();
 
   /** Creates a watch of the chains that list a route, without sending a request. */
   ListingWatch(List<WatchedChain> chains) {
     this.unverified = new ArrayList<>(chains);
   }
 
-  void start() {
+  void start(MonitorScheduler scheduler) {
     if (!unverified.isEmpty()) {
-      thread.start(() -> unverified.removeIf(this::passes));
+      scheduler.startWithBackoff("routes", () -> unverified.removeIf(this::passes));
     }
   }
 
@@ -57,11 +57,5 @@ final class ListingWatch implements AutoCloseable {
 
   List<Health> health() {
     return List.copyOf(checks.values());
-  }
-
-  /** Stops without waiting for a read in progress. */
-  @Override
-  public void close() {
-    thread.close();
   }
 }

@@ -15,6 +15,7 @@ import dev.mallard.node.index.OutgoingStream;
 import dev.mallard.node.index.entries.IndexedHistory;
 import dev.mallard.node.index.entries.MissingEntries;
 import dev.mallard.node.link.RemoteStatusQuery;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.FinalizedState;
@@ -31,19 +32,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
-/** Creates the index of each link, and fills their gaps on one background thread. */
+/** Creates the index of each link, and fills their gaps in the background. */
 final class NodeIndexer implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final ChainConnector chain;
   private final BridgeStore store;
   private final Backfill backfill;
   private final Map<RsmId, LinkIndex> links = new ConcurrentHashMap<>();
-  private final Semaphore stop = new Semaphore(0);
-  private final Thread thread = Thread.ofPlatform().daemon().name("backfill").unstarted(this::run);
+  private final MonitorScheduler scheduler = new MonitorScheduler();
   private volatile NodeConfig config;
   private volatile Optional<WatchedChain> contracts;
 
@@ -135,31 +134,16 @@ final class NodeIndexer implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
-  }
-
-  private void run() {
-    try {
-      long pause = 0;
-      while (!stop.tryAcquire(pause, TimeUnit.MILLISECONDS)) {
-        pause = backfill.step(NodeClock.SYSTEM.nowMillis());
-      }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
-    }
+    scheduler.start(
+        "backfill", RETRY, () -> Duration.ofMillis(backfill.step(NodeClock.SYSTEM.nowMillis())));
   }
 
   /** Interrupts a read in progress, and waits for it, so that it writes nothing after a rewind. */
   @Override
   public void close() {
-    stop.release();
-    thread.interrupt();
+    scheduler.closeAndInterrupt();
     contracts.ifPresent(WatchedChain::close);
-    try {
-      thread.join(STOP_TIMEOUT.toMillis());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    scheduler.awaitTermination(STOP_TIMEOUT);
   }
 
   private record StoredStream(

@@ -9,6 +9,7 @@ import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.ApiServer;
 import dev.mallard.node.index.IndexCorrection;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.reload.Replaceable;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.store.BridgeStore;
@@ -35,7 +36,7 @@ final class Reconfiguration implements AutoCloseable {
   private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(30);
 
   private final Parts parts;
-  private final FactsWatch factsWatch = new FactsWatch();
+  private final MonitorScheduler factsMonitor = new MonitorScheduler();
   private LiveConfig config;
   private ChainWatches watches;
   private boolean isClosed;
@@ -62,7 +63,7 @@ final class Reconfiguration implements AutoCloseable {
 
   synchronized void start() {
     watches.start(parts.view());
-    factsWatch.start(this::compareWithContracts);
+    factsMonitor.startWithBackoff("facts", this::compareWithContracts);
   }
 
   /** Implements {@code Reloadable.reload}. */
@@ -76,7 +77,7 @@ final class Reconfiguration implements AutoCloseable {
       roundEnded = adopt(next, parts.view().isChainReadable());
       areFactsStale = true;
     }
-    factsWatch.wake();
+    factsMonitor.wake();
     try {
       boolean hasEnded = roundEnded.await(ROUND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       return describe(before, next, hasEnded);
@@ -190,6 +191,7 @@ final class Reconfiguration implements AutoCloseable {
         .forEach(check -> LOG.warn("{}. To do: {}", check.detail(), check.remedy()));
   }
 
+  /** Compares the configuration with the contracts, and returns whether anything has changed. */
   private boolean compareWithContracts() throws IOException {
     LiveConfig seen;
     Optional<WatchedChain> own;
@@ -240,7 +242,7 @@ final class Reconfiguration implements AutoCloseable {
   @Override
   public synchronized void close() {
     isClosed = true;
-    factsWatch.close();
+    factsMonitor.close();
     watches.close();
   }
 }

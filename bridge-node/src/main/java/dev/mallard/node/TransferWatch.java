@@ -5,6 +5,7 @@ import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.coverage.Ranges;
@@ -20,19 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Completes the message index from the records of one chain's TokenBridge, on its own thread, so
+ * Completes the message index from the records of one chain's TokenBridge in the background, so
  * that no request waits for a chain. It finds the TokenBridge, the accounts behind tickets, and the
  * ends of local delays whose blocks were pruned before the node read them.
  */
-final class TransferWatch implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(TransferWatch.class);
-
+final class TransferWatch {
   /** A ticket that is displaced is offered again when a client reads its message ([G-4]). */
   private static final int TICKETS_MAX = 1_024;
 
@@ -57,7 +52,6 @@ final class TransferWatch implements AutoCloseable {
    */
   private final Map<MessageId, Optional<Hash32>> done = BoundedMap.fifo(TICKETS_MAX);
 
-  private final Semaphore stop = new Semaphore(0);
   private boolean isBridgeKnown;
   private long polls;
 
@@ -87,39 +81,23 @@ final class TransferWatch implements AutoCloseable {
     return watches;
   }
 
-  void start() {
-    Thread.ofPlatform().daemon().name("transfers-" + chain).start(this::run);
+  void start(MonitorScheduler scheduler) {
+    scheduler.start("transfers-" + chain, RETRY, this::poll);
   }
 
-  private void run() {
-    try {
-      Duration pause;
-      do {
-        pause = poll() ? POLL : RETRY;
-      } while (!stop.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
+  /** Does the work that is due, and returns the delay until the next poll. */
+  Duration poll() throws IOException {
+    if (!isBridgeKnown) {
+      index.onTokenBridge(chain, feed.read(contracts -> contracts.tokenBridge().address()));
+      isBridgeKnown = true;
     }
-  }
-
-  /** Does the work that is due, and returns whether all reads succeeded. */
-  boolean poll() {
-    try {
-      if (!isBridgeKnown) {
-        index.onTokenBridge(chain, feed.read(contracts -> contracts.tokenBridge().address()));
-        isBridgeKnown = true;
+    if (polls++ % POLLS_PER_CHECK == 0) {
+      for (StreamId stream : checked) {
+        checkDelays(stream);
       }
-      if (polls++ % POLLS_PER_CHECK == 0) {
-        for (StreamId stream : checked) {
-          checkDelays(stream);
-        }
-      }
-      lookUpOldest();
-      return true;
-    } catch (IOException | RuntimeException failed) {
-      LOG.debug("chain {}: its transfer records could not be read: {}", chain, failed.getMessage());
-      return false;
     }
+    lookUpOldest();
+    return POLL;
   }
 
   private synchronized void offer(MessageRecord message) {
@@ -198,11 +176,5 @@ final class TransferWatch implements AutoCloseable {
             contracts
                 .tokenBridge()
                 .arrival(id, Instant.ofEpochSecond(execution.getFirst().seconds())));
-  }
-
-  /** Stops without waiting for a read in progress. */
-  @Override
-  public void close() {
-    stop.release();
   }
 }

@@ -8,7 +8,6 @@ import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.bridge.family.model.guide.Governance.Kind;
 import dev.mallard.bridge.family.model.guide.Governance.Notice;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.fixture.Waiter;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
@@ -22,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 final class GovernanceWatchTest {
@@ -74,7 +72,7 @@ final class GovernanceWatchTest {
 
   @Test
   void onlyAChainWithAnExecutableProposalIsPolledAtEveryTick() {
-    List<Integer> reads = new CopyOnWriteArrayList<>();
+    List<Integer> reads = new ArrayList<>();
     List<Instant> readyAt = List.of(Instant.EPOCH, Instant.now().plus(Duration.ofDays(1)));
     SequencedMap<RsmId, ReadLimit.Read<Governance>> sources = new LinkedHashMap<>();
     for (int chain : List.of(0, 1)) {
@@ -88,11 +86,11 @@ final class GovernanceWatchTest {
             return new Governance("2.2", isExecuted ? List.of() : List.of(proposal));
           });
     }
-    try (GovernanceWatch watch = new GovernanceWatch(sources, Duration.ofMillis(1))) {
-      watch.start(() -> {});
-      Waiter.waitFor("five reads", () -> reads.size() >= 5);
+    GovernanceWatch watch = new GovernanceWatch(sources);
+    for (int tick = 0; tick <= 6; tick++) {
+      watch.tick(() -> {});
     }
-    assertEquals(List.of(0, 1, 0, 0, 1), List.copyOf(reads).subList(0, 5));
+    assertEquals(List.of(0, 1, 0, 0, 1), reads);
   }
 
   @Test

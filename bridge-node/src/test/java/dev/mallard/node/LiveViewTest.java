@@ -14,6 +14,7 @@ import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.health.ChainStatusTest;
 import dev.mallard.node.health.NodeClock;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.outcome.OutcomeWatch;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.IndexStatus;
@@ -80,6 +81,7 @@ class LiveViewTest {
                 new ServicesView(List.of()),
                 store,
                 new ChainWatches(
+                    new MonitorScheduler(),
                     Optional.empty(),
                     BridgeTraits.DEFAULT,
                     new GovernanceWatch(new LinkedHashMap<>()),

@@ -5,9 +5,9 @@ import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.address;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.hash;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.FakePorts;
@@ -129,13 +129,13 @@ final class TransferWatchTest {
   @Test
   void aTransferThatIsIndexedWhileAlgodIsAwayShowsLater() throws IOException {
     records.isAway = true;
-    assertFalse(watch.poll());
+    assertThrows(IOException.class, watch::poll);
     send(1, APPLICATION);
     send(2, ShortAddresses.ofApplication(9));
     assertEquals(List.of(), transfers(9));
 
     records.isAway = false;
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
 
     assertEquals(List.of(OUT + "-1"), transfers(9));
     assertEquals(Optional.empty(), find(OUT, 2).transfer());
@@ -143,7 +143,7 @@ final class TransferWatchTest {
 
   @Test
   void anAccountFindsItsTransfersInBothDirectionsInOrder() throws IOException {
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     send(1, APPLICATION);
     receive(1);
     send(2, APPLICATION);
@@ -160,16 +160,16 @@ final class TransferWatchTest {
 
   @Test
   void accountsOutlastARestart() throws IOException {
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     send(1, APPLICATION);
     receive(1);
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     restart();
 
     assertEquals(
         new TransferAccounts(ALICE.bytes(), Bytes.EMPTY, ALICE.bytes()), find(OUT, 1).accounts());
     assertEquals(ALICE.bytes(), find(IN, 1).accounts().recipient());
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     assertEquals(1, records.lookups);
   }
 
@@ -179,9 +179,9 @@ final class TransferWatchTest {
     send(1, ShortAddresses.ofApplication(9));
     send(2, APPLICATION);
     index.onDelay(OUT, 2, delay, false);
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     send(3, APPLICATION);
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     close();
     open();
 
@@ -191,16 +191,16 @@ final class TransferWatchTest {
 
   @Test
   void aFailedLookupIsRepeatedAfterTheOthers() {
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     send(1, APPLICATION);
     send(2, APPLICATION);
     records.unreadable = 1;
-    assertFalse(watch.poll());
-    assertFalse(watch.poll());
+    assertThrows(IOException.class, watch::poll);
+    assertThrows(IOException.class, watch::poll);
     assertEquals(1, records.lookups);
 
     records.unreadable = 0;
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     assertEquals(2, records.lookups);
   }
 
@@ -221,11 +221,11 @@ final class TransferWatchTest {
   @Test
   void anUnknownSenderIsNotLookedUpAtEachRead() throws IOException {
     records.sender = Bytes.EMPTY;
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
     send(1, APPLICATION);
     for (int i = 0; i < 3; i++) {
       assertEquals(Bytes.EMPTY, find(OUT, 1).accounts().sender());
-      assertTrue(watch.poll());
+      assertDoesNotThrow(watch::poll);
     }
     assertEquals(1, records.lookups);
   }
@@ -252,7 +252,7 @@ final class TransferWatchTest {
   private void restart() throws IOException {
     close();
     open();
-    assertTrue(watch.poll());
+    assertDoesNotThrow(watch::poll);
   }
 
   private void send(long number, BridgeAddress sender) {

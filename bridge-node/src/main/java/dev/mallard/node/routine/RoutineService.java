@@ -11,6 +11,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.config.RoutineSettings;
 import dev.mallard.node.metrics.MetricSource;
 import dev.mallard.node.metrics.Samples;
+import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
@@ -20,6 +21,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -29,26 +31,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Does a node's routine work, and reports what is coming. It keeps its durable state in the data
  * folder, so it can be closed and built again from another configuration. Releases have their own
- * thread, because the other work reads remote chains, which may be slow.
+ * monitor, because the other work reads remote chains, which may be slow.
  */
 public final class RoutineService implements MetricSource, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RoutineService.class);
-
   /** The interval between polls that need no request unless work is due. */
-  private static final long IDLE_MILLIS = 3_000;
+  private static final Duration IDLE = Duration.ofSeconds(3);
 
   /** The wait after a failed poll. */
-  private static final long RETRY_MILLIS = 15_000;
+  private static final Duration RETRY = Duration.ofSeconds(15);
 
   private final NodeConfig config;
   private final ChainConnector chain;
@@ -60,7 +56,7 @@ public final class RoutineService implements MetricSource, AutoCloseable {
   private final Accounts accounts;
   private final Optional<Releases> releases;
   private final Map<RsmId, PriceFollower> followers = new TreeMap<>();
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final MonitorScheduler scheduler = new MonitorScheduler();
   private volatile @Nullable NodeView view;
   private volatile Instant chainTime = Instant.EPOCH;
   private volatile Optional<StakeTable> validators = Optional.empty();
@@ -105,12 +101,13 @@ public final class RoutineService implements MetricSource, AutoCloseable {
     }
   }
 
-  /** Starts the threads, unless the chain has no routine work. */
+  /** Starts the monitors, unless the chain has no routine work. */
   public void start(NodeView node) {
     view = node;
     releases.ifPresent(payouts -> {
-      startThread("releases", node, (round, _) -> pollReleases(payouts, round));
-      startThread("prices", node, this::pollPrices);
+      scheduler.start(
+          "releases", RETRY, () -> poll(node, (round, _) -> pollReleases(payouts, round)));
+      scheduler.start("prices", RETRY, () -> poll(node, this::pollPrices));
     });
   }
 
@@ -126,42 +123,21 @@ public final class RoutineService implements MetricSource, AutoCloseable {
   }
 
   private Optional<String> objection(RsmId remote, ChainHeads heads) throws IOException {
-    return closed.getCount() == 0
+    return scheduler.isClosed()
         ? Optional.of("the node is shutting down")
         : new StreamVerifier(chain, Objects.requireNonNull(view)).objection(remote, heads);
   }
 
-  private void startThread(String name, NodeView node, Job job) {
-    Thread.ofPlatform()
-        .daemon()
-        .name(name)
-        .start(() -> {
-          try {
-            long pause = 0;
-            while (!closed.await(pause, TimeUnit.MILLISECONDS)) {
-              pause = poll(node, job);
-            }
-          } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-          }
-        });
-  }
-
-  /** Polls a job once the node runs, and returns the wait until its next poll in milliseconds. */
-  private long poll(NodeView node, Job job) {
-    try {
-      NodeStatus status = node.status();
-      Optional<BlockHead> latest = status.chain().latest();
-      Optional<BlockHead> finalized = status.chain().finalized();
-      if (status.destinations().isEmpty() || latest.isEmpty() || finalized.isEmpty()) {
-        return IDLE_MILLIS;
-      }
-      Round round = round(new ChainHeads(latest.get(), finalized.get()), status);
-      return job.poll(round, status) ? config.chain().pollMillis() : IDLE_MILLIS;
-    } catch (IOException | RuntimeException failed) { // Malformed RPC data throws RuntimeException.
-      LOG.debug("routine work failed, will retry: {}", failed.toString());
-      return RETRY_MILLIS;
+  /** Polls a job once the node runs, and returns the delay until its next poll. */
+  private Duration poll(NodeView node, Job job) throws IOException {
+    NodeStatus status = node.status();
+    Optional<BlockHead> latest = status.chain().latest();
+    Optional<BlockHead> finalized = status.chain().finalized();
+    if (status.destinations().isEmpty() || latest.isEmpty() || finalized.isEmpty()) {
+      return IDLE;
     }
+    Round round = round(new ChainHeads(latest.get(), finalized.get()), status);
+    return job.poll(round, status) ? Duration.ofMillis(config.chain().pollMillis()) : IDLE;
   }
 
   private Round round(ChainHeads heads, NodeStatus status) throws IOException {
@@ -212,7 +188,7 @@ public final class RoutineService implements MetricSource, AutoCloseable {
         };
     boolean isBusy = false;
     for (PriceFollower follower : followers.values()) {
-      isBusy |= closed.getCount() > 0 && follower.poll(round);
+      isBusy |= !scheduler.isClosed() && follower.poll(round);
     }
     accounts.poll(round);
     chains.pollCoinValues(round);
@@ -258,7 +234,7 @@ public final class RoutineService implements MetricSource, AutoCloseable {
   /** Stops the work without waiting. A pending transaction stays charged to its budget. */
   @Override
   public void close() {
-    closed.countDown();
+    scheduler.close();
     chains.close();
   }
 }

@@ -161,6 +161,35 @@ final class ArchitectureTest {
         .check(all);
   }
 
+  /** Periodic work of a node belongs on a {@code MonitorScheduler} (ADR 44). */
+  @Test
+  void onlyKnownClassesOfTheNodeStartThreads() {
+    String starting =
+        "java[.]lang[.]Thread[.](<init>|of(Platform|Virtual)|startVirtualThread)[(].*"
+            + "|java[.]util[.](Timer|concurrent[.](Executors|\\w*ThreadPoolExecutor))[.].*"
+            + "|.*[.](ThreadWorkers|DrainingThread)[.]<init>.*";
+    List<String> starters =
+        all.stream()
+            .filter(resideInAnyPackage("dev.mallard.node.."))
+            .filter(not(resideInAnyPackage("dev.mallard.node.api..")))
+            .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+            .filter(use -> use.getTarget().getFullName().matches(starting))
+            .map(use -> use.getOriginOwner().getSimpleName())
+            .distinct()
+            .sorted()
+            .toList();
+    assertEquals(
+        List.of(
+            "FollowerThread",
+            "MonitorScheduler",
+            "NodeUpkeep",
+            "PooledCallThreads",
+            "ReloadSocket",
+            "RocksMessageIndex",
+            "RunningNode"),
+        starters);
+  }
+
   @Test
   void vertxIsConfinedToIoPackages() {
     noClasses()

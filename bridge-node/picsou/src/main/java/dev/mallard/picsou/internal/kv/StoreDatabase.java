@@ -32,6 +32,12 @@ import org.rocksdb.WriteOptions;
  * operations.
  */
 public final class StoreDatabase implements RecordStore, AutoCloseable {
+  /**
+   * A virtual thread yields after scanning this many rows. Virtual threads are not preempted, so a
+   * long scan would otherwise keep the others from their few carrier threads.
+   */
+  private static final int ROWS_PER_YIELD = 64;
+
   private final Path folder;
   private final RocksSettings settings;
   private final RocksDB rocks;
@@ -241,6 +247,7 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     return found[0];
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // A virtual thread that yields frees its carrier.
   private void iterate(Family family, byte[] from, byte[] to, boolean isDown, RowVisitor visitor)
       throws StoreException {
     access(
@@ -260,8 +267,11 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
             }
             Row visited = new RocksRow(row);
             Runnable step = isDown ? row::prev : row::next;
-            while (row.isValid() && visitor.onRow(visited)) {
+            for (long rows = 1; row.isValid() && visitor.onRow(visited); rows++) {
               step.run();
+              if (rows % ROWS_PER_YIELD == 0 && Thread.currentThread().isVirtual()) {
+                Thread.yield();
+              }
             }
             row.status();
           }
