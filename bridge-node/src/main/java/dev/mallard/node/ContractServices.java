@@ -12,6 +12,7 @@ import dev.mallard.bridge.flow.node.FeeSource;
 import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.node.monitors.CoverageWatch;
 import dev.mallard.node.outcome.StreamChains;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;

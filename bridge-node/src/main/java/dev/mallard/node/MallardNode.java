@@ -20,6 +20,7 @@ import dev.mallard.node.metrics.NodeMetrics;
 import dev.mallard.node.metrics.RebuildsMetric;
 import dev.mallard.node.metrics.StoreSamples;
 import dev.mallard.node.metrics.TrafficMetrics;
+import dev.mallard.node.monitors.HeapTrimmer;
 import dev.mallard.node.reload.BridgeGuideView;
 import dev.mallard.node.reload.Reloadable;
 import dev.mallard.node.reload.Replaceable;

@@ -4,6 +4,7 @@ import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.node.health.ChainStatus;
 import dev.mallard.node.health.RemoteInboxCheck;
+import dev.mallard.node.monitors.GovernanceWatch;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.HealthId;

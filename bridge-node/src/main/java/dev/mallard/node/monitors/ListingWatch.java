@@ -1,10 +1,9 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.flow.node.ListingCheck;
 import dev.mallard.bridge.flow.node.WatchedChain;
-import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.RsmId;
@@ -20,18 +19,18 @@ import org.slf4j.LoggerFactory;
  * Checks that the listed token routes are genuine. A contract's code is permanent, so a chain that
  * has passed is not read again.
  */
-final class ListingWatch {
+public final class ListingWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ListingWatch.class);
 
   private final List<WatchedChain> unverified;
   private final Map<RsmId, Health> checks = new ConcurrentSkipListMap<>();
 
   /** Creates a watch of the chains that list a route, without sending a request. */
-  ListingWatch(List<WatchedChain> chains) {
+  public ListingWatch(List<WatchedChain> chains) {
     this.unverified = new ArrayList<>(chains);
   }
 
-  void start(MonitorScheduler scheduler) {
+  public void start(MonitorScheduler scheduler) {
     if (!unverified.isEmpty()) {
       scheduler.startWithBackoff("routes", () -> unverified.removeIf(this::passes));
     }
@@ -55,7 +54,7 @@ final class ListingWatch {
     }
   }
 
-  List<Health> health() {
+  public List<Health> health() {
     return List.copyOf(checks.values());
   }
 }

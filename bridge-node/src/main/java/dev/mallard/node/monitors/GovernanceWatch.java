@@ -1,9 +1,8 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.guide.Governance;
-import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Governance.Notice}), such as a pause or an open council proposal, is logged once. These warnings
  * never make the node unready.
  */
-final class GovernanceWatch {
+public final class GovernanceWatch {
   private static final Logger LOG = LoggerFactory.getLogger(GovernanceWatch.class);
 
   /**
@@ -45,13 +44,13 @@ final class GovernanceWatch {
   private final List<GovernanceStatus> statuses = new CopyOnWriteArrayList<>();
   private long ticks;
 
-  GovernanceWatch(SequencedMap<RsmId, ReadLimit.Read<Governance>> sources) {
+  public GovernanceWatch(SequencedMap<RsmId, ReadLimit.Read<Governance>> sources) {
     this.sources = List.copyOf(sources.values());
     sources.keySet().forEach(chain -> statuses.add(GovernanceStatus.unread(chain)));
   }
 
   /** Starts to poll. The same monitor runs {@code eachMinute}, after each regular poll. */
-  void start(MonitorScheduler scheduler, Runnable eachMinute) {
+  public void start(MonitorScheduler scheduler, Runnable eachMinute) {
     if (!sources.isEmpty()) {
       scheduler.startWithInterval("governance", TICK, () -> tick(eachMinute));
     }
@@ -99,7 +98,7 @@ final class GovernanceWatch {
     }
   }
 
-  List<GovernanceStatus> statuses() {
+  public List<GovernanceStatus> statuses() {
     return List.copyOf(statuses);
   }
 
@@ -108,7 +107,7 @@ final class GovernanceWatch {
    * attention if the last poll failed or there is a governance warning, such as a pause or an open
    * proposal. Warnings about prices are left to {@link #priceHealth}.
    */
-  static NodeStatus.Health health(GovernanceStatus status) {
+  public static NodeStatus.Health health(GovernanceStatus status) {
     List<String> parts = new ArrayList<>();
     int proposals = 0;
     for (Governance.Notice notice : status.notices()) {
@@ -136,7 +135,7 @@ final class GovernanceWatch {
    * changed, or if the fixed gas that every message pays for ({@code messageGas}) is far from the
    * value that the Outbox recommends.
    */
-  static List<NodeStatus.Health> priceHealth(GovernanceStatus status) {
+  public static List<NodeStatus.Health> priceHealth(GovernanceStatus status) {
     Map<RsmId, String> texts = new TreeMap<>();
     for (Governance.Notice notice : status.notices()) {
       if (notice.kind().isAboutPrice()) {

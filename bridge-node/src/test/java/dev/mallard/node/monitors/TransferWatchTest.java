@@ -1,4 +1,4 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import static dev.mallard.fixture.Waiter.waitFor;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;

@@ -1,7 +1,6 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import dev.mallard.bridge.family.model.guide.StakeCoverage;
-import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.NodeStatus.Identity;
 import dev.mallard.stake.internal.Backoff;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The share is unknown after a failed read, after a change of the validator set, and once it is
  * older than {@link #AGE_MAX}.
  */
-final class CoverageWatch {
+public final class CoverageWatch {
   /**
    * The first interval after a start, a new validator set or a failure. It is short because new
    * members may not have sent their first heartbeat yet. Each later interval is twice as long.
@@ -39,7 +38,7 @@ final class CoverageWatch {
   private volatile @Nullable Reading last;
 
   /** A blocking reader of the local chain's coverage. */
-  interface Reader {
+  public interface Reader {
     /** Reads the coverage at the newest block, and fails if that is before {@code blockMin}. */
     StakeCoverage read(long blockMin) throws IOException;
   }
@@ -65,12 +64,13 @@ final class CoverageWatch {
    *
    * @param feed empty if the chain has no StakeRegistry
    */
-  CoverageWatch(Optional<Reader> feed, InstantSource clock) {
+  public CoverageWatch(Optional<Reader> feed, InstantSource clock) {
     this.feed = feed;
     this.clock = clock;
   }
 
-  void start(MonitorScheduler scheduler, Supplier<Identity> identity, LongSupplier finalizedBlock) {
+  public void start(
+      MonitorScheduler scheduler, Supplier<Identity> identity, LongSupplier finalizedBlock) {
     if (feed.isPresent()) {
       scheduler.startWithInterval(
           "coverage", TICK, () -> readIfDue(identity.get(), finalizedBlock));
@@ -110,7 +110,7 @@ final class CoverageWatch {
   }
 
   /** Returns the coverage for the node's present validator set. It never blocks. */
-  CoverageStatus status(Identity identity) {
+  public CoverageStatus status(Identity identity) {
     Reading reading = last;
     if (reading == null) {
       return feed.isPresent() ? CoverageStatus.UNREAD : CoverageStatus.NO_REGISTRY;

@@ -1,6 +1,5 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
-import dev.mallard.node.monitors.MonitorScheduler;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,7 +10,7 @@ import java.util.function.LongSupplier;
  * collector lets its old generation grow to the maximum before collecting it, so garbage alone
  * would make a node use all of {@code -Xmx}.
  */
-final class HeapTrimmer {
+public final class HeapTrimmer {
   /**
    * The system property that enables trimming. It is set in {@code node.jvm}, the JVM options of a
    * standalone node. It is off by default, so that a node embedded in another program does not
@@ -50,7 +49,7 @@ final class HeapTrimmer {
   }
 
   /** Starts the JVM's single trimmer, if {@link #PROPERTY} enables it. */
-  static void startIfEnabled() {
+  public static void startIfEnabled() {
     if (Boolean.getBoolean(PROPERTY) && IS_STARTED.compareAndSet(false, true)) {
       Runtime jvm = Runtime.getRuntime();
       HeapTrimmer trimmer = new HeapTrimmer(jvm::totalMemory, System::nanoTime, jvm::gc);

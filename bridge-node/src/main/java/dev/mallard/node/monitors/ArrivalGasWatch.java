@@ -1,4 +1,4 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.transfer.Carrier;
@@ -60,7 +60,7 @@ public final class ArrivalGasWatch implements MetricSource {
   }
 
   /** Reads the chains if that is due. Call it once a minute. */
-  void poll(Arrivals arrivals) {
+  public void poll(Arrivals arrivals) {
     boolean isUnread = chains.containsKey(local) && !needs.containsKey(local);
     if (polls++ % POLLS_PER_READ == 0 || isUnread || all().anyMatch(Reading::isShort)) {
       read(arrivals, LOG::warn);

@@ -1,4 +1,4 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,4 +1,4 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.flow.node.ArrivalGasCheck;

@@ -1,11 +1,10 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import dev.mallard.bridge.family.model.transfer.TransferRecord;
 import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
-import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.coverage.Ranges;
@@ -27,7 +26,7 @@ import java.util.Optional;
  * that no request waits for a chain. It finds the TokenBridge, the accounts behind tickets, and the
  * ends of local delays whose blocks were pruned before the node read them.
  */
-final class TransferWatch {
+public final class TransferWatch {
   /** A ticket that is displaced is offered again when a client reads its message ([G-4]). */
   private static final int TICKETS_MAX = 1_024;
 
@@ -69,7 +68,7 @@ final class TransferWatch {
   }
 
   /** Creates a watch for each feed. Call this before any message is indexed. */
-  static List<TransferWatch> attach(
+  public static List<TransferWatch> attach(
       List<WatchedChain> feeds, MessageIndex index, RsmId local, List<StreamId> streams) {
     List<TransferWatch> watches = new ArrayList<>();
     feeds.forEach(feed -> {
@@ -81,7 +80,7 @@ final class TransferWatch {
     return watches;
   }
 
-  void start(MonitorScheduler scheduler) {
+  public void start(MonitorScheduler scheduler) {
     scheduler.start("transfers-" + chain, RETRY, this::poll);
   }
 

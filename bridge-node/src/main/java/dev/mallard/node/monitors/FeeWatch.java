@@ -1,7 +1,6 @@
-package dev.mallard.node;
+package dev.mallard.node.monitors;
 
 import dev.mallard.bridge.family.model.guide.FeeReport;
-import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.picsou.internal.limit.ReadLimit;
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Polls whether the deliveries to this chain run at a loss. A loss is only a warning: the node
  * stays ready and keeps delivering.
  */
-final class FeeWatch {
+public final class FeeWatch {
   private static final Logger LOG = LoggerFactory.getLogger(FeeWatch.class);
   private static final Duration POLL = Duration.ofMinutes(5);
   private static final String REMEDY =
@@ -34,13 +33,13 @@ final class FeeWatch {
   /** The last report of one stream. {@code failure} is empty unless the last poll failed. */
   private record State(FeeReport report, String failure) {}
 
-  FeeWatch(Map<StreamId, ReadLimit.Read<FeeReport>> feeds) {
+  public FeeWatch(Map<StreamId, ReadLimit.Read<FeeReport>> feeds) {
     this.feeds = List.copyOf(feeds.values());
     this.streams = List.copyOf(feeds.keySet());
     streams.forEach(_ -> states.add(new State(new FeeReport(false, "not read yet"), "")));
   }
 
-  void start(MonitorScheduler scheduler) {
+  public void start(MonitorScheduler scheduler) {
     if (!feeds.isEmpty()) {
       scheduler.startWithInterval("fees", POLL, () -> poll(LOG::warn));
     }
@@ -69,7 +68,7 @@ final class FeeWatch {
    * Returns a health check for each watched stream. The checks always pass, but carry a warning if
    * the stream's fees do not cover its delivery costs.
    */
-  List<Health> health() {
+  public List<Health> health() {
     List<Health> checks = new ArrayList<>();
     for (int i = 0; i < feeds.size(); i++) {
       State state = states.get(i);
