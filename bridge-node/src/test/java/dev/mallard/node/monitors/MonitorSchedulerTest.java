@@ -11,6 +11,7 @@ import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -77,8 +78,9 @@ final class MonitorSchedulerTest {
                 List.of(Family.DEFAULT),
                 StoreDatabase.Mode.CREATE);
         RecordBatch batch = store.newBatch()) {
-      for (int key = 0; key < 256; key++) {
-        batch.put(Family.DEFAULT, new byte[] {(byte) key}, new byte[1]);
+      for (int key = 0; key < 1_024; key++) {
+        batch.put(
+            Family.DEFAULT, ByteBuffer.allocate(Integer.BYTES).putInt(key).array(), new byte[1]);
       }
       store.write(batch, /* sync= */ false);
       MonitorScheduler.Poll<Duration> endlessScan =

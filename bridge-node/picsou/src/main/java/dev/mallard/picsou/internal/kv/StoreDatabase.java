@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -33,10 +34,13 @@ import org.rocksdb.WriteOptions;
  */
 public final class StoreDatabase implements RecordStore, AutoCloseable {
   /**
-   * A virtual thread yields after scanning this many rows. Virtual threads are not preempted, so a
-   * long scan would otherwise keep the others from their few carrier threads.
+   * A virtual thread parks briefly after scanning this many rows. Virtual threads are not
+   * preempted, so a long scan would otherwise keep the others from their few carrier threads.
+   * {@link Thread#yield} is not enough, because the carrier may resume the same thread every time.
    */
-  private static final int ROWS_PER_YIELD = 64;
+  private static final int ROWS_PER_PARK = 256;
+
+  private static final long PARK_NANOS = 50_000;
 
   private final Path folder;
   private final RocksSettings settings;
@@ -247,7 +251,6 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
     return found[0];
   }
 
-  @SuppressWarnings("ThreadPriorityCheck") // A virtual thread that yields frees its carrier.
   private void iterate(Family family, byte[] from, byte[] to, boolean isDown, RowVisitor visitor)
       throws StoreException {
     access(
@@ -269,8 +272,8 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
             Runnable step = isDown ? row::prev : row::next;
             for (long rows = 1; row.isValid() && visitor.onRow(visited); rows++) {
               step.run();
-              if (rows % ROWS_PER_YIELD == 0 && Thread.currentThread().isVirtual()) {
-                Thread.yield();
+              if (rows % ROWS_PER_PARK == 0 && Thread.currentThread().isVirtual()) {
+                LockSupport.parkNanos(PARK_NANOS);
               }
             }
             row.status();
