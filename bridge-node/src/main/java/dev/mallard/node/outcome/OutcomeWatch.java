@@ -68,7 +68,7 @@ public final class OutcomeWatch {
               Unknown.REMOTE_SILENT.reason(),
               "this node's RPC does not show whether the application behind the ERC-7786 gateway has run"));
 
-  private final Map<StreamId, WatchedStream> streams = new HashMap<>();
+  private final Map<StreamId, StreamOutcomes> streams = new HashMap<>();
   private final Set<Change> undecided = ConcurrentHashMap.newKeySet();
   private final Consumer<Change> listener;
   private final LongSupplier nanoClock;
@@ -98,7 +98,7 @@ public final class OutcomeWatch {
     this.listener = listener;
     this.nanoClock = nanoClock;
     this.restingSinceNanos = new AtomicLong(nanoClock.getAsLong() - REST_FACTOR * WAIT_NANOS_MAX);
-    chains.forEach((stream, ends) -> streams.put(stream, new WatchedStream(ends)));
+    chains.forEach((stream, ends) -> streams.put(stream, new StreamOutcomes(ends)));
   }
 
   /**
@@ -107,7 +107,7 @@ public final class OutcomeWatch {
    * @param isContradicted whether a certificate contradicts the local Inbox
    */
   public OutcomeCheck check(MessageRecord message, boolean isContradicted) {
-    WatchedStream stream = streams.get(message.stream());
+    StreamOutcomes stream = streams.get(message.stream());
     if (stream == null) {
       return isContradicted ? OutcomeCheck.DIVERGED : OutcomeCheck.NONE;
     }
@@ -160,7 +160,7 @@ public final class OutcomeWatch {
     return OutcomeCheck.unknown(Unknown.of(IndexStatus.Reason.NOT_READ, detail));
   }
 
-  private final class WatchedStream {
+  private final class StreamOutcomes {
     private final Chains chains;
     private final Semaphore turn = new Semaphore(1, /* fair= */ true);
     private final SharedRead<StreamProgress> comparison = share(this::compare);
@@ -182,7 +182,7 @@ public final class OutcomeWatch {
 
     private record Delivery(long index, Hash32 transaction) {}
 
-    WatchedStream(Chains chains) {
+    StreamOutcomes(Chains chains) {
       this.chains = chains;
     }
 

@@ -12,6 +12,9 @@ import java.util.Optional;
 /**
  * Runs the part of an {@link Audit} that checks one stream, without scanning the tokens' history. A
  * repeated check reads only the entries that are new. Thread-safe.
+ *
+ * <p>Quotes, commands and a node's check of outcomes all compare a stream's ends with this class.
+ * Each caller chooses the endpoints, and decides for how long it trusts a result.
  */
 public final class StreamCheck {
   /** Bounds the memory between two checks. A longer backlog is read again. */

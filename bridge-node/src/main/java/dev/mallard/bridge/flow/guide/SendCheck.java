@@ -50,7 +50,7 @@ public final class SendCheck implements AutoCloseable {
   private final List<? extends ChainDescriptor> files;
   private final IoFunction<ChainDescriptor, Deployment> opener;
   private final boolean isCommand;
-  private final Map<StreamId, StreamWatch> watches = new ConcurrentHashMap<>();
+  private final Map<StreamId, QuoteReads> readsByStream = new ConcurrentHashMap<>();
 
   /**
    * Creates the check without sending a request.
@@ -154,7 +154,7 @@ public final class SendCheck implements AutoCloseable {
   Quote message(QuoteRequest.OfMessage request) throws IOException {
     Deployment source = open(request.from());
     Deployment destination = open(request.to());
-    OverdueSearch overdue = watch(source, destination).overdue;
+    OverdueSearch overdue = reads(source, destination).overdue;
     var search = overdue.searches().start();
     Quote quote =
         source
@@ -166,14 +166,14 @@ public final class SendCheck implements AutoCloseable {
 
   /** Returns the present age of the overdue message that a recent quote has found, or 0. */
   long overdueSeconds(StreamId stream) {
-    StreamWatch watch = watches.get(stream);
-    return watch == null ? 0 : watch.overdue.ageSeconds();
+    QuoteReads reads = readsByStream.get(stream);
+    return reads == null ? 0 : reads.overdue.ageSeconds();
   }
 
   /** The shared reads of one quote, which run while its terms are read. */
   private final class Findings {
     private final StreamId stream;
-    private final StreamWatch outgoing;
+    private final QuoteReads outgoing;
     private final SharedRead.Run<Optional<Warning>> overdue;
     private final SharedRead.Run<Duration> stall;
     private final List<Comparison> comparisons;
@@ -181,23 +181,23 @@ public final class SendCheck implements AutoCloseable {
 
     private record Comparison(
         StreamId stream,
-        StreamWatch watch,
+        QuoteReads reads,
         SharedRead.Run<Optional<StreamFault>> entries,
         SharedRead.Run<Optional<StreamFault>> blocks) {
-      Comparison(StreamId stream, StreamWatch watch) {
-        this(stream, watch, watch.entries.start(), watch.blocks.start());
+      Comparison(StreamId stream, QuoteReads reads) {
+        this(stream, reads, reads.entries.start(), reads.blocks.start());
       }
     }
 
     Findings(Deployment source, Deployment destination) {
       stream = new StreamId(source.id(), destination.id());
-      outgoing = watch(source, destination);
+      outgoing = reads(source, destination);
       overdue = outgoing.overdue.searches().start();
       stall = outgoing.stall.start();
       comparisons =
           List.of(
               new Comparison(stream, outgoing),
-              new Comparison(stream.reverse(), watch(destination, source)));
+              new Comparison(stream.reverse(), reads(destination, source)));
     }
 
     boolean hasReachedDestination() {
@@ -245,7 +245,7 @@ public final class SendCheck implements AutoCloseable {
                 subject + "a forgery",
                 isDeposit,
                 () ->
-                    one.watch()
+                    one.reads()
                         .entries
                         .await(one.entries(), wait)
                         .map(fault -> diverged(fault, isDeposit)));
@@ -258,7 +258,7 @@ public final class SendCheck implements AutoCloseable {
                   subject + "a reorg",
                   false,
                   () ->
-                      one.watch()
+                      one.reads()
                           .blocks
                           .await(one.blocks(), wait)
                           .map(fault -> diverged(fault, isDeposit)));
@@ -323,10 +323,10 @@ public final class SendCheck implements AutoCloseable {
     return ": this node's RPC failed or was slow.";
   }
 
-  private StreamWatch watch(Deployment source, Deployment destination) {
-    return watches.computeIfAbsent(
+  private QuoteReads reads(Deployment source, Deployment destination) {
+    return readsByStream.computeIfAbsent(
         new StreamId(source.id(), destination.id()),
-        _ -> new StreamWatch(source, destination, this::find, System::nanoTime));
+        _ -> new QuoteReads(source, destination, this::find, System::nanoTime));
   }
 
   private ChainDescriptor file(RsmId chain) {
@@ -346,6 +346,6 @@ public final class SendCheck implements AutoCloseable {
   /** Interrupts the running reads. It closes no chain. */
   @Override
   public void close() {
-    watches.values().forEach(StreamWatch::cancel);
+    readsByStream.values().forEach(QuoteReads::cancel);
   }
 }

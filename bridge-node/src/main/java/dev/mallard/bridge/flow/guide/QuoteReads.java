@@ -14,8 +14,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
-/** The reads of one stream's two chains that depend on no account or amount. Thread-safe. */
-final class StreamWatch {
+/**
+ * The reads that all quotes of one stream share, because they depend on no account or amount.
+ * Thread-safe.
+ */
+final class QuoteReads {
   /** How long a result serves further quotes. */
   private static final Duration TTL = Duration.ofSeconds(5);
 
@@ -46,7 +49,7 @@ final class StreamWatch {
   private final SequencedMap<EscrowCheck, SharedRead<Optional<Warning>>> escrows =
       new LinkedHashMap<>();
 
-  StreamWatch(
+  QuoteReads(
       Deployment source,
       Deployment destination,
       IoFunction<RsmId, Optional<Deployment>> chains,
