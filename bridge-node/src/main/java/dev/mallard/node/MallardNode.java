@@ -2,7 +2,6 @@ package dev.mallard.node;
 
 import dev.mallard.bridge.family.ConfiguredChains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.bridge.flow.node.ContractFacts;
 import dev.mallard.chain.ChainConnector;
@@ -21,9 +20,7 @@ import dev.mallard.node.metrics.RebuildsMetric;
 import dev.mallard.node.metrics.StoreSamples;
 import dev.mallard.node.metrics.TrafficMetrics;
 import dev.mallard.node.monitors.HeapTrimmer;
-import dev.mallard.node.reload.BridgeGuideView;
 import dev.mallard.node.reload.Reloadable;
-import dev.mallard.node.reload.Replaceable;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.thread.PooledCallThreads;
@@ -133,16 +130,12 @@ public final class MallardNode implements AutoCloseable, Reloadable {
             vertx,
             view);
 
-    Replaceable<BridgeGuide> guide = new Replaceable<>(ChainGuide.open(files), BridgeGuide::close);
     this.api =
         new ApiServer(
-            config.api(),
-            view,
-            metrics(provided, health)::scrape,
-            new BridgeGuideView(guide.view()));
+            config.api(), view, metrics(provided, health)::scrape, ChainGuide.open(files));
     this.reconfiguration =
         new Reconfiguration(
-            new Reconfiguration.Parts(nodeKey, local, store, index, guide, view, api, upkeep),
+            new Reconfiguration.Parts(nodeKey, local, store, index, view, api, upkeep),
             live,
             watches);
   }

@@ -10,7 +10,6 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.ApiServer;
 import dev.mallard.node.index.IndexCorrection;
 import dev.mallard.node.monitors.MonitorScheduler;
-import dev.mallard.node.reload.Replaceable;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.stake.RsmId;
@@ -50,7 +49,6 @@ final class Reconfiguration implements AutoCloseable {
       NodeConnector chain,
       BridgeStore store,
       IndexCorrection index,
-      Replaceable<BridgeGuide> guide,
       LiveView view,
       ApiServer api,
       NodeUpkeep upkeep) {}
@@ -146,7 +144,7 @@ final class Reconfiguration implements AutoCloseable {
             .map(ChainGuide::open);
     Runnable replaceRoutes;
     try {
-      replaceRoutes = parts.api().prepare(wanted.api(), guide.orElseGet(parts.guide()::present));
+      replaceRoutes = parts.api().prepare(wanted.api(), guide);
       if (mustRead) {
         NodeConnector.requireReadable(connector.orElseGet(parts.chain()::view));
       }
@@ -165,7 +163,6 @@ final class Reconfiguration implements AutoCloseable {
       Optional.ofNullable(parts.upkeep().running()).ifPresent(RunningNode::onConnectorReplaced);
     }
     next.applyTo(parts.index());
-    guide.ifPresent(parts.guide()::replace);
     replaceRoutes.run();
     if (config.needsNewWatches(next)) {
       watches.close();

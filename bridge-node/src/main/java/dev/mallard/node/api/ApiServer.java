@@ -14,11 +14,15 @@ import dev.mallard.node.api.route.BundleRoutes;
 import dev.mallard.node.api.route.ChainRoutes;
 import dev.mallard.node.api.route.NodeRoutes;
 import dev.mallard.node.api.route.SearchRoutes;
+import dev.mallard.node.reload.Replaceable;
+import dev.mallard.node.reload.View;
 import dev.mallard.node.status.MessageReader;
 import dev.mallard.node.status.NodeView;
 import java.io.IOException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
@@ -36,6 +40,7 @@ public final class ApiServer implements AutoCloseable {
   private final InternalErrorLog errorLog = new InternalErrorLog();
   private final HttpListener listener = new HttpListener();
   private final IndexReads reads;
+  private final Replaceable<BridgeGuide> guides;
   private final ChainQueries queries;
   private final List<Operation> operations = new ArrayList<>();
 
@@ -63,12 +68,14 @@ public final class ApiServer implements AutoCloseable {
       ApiLimits limits,
       NodeView view,
       Supplier<String> metrics,
-      BridgeGuide guide,
+      BridgeGuide firstGuide,
       WebUi webUi) {
     MessageReader reader = new MessageReader(view, config.isPublic());
     this.config = config;
     this.limits = limits;
     this.webUi = webUi;
+    this.guides = new Replaceable<>(firstGuide, BridgeGuide::close);
+    View<BridgeGuide> guide = guides.view();
     ScheduledExecutorService eventLoop = listener.eventLoop();
     this.reads = new IndexReads(eventLoop, limits, errorLog);
     this.queries = new ChainQueries(guide, eventLoop, limits, errorLog);
@@ -94,14 +101,16 @@ public final class ApiServer implements AutoCloseable {
   /**
    * Returns the action that applies a reloaded token, origins and chains to later requests.
    *
-   * @param guide the guide that will then be behind the one that the constructor was given
+   * @param guide the guide of other chain files, if they have changed. The caller must close it
+   *     unless it runs the action
    * @throws IOException if the token is unusable
    */
-  public Runnable prepare(NodeConfig.Api next, BridgeGuide guide) throws IOException {
+  public Runnable prepare(NodeConfig.Api next, Optional<BridgeGuide> guide) throws IOException {
+    List<URI> rpcs = guide.orElseGet(guides::present).browserRpcs();
     Runnable replaceRoutes =
-        listener.prepare(
-            next, WebUi.read(WebUi.FOLDER, guide.browserRpcs(), next.algorandWallets()));
+        listener.prepare(next, WebUi.read(WebUi.FOLDER, rpcs, next.algorandWallets()));
     return () -> {
+      guide.ifPresent(guides::replace);
       queries.onReload();
       replaceRoutes.run();
     };

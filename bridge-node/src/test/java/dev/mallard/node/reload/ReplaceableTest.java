@@ -49,14 +49,13 @@ final class ReplaceableTest {
   @ParameterizedTest
   @ValueSource(
       classes = {
-        BridgeGuideView.class,
         BridgeSignerView.class,
         ChainConnectorView.class,
-        ChainHistoryView.class,
-        DeliverySubmitterView.class,
-        LieReportView.class,
-        RoutineWorkView.class,
-        ValidatorDutiesView.class,
+        ChainConnectorView.ChainHistoryView.class,
+        ChainConnectorView.DeliverySubmitterView.class,
+        ChainConnectorView.LieReportView.class,
+        ChainConnectorView.RoutineWorkView.class,
+        ChainConnectorView.ValidatorDutiesView.class,
         ValidatorListView.class
       })
   void aViewAlsoPassesOnTheDefaultMethods(Class<?> type) {

@@ -11,6 +11,7 @@ import dev.mallard.node.api.http.Problem;
 import dev.mallard.node.api.http.Response;
 import dev.mallard.node.api.json.MessageJson;
 import dev.mallard.node.api.query.IndexReads;
+import dev.mallard.node.reload.View;
 import dev.mallard.node.status.MessageReader;
 import dev.mallard.node.status.NodeView;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class EventRoutes {
   private final NodeView view;
   private final IndexReads reads;
   private final MessageReader reader;
-  private final BridgeGuide guide;
+  private final View<BridgeGuide> guide;
   private final MessagePoller poller;
   private final EventLimits limits;
 
@@ -31,7 +32,7 @@ public final class EventRoutes {
   public EventRoutes(
       MessageReader reader,
       IndexReads reads,
-      BridgeGuide guide,
+      View<BridgeGuide> guide,
       ScheduledExecutorService eventLoop,
       EventLimits limits) {
     this.view = reader.view();
@@ -88,7 +89,9 @@ public final class EventRoutes {
 
   private MessageSnapshot snapshot(MessageReader.Answer answer) {
     return MessageSnapshot.of(
-        answer.report().map(report -> MessageJson.of(report, view.traits(), guide)),
+        answer
+            .report()
+            .map(report -> guide.get(present -> MessageJson.of(report, view.traits(), present))),
         answer.unknown());
   }
 

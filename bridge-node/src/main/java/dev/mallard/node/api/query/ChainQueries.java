@@ -6,6 +6,7 @@ import dev.mallard.node.api.http.Client;
 import dev.mallard.node.api.http.Exchange;
 import dev.mallard.node.api.http.InternalErrorLog;
 import dev.mallard.node.api.http.Problem;
+import dev.mallard.node.reload.View;
 import dev.mallard.picsou.internal.limit.TokenBucket;
 import dev.mallard.picsou.internal.limit.TokenBuckets;
 import dev.mallard.stake.StreamId;
@@ -37,7 +38,7 @@ public final class ChainQueries implements AutoCloseable {
   private static final int ALL_PER_SECOND = 50;
   private static final int ALL_BURST = 100;
 
-  private final BridgeGuide guide;
+  private final View<BridgeGuide> guide;
   private final Executor eventLoop;
   private final ThreadFactory threads = Thread.ofVirtual().name("api-chains-", 0).factory();
   private final BlockingExecutor reads;
@@ -49,7 +50,7 @@ public final class ChainQueries implements AutoCloseable {
 
   /** Creates the executors. {@link #close} also closes {@code guide}. */
   public ChainQueries(
-      BridgeGuide guide, Executor eventLoop, ApiLimits limits, InternalErrorLog errorLog) {
+      View<BridgeGuide> guide, Executor eventLoop, ApiLimits limits, InternalErrorLog errorLog) {
     this.guide = guide;
     this.reads = new BlockingExecutor(threads, 1, READS_WAITING_MAX, eventLoop);
     this.eventLoop = eventLoop;
@@ -64,7 +65,9 @@ public final class ChainQueries implements AutoCloseable {
    * queried.
    */
   public boolean canQuery(StreamId stream) {
-    return guide.chains().containsAll(List.of(stream.source(), stream.destination()));
+    return guide
+        .get(BridgeGuide::chains)
+        .containsAll(List.of(stream.source(), stream.destination()));
   }
 
   /** Notes that earlier reads may be of other chain files. May be called from any thread. */
@@ -79,7 +82,7 @@ public final class ChainQueries implements AutoCloseable {
 
   /** Returns whether any chains are configured. If not, also responds with status 404. */
   public boolean checkChains(Exchange exchange) {
-    if (guide.chains().isEmpty()) {
+    if (guide.get(BridgeGuide::chains).isEmpty()) {
       exchange.sendProblem(Problem.NO_CHAIN_FILES);
       return false;
     }
@@ -151,6 +154,6 @@ public final class ChainQueries implements AutoCloseable {
   public void close() {
     reads.close();
     streamExecutors.values().forEach(BlockingExecutor::close);
-    guide.close();
+    guide.run(BridgeGuide::close);
   }
 }

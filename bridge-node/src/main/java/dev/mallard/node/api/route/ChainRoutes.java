@@ -18,6 +18,7 @@ import dev.mallard.node.api.http.Problem;
 import dev.mallard.node.api.json.DetailsJson;
 import dev.mallard.node.api.query.ChainQueries;
 import dev.mallard.node.api.query.IndexReads;
+import dev.mallard.node.reload.View;
 import dev.mallard.node.status.MessageReader;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
@@ -52,7 +53,7 @@ public final class ChainRoutes {
   private final NodeView view;
   private final MessageReader reader;
   private final IndexReads reads;
-  private final BridgeGuide guide;
+  private final View<BridgeGuide> guide;
   private final ChainQueries queries;
   private final MessageLatency latency;
 
@@ -91,7 +92,7 @@ public final class ChainRoutes {
    * @param queries runs the blocking calls to {@code guide} and limits their rate
    */
   public ChainRoutes(
-      MessageReader reader, IndexReads reads, BridgeGuide guide, ChainQueries queries) {
+      MessageReader reader, IndexReads reads, View<BridgeGuide> guide, ChainQueries queries) {
     this.reader = reader;
     this.view = reader.view();
     this.reads = reads;
@@ -123,7 +124,7 @@ public final class ChainRoutes {
 
   /** Reads the deployment's contracts and tokens from the chains. This method blocks. */
   private DocumentCache.Document deployment() {
-    BridgeDirectory directory = guide.deployment();
+    BridgeDirectory directory = guide.get(BridgeGuide::deployment);
     Map<String, JsonNode> abi = new TreeMap<>();
     directory.abis().forEach((name, text) -> abi.put(name, JsonMapper.shared().readTree(text)));
     return new DocumentCache.Document(
@@ -143,20 +144,22 @@ public final class ChainRoutes {
    * would lose for stealing them. This method blocks.
    */
   private DocumentCache.Document escrow() {
-    EscrowCover.Overview overview = guide.escrow();
+    EscrowCover.Overview overview = guide.get(BridgeGuide::escrow);
     return new DocumentCache.Document(overview, overview.isComplete());
   }
 
   private void quote(Exchange exchange, Function<QuoteParameters, Optional<QuoteRequest>> parser) {
     if (queries.checkChains(exchange)) {
       Optional<QuoteRequest> request =
-          parser.apply(new QuoteParameters(exchange.parameters(), guide.chains(), view.traits()));
+          parser.apply(
+              new QuoteParameters(
+                  exchange.parameters(), guide.get(BridgeGuide::chains), view.traits()));
       if (exchange.checkParameters() && request.isPresent()) {
         StreamId stream = request.get().stream();
         queries.submit(
             exchange,
             stream,
-            () -> json(stream, guide.quote(request.get())),
+            () -> json(stream, guide.get(present -> present.quote(request.get()))),
             exchange::sendJson,
             problem -> exchange.sendProblem(withOverdue(stream, problem)));
       }
@@ -169,7 +172,7 @@ public final class ChainRoutes {
 
   private Optional<Quote.Warning> overdue(StreamId stream) {
     // The node counts only from when it saw the message, so the chains may show a greater age.
-    long onChains = guide.overdueSeconds(stream);
+    long onChains = guide.get(present -> present.overdueSeconds(stream));
     return view.overdue().stream()
         .filter(late -> late.stream().equals(stream))
         .findFirst()
@@ -283,29 +286,30 @@ public final class ChainRoutes {
       queries.submit(
           exchange,
           id.stream(),
-          () -> readDetails(id, sentIn.get(), message),
+          () -> guide.get(present -> readDetails(present, id, sentIn.get(), message)),
           found ->
               found.ifPresentOrElse(
                   exchange::sendJson, () -> exchange.sendProblem(Problem.NO_DETAILS_YET)));
     }
   }
 
-  private Optional<DetailsJson> readDetails(MessageId id, Hash32 sentIn, MessageRecord message)
-      throws IOException {
+  private static Optional<DetailsJson> readDetails(
+      BridgeGuide guide, MessageId id, Hash32 sentIn, MessageRecord message) throws IOException {
     Optional<MessageDetails> details =
         guide
             .details(id, sentIn, message.status().deliveryTransaction())
             .filter(found -> isSameMessage(found.entry(), message));
     return details.isEmpty()
         ? Optional.empty()
-        : Optional.of(DetailsJson.of(details.get(), readHold(id, message), guide));
+        : Optional.of(DetailsJson.of(details.get(), readHold(guide, id, message), guide));
   }
 
   /**
    * Reads the route that holds a transfer's tokens. The index follows neither pauses nor changes of
    * the verifier, and keeps a cancelled payout's delay in place of its refund's.
    */
-  private Optional<RouteHold> readHold(MessageId id, MessageRecord message) throws IOException {
+  private static Optional<RouteHold> readHold(
+      BridgeGuide guide, MessageId id, MessageRecord message) throws IOException {
     Optional<RsmId> chain =
         message.status().refund() == EntryFact.Refund.DELAYED
             ? Optional.of(id.stream().source())

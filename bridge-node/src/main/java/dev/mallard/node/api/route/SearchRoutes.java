@@ -7,6 +7,7 @@ import dev.mallard.node.api.http.Operation;
 import dev.mallard.node.api.http.Parameters;
 import dev.mallard.node.api.json.MessageJson;
 import dev.mallard.node.api.query.IndexReads;
+import dev.mallard.node.reload.View;
 import dev.mallard.node.status.MessageReader;
 import dev.mallard.node.status.MessageState;
 import dev.mallard.node.status.NodeView;
@@ -25,7 +26,7 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** The REST operations that search the message index and return pages of results, newest first. */
 public record SearchRoutes(
-    NodeView view, MessageReader reader, IndexReads reads, BridgeGuide guide) {
+    NodeView view, MessageReader reader, IndexReads reads, View<BridgeGuide> guide) {
 
   private static final int DEFAULT_PAGE_SIZE = 50;
 
@@ -143,7 +144,7 @@ public record SearchRoutes(
         page -> {
           var rows =
               page.reports().stream()
-                  .map(row -> MessageJson.of(row, view.traits(), guide))
+                  .map(row -> guide.get(present -> MessageJson.of(row, view.traits(), present)))
                   .toList();
           exchange.sendJson(document.apply(rows, page));
         });
