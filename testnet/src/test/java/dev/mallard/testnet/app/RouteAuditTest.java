@@ -254,6 +254,17 @@ final class RouteAuditTest {
   }
 
   @Test
+  void aReplacedRouteNeedsNoIssuerInARecovery() throws Exception {
+    link(lock, six);
+    try (TestRoute next = six.deploySuccessor(net.network.file(B))) {
+      six.send(ZERO, six.wrapper().setOpen(lock.chain().number(), false));
+      six.send(ZERO, six.wrapper().handOver(address(next).toHex()));
+    }
+    net.forge(lock, six, List.of(RouteChains.transfer(lock, COIN)));
+    assertFalse(JsonReport.of(1, words("recover status", "--from=" + A)).has("routes"));
+  }
+
+  @Test
   void anUnreadableRouteFailsTheRecoveryStatusOfAHealthyStream() throws Exception {
     link(lock, six);
     String[] status = words("recover status");

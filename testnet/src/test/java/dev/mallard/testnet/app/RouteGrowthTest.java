@@ -127,6 +127,27 @@ final class RouteGrowthTest {
     }
   }
 
+  @Test
+  void anOpenTransfersTokensBackNoOtherSupply(@TempDir Path folder) throws IOException {
+    try (ChainNetwork network = new ChainNetwork(folder)) {
+      network.deployConnected(A, B);
+      network.deploy(C);
+      network.join(C, A);
+      network.connect(A, C);
+      String deploy = "route deploy --dir " + folder + " --limit 500 ";
+      run(network, deploy + "--lock " + A + "=native --new " + B + " --name N --symbol RT");
+      run(
+          network,
+          "transfer --dir " + folder + " --from " + A + " --to " + B + " --token RT --amount 4");
+      IssuerTokens.Token minted = IssuerTokens.erc7802(network.file(C), 18);
+      minted.mint(BridgeAddress.fromHex(GUARDIAN), HolderChains.tokens(4));
+
+      String third = deploy + "--route RT --mint " + C + "=" + minted.address().toHex();
+      assertContains(fail(folder, third), "the transfer " + A + "-" + B + "-");
+      assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
+    }
+  }
+
   private static void assertRolesAreInherited(ChainNetwork network, Path folder, String addition)
       throws IOException {
     run(network, "route roles --dir " + folder + " --verifier " + VERIFIER);

@@ -178,8 +178,10 @@ final class RouteLinkingTest {
     if (!isOf050) {
       lock.linkClosed(reserve, tokens(10), ONE);
     }
-    String deploy =
-        "route deploy --lock 71=native --reserve 72=5" + (isOf050 ? " --limit 72=10" : "");
+    String limit = isOf050 ? " --limit 72=10" : "";
+    asIssuer("route deploy --route " + RouteChains.address(reserve).toHex() + limit)
+        .expect(1, "--reserve 72=AMOUNT");
+    String deploy = "route deploy --lock 71=native --reserve 72=5" + limit;
     assertEquals(
         "send 5 native tokens",
         asIssuer(deploy).expect(0).find("done: (link|open|send 5 native tokens)"));
@@ -221,9 +223,10 @@ final class RouteLinkingTest {
     nonces = nonces();
     asIssuer(DEPLOY).expect(0, "mints and burns its own token", "The route is linked");
     String listing = "`mallard route list " + successor + " --at 71`";
+    bridge.read("route unlist " + successor + " --at 71").expect(0);
     bridge.read("route list " + route + " --at 71").expect(1, listing);
-    ChainFile file = ChainFile.read(bridge.a.file());
-    file.with(file.applications().withRoute(BridgeAddress.fromHex(route))).write(bridge.a.file());
+    bridge.read("route list " + successor + " --at 71").expect(0);
+    bridge.read("route list " + route + " --at 71").expect(0);
     bridge.read("route status").expect(0, "Route RT: ok");
     bridge.read("route status --route " + route).expect(1, listing);
     asIssuer(DEPLOY).expect(0);

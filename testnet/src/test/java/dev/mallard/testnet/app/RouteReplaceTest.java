@@ -192,6 +192,28 @@ final class RouteReplaceTest {
   }
 
   @Test
+  void noRefundIsRequestedForAnAbandonedTransfer() throws Exception {
+    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+      asIssuer(bridge, "route deploy --lock 71=native --new 72 --name N --symbol RT --limit 4")
+          .expect(0);
+      String route = listed(bridge.a).getFirst().toHex() + " --at 71";
+      asIssuer(bridge, "route pause --at 72").expect(0);
+      String cancelled = bridge.sendByRoute(tokens(2));
+      bridge.deliver(cancelled).expect(0);
+      asIssuer(bridge, "route cancel " + cancelled).expect(0);
+      String replace = "route replace " + route + " --abandon " + cancelled;
+      asIssuer(bridge, replace).expect(75);
+      chains.finalizeBlocks();
+      asIssuer(bridge, replace).expect(0);
+      bridge.read("route list " + route).expect(0);
+
+      BigInteger nonce = chains.b.nonce(HOLDER);
+      bridge.run("claim " + cancelled).expect(1, "abandoned");
+      assertEquals(nonce, chains.b.nonce(HOLDER));
+    }
+  }
+
+  @Test
   void anAbortedReplacementOpensTheRouteAgain() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
       asIssuer(bridge, "route deploy --lock 71=native --reserve 72=5 --limit 4").expect(0);

@@ -111,10 +111,14 @@ public final class RouteCommand extends CommandGroup {
   }
 
   private void requireSound(KnownChains chains, LinkedRoute route) throws IOException {
+    // A replaced route may be listed beside its successor, for the history of its transfers.
+    boolean isSuccessorListed =
+        !route.successors().isEmpty()
+            && new RouteSearch(chains).listed().routes().stream().anyMatch(route::isReplacedBy);
     Optional<String> flaw =
         Stream.of(
                 route.unproven(this::warn),
-                route.successors(),
+                isSuccessorListed ? List.<String>of() : route.successors(),
                 route.errors(),
                 route.missingLinks())
             .flatMap(List::stream)

@@ -39,6 +39,10 @@ public final class KnownChains {
     this.files = List.copyOf(files);
   }
 
+  Chains all() {
+    return chains;
+  }
+
   public List<ChainFile> files() {
     return files;
   }

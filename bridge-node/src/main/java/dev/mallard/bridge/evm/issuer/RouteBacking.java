@@ -4,6 +4,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * supply could take the tokens that others have locked.
  */
 final class RouteBacking {
+  private static final String UNCHECKED = "the backing of the token's supply cannot be checked: ";
+
   private RouteBacking() {}
 
   /**
@@ -50,8 +53,10 @@ final class RouteBacking {
       return;
     }
     if (!route.unverified().isEmpty()) {
-      throw new Refusal(
-          "the backing of the token's supply cannot be checked: " + route.unverified().getFirst());
+      throw new Refusal(UNCHECKED + route.unverified().getFirst());
+    }
+    if (route.ends().stream().anyMatch(RouteEnd::isUsed)) {
+      requireNoOpenTransfer(chains, route);
     }
     WantedEnd locking = lock.orElseThrow();
     RouteEnd deployed = route.byChain().get(locking.chain());
@@ -67,6 +72,20 @@ final class RouteBacking {
               + (" locked token backs " + Amounts.format(missing, decimals))
               + ". Its holders could take the locked tokens of others. "
               + remedy(locking, deployed));
+    }
+  }
+
+  /** An open transfer's tokens are in no chain's supply, but the lock must back them too. */
+  private static void requireNoOpenTransfer(KnownChains chains, LinkedRoute route)
+      throws IOException {
+    OpenTransfers open = OpenTransfers.of(chains.all(), route, RouteBounds.ALL);
+    if (!open.unverified().isEmpty()) {
+      throw new Refusal(UNCHECKED + open.unverified().getFirst());
+    }
+    if (!open.ids().isEmpty()) {
+      throw new Refusal(
+          (UNCHECKED + "the transfer " + open.ids().getFirst() + " is neither paid nor refunded.")
+              + " `mallard audit` lists all such transfers: repeat this command once they have finished");
     }
   }
 

@@ -9,6 +9,7 @@ import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.keys.AccountKey;
@@ -18,6 +19,7 @@ import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -323,14 +325,7 @@ public final class RouteSetup {
       requireOwn(route);
       RouteBacking.require(chains, route, planned.values());
     }
-    // A transfer to a reserve would fail before its funding, so no link opens until then.
-    boolean isFunded = true;
-    for (RouteRequest.End asked : request.ends()) {
-      RouteEnd end = route.byChain().get(asked.chain());
-      if (asked instanceof RouteRequest.Reserve reserve && end != null) {
-        isFunded &= end.contract().funded().compareTo(reserve.wei()) >= 0;
-      }
-    }
+    boolean isFunded = remainingLinks(route).isEmpty() || areReservesFunded(route);
     SequencedMap<RouteEnd, Plan> plans = new LinkedHashMap<>();
     for (RouteEnd end : route.ends()) {
       Wallet wallet = chains.wallet(end.id(), key);
@@ -364,5 +359,28 @@ public final class RouteSetup {
       }
     }
     return plans;
+  }
+
+  /** A transfer to a reserve would fail before its funding, so no link opens until then. */
+  private boolean areReservesFunded(LinkedRoute route) throws IOException {
+    Map<RsmId, BigInteger> asked = new HashMap<>();
+    for (RouteRequest.End end : request.ends()) {
+      if (end instanceof RouteRequest.Reserve reserve) {
+        asked.put(reserve.chain(), reserve.wei());
+      }
+    }
+    boolean isFunded = true;
+    for (RouteEnd end : route.ends()) {
+      BigInteger wanted = asked.get(end.id());
+      if (wanted != null) {
+        isFunded &= end.contract().funded().compareTo(wanted) >= 0;
+      } else if (end.custody().mode() == RouteMode.RESERVE
+          && end.contract().funded().signum() == 0) {
+        throw new Refusal(
+            ("no link was opened, because the reserve " + end.label() + " is empty:")
+                + (" add --reserve " + end.id() + "=AMOUNT"));
+      }
+    }
+    return isFunded;
   }
 }

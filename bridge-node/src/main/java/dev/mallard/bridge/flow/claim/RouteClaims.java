@@ -119,6 +119,13 @@ record RouteClaims(ClaimChains chains) {
 
   private Claimable reject(RoutedTransfer routed, Optional<Plan> before) throws IOException {
     String source = routed.pair().source().chain().label();
+    if (routed.pair().source().route().successor().isPresent()) {
+      return new Claimable.Refused(
+          (routed.id() + " can no longer be refunded: the route's issuer abandoned it, and handed")
+              + (" the tokens on "
+                  + source
+                  + " to a successor. Only the issuer can compensate you."));
+    }
     if (routed.pair().refusesRefund(routed.transfer().amount())) {
       return new Claimable.Refused(
           ("The refund of " + routed.id() + " would fail: the route's rate limit on " + source)

@@ -47,6 +47,7 @@ public record RouteAttention(
         Optional<RouteLink> link =
             route.custody().isEmpty() ? Optional.empty() : route.link(source.id());
         if (link.isEmpty()
+            || route.successor().isPresent()
             || (!isForged && destination.history().replacementsAtLastRewind(source.id()) == 0)) {
           continue;
         }

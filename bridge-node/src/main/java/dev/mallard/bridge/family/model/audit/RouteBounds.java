@@ -11,4 +11,5 @@ public record RouteBounds(int records, int waiting) {
   public static final String OPTION = "--route-records";
 
   public static final RouteBounds DEFAULT = new RouteBounds(50_000, 1_024);
+  public static final RouteBounds ALL = new RouteBounds(Integer.MAX_VALUE, Integer.MAX_VALUE);
 }
