@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -145,6 +146,29 @@ final class RouteGrowthTest {
       String third = deploy + "--route RT --mint " + C + "=" + minted.address().toHex();
       assertContains(fail(folder, third), "the transfer " + A + "-" + B + "-");
       assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
+    }
+  }
+
+  @Test
+  void aChainThatIsGoneIsLeftBehindWithItsLossNamed(@TempDir Path folder) throws IOException {
+    try (ChainNetwork network = new ChainNetwork(folder)) {
+      network.deployConnected(A, B);
+      network.deploy(C);
+      network.join(C, A);
+      network.connect(A, C);
+      String ends = " --lock " + A + "=native --new " + B + " --new " + C;
+      run(network, "route deploy --dir " + folder + ends + " --limit 5 --name N --symbol RT");
+      BridgeAddress route = ChainFile.read(network.file(A)).applications().routes().getFirst();
+      URI closed = URI.create("http://127.0.0.1:" + TestPorts.free());
+      ChainFile.read(network.file(C)).withRpc(closed).write(network.file(C));
+
+      String replace = "route replace " + route.toHex() + " --at " + A + " --dir " + folder;
+      assertContains(fail(folder, replace), "lose their tokens", "--without " + C);
+      assertContains(
+          run(network, replace + " --without " + C), "tokens on chain " + C + ", or on their way");
+      assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
+      run(network, "route deploy --route RT --dir " + folder);
+      assertEquals(List.of(1, 1), linkCounts(folder));
     }
   }
 

@@ -110,7 +110,7 @@ final class RouteReplaceCommand extends BaseCommand {
     for (long chain : dropped) {
       require(
           route.unread().keySet().stream().anyMatch(unread -> unread.value() == chain),
-          "--without " + chain + " is not a linked chain that cannot be read");
+          "--without " + chain + ": that chain is not linked, or it still responds");
     }
     for (Map.Entry<RsmId, LinkedRoute.Unread> one : route.unread().entrySet()) {
       if (!dropped.contains(one.getKey().value())) {
@@ -118,7 +118,7 @@ final class RouteReplaceCommand extends BaseCommand {
             one.getValue().reason()
                 + (one.getValue().isForeign()
                     ? ". If the route has a contract on that chain, give its address. If not"
-                    : ". If that chain is gone forever")
+                    : ". If that chain is gone forever, and its holders are to lose their tokens")
                 + (", add --without " + one.getKey()));
       }
     }
@@ -251,6 +251,13 @@ final class RouteReplaceCommand extends BaseCommand {
     for (RouteEnd old : state.route().ends()) {
       if (!options.isDryRun()) {
         given.files().update(old.id(), listed -> listed.withoutRoute(old.address()));
+        for (Map.Entry<RsmId, RouteLink> link : old.links().entrySet()) {
+          if (dropped.contains(link.getKey().value())) {
+            given
+                .files()
+                .update(link.getKey(), listed -> listed.withoutRoute(link.getValue().peer()));
+          }
+        }
       }
     }
     LinkedRoute route = new LinkedRoute(state.next(), Map.of(), Set.of());

@@ -181,12 +181,27 @@ public record RouteSuccession(
       steps.add(heir.link(issuer, nextOf(peer), old.rate(remote)));
       steps.add(heir.setArrivalGas(issuer, remote, ArrivalTarget.atLeast(gas)));
     }
-    return steps;
+    return concerning("the successor", steps);
   }
 
   /** Stops new transfers over an old contract. Those on their way are still paid or refunded. */
   public List<Step> close(RouteEnd old, Wallet issuer) {
-    return old.links().keySet().stream().map(remote -> old.setOpen(issuer, remote, false)).toList();
+    return concerning(
+        "the route in use",
+        old.links().keySet().stream().map(remote -> old.setOpen(issuer, remote, false)).toList());
+  }
+
+  /** Names the contract in each step's description, because one plan changes both. */
+  private static List<Step> concerning(String contract, List<Step> steps) {
+    return steps.stream()
+        .map(step ->
+            new Step(
+                "for " + contract + ", " + step.description(),
+                step.cost(),
+                step.isDone(),
+                step.task(),
+                step.permanentEffects()))
+        .toList();
   }
 
   /** Gives the successor the token, after any change of roles, limits or pauses since its links. */
@@ -204,12 +219,18 @@ public record RouteSuccession(
       }
     }
     var contract = old.contract().wrapper();
-    steps.add(
+    Step handOver =
         new Step(
                 "hand the token to the successor " + heir.label(),
                 () -> old.contract().successor().isPresent(),
                 issuer.transaction(contract, contract.handOver(heir.address().toHex())))
-            .permanent(old.label() + " never sends, pays or refunds again"));
+            .permanent(old.label() + " never sends, pays or refunds again");
+    for (RsmId gone : route.unread().keySet()) {
+      handOver =
+          handOver.permanent(
+              "tokens on " + chainLabel(gone) + ", or on their way there, can never return");
+    }
+    steps.add(handOver);
     return steps;
   }
 
