@@ -592,8 +592,8 @@
           </dependency>
         </dependencies>
         <configuration>
-          <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
-          <suppressionsLocation>${maven.multiModuleProjectDirectory}/config/checkstyle-suppressions.xml</suppressionsLocation>
+          <configLocation>${maven.multiModuleProjectDirectory}/.ci/config/checkstyle.xml</configLocation>
+          <suppressionsLocation>${maven.multiModuleProjectDirectory}/.ci/config/checkstyle-suppressions.xml</suppressionsLocation>
           <sourceDirectories>
             <sourceDirectory>${project.build.sourceDirectory}</sourceDirectory>
           </sourceDirectories>
@@ -629,7 +629,7 @@
                 <bundledSignature>jdk-system-out</bundledSignature>
               </bundledSignatures>
               <signaturesFiles>
-                <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis.txt</signaturesFile>
+                <signaturesFile>${maven.multiModuleProjectDirectory}/.ci/config/forbidden-apis.txt</signaturesFile>
               </signaturesFiles>
             </configuration>
           </execution>
@@ -645,7 +645,7 @@
                 <bundledSignature>jdk-deprecated</bundledSignature>
               </bundledSignatures>
               <signaturesFiles>
-                <signaturesFile>${maven.multiModuleProjectDirectory}/config/forbidden-apis-test.txt</signaturesFile>
+                <signaturesFile>${maven.multiModuleProjectDirectory}/.ci/config/forbidden-apis-test.txt</signaturesFile>
               </signaturesFiles>
             </configuration>
           </execution>

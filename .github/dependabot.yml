@@ -6,7 +6,7 @@ updates:
       - / # with all its modules
       - /bridge-node/picsou/examples/ratis-kv
       - /chain-connectors/examples/jdbc-ledger
-      - /config/fuzz
+      - /.ci/config/fuzz
       - /testnet/src/main/kafka
     schedule:
       interval: monthly
@@ -16,9 +16,9 @@ updates:
 
   - package-ecosystem: npm
     directories:
-      - /bridge-node/src/main/web
-      - /bridge-node/src/main/web/client
-      - /config
+      - /.ci/config
+      - /bridge-node
+      - /bridge-node/clients/typescript
       - /contracts-abi
       - /contracts-abi/src/main/npm
       - /testnet/src/main/lodestar
@@ -44,7 +44,7 @@ updates:
         update-types: [minor, patch]
 
   - package-ecosystem: pip
-    directory: /config/slither
+    directory: /.ci/config/slither
     schedule:
       interval: monthly
     groups:
@@ -52,7 +52,7 @@ updates:
         update-types: [minor, patch]
 
   - package-ecosystem: pip
-    directory: /config/symbolic
+    directory: /.ci/config/symbolic
     schedule:
       interval: monthly
     groups:

@@ -14,7 +14,6 @@
   <description>One validator's node, its commands and the watcher.</description>
 
   <properties>
-    <web>${project.basedir}/src/main/web</web>
     <!-- The build alone needs no browser. See the profiles "system" and "clients". -->
     <web-npm.option>--omit=dev</web-npm.option>
     <web-npm.marker>.package-lock.json</web-npm.marker>
@@ -137,11 +136,11 @@
               <value>true</value>
               <else>false</else>
               <fileSet>
-                <directory>${web}</directory>
+                <directory>${project.basedir}</directory>
                 <includes>
                   <include>package-lock.json</include>
                 </includes>
-                <outputDirectory>${web}/node_modules</outputDirectory>
+                <outputDirectory>${project.basedir}/node_modules</outputDirectory>
                 <mapper>
                   <type>merge</type>
                   <to>${web-npm.marker}</to>
@@ -160,12 +159,13 @@
               <value>true</value>
               <else>false</else>
               <fileSet>
-                <directory>${project.basedir}/src/main</directory>
+                <directory>${project.basedir}</directory>
                 <includes>
+                  <include>package*.json</include>
+                  <include>clients/typescript/**</include>
                   <include>web/*</include>
-                  <include>web/client/**</include>
                   <include>web/page/**</include>
-                  <include>resources/dev/mallard/api/openapi.yaml</include>
+                  <include>src/main/resources/dev/mallard/api/openapi.yaml</include>
                 </includes>
                 <outputDirectory>${project.build.directory}/web</outputDirectory>
                 <mapper>
@@ -180,9 +180,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <configuration>
-          <workingDirectory>${web}</workingDirectory>
-        </configuration>
         <executions>
           <execution>
             <id>npm-ci-for-the-page</id>
@@ -209,7 +206,7 @@
               <skip>${page.isDone}</skip>
               <executable>node</executable>
               <arguments>
-                <argument>build.mjs</argument>
+                <argument>web/build.mjs</argument>
               </arguments>
             </configuration>
           </execution>
@@ -250,7 +247,7 @@
                 </goals>
                 <configuration>
                   <executable>node</executable>
-                  <commandlineArgs>node_modules/typescript/bin/tsc --project . --noEmit</commandlineArgs>
+                  <commandlineArgs>node_modules/typescript/bin/tsc --project web --noEmit</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

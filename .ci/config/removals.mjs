@@ -1,5 +1,5 @@
 // Fails unless the changelog names everything that has left a documented interface since the last release.
-// Run it in the repository's root. config/README.md describes the rules.
+// Run it in the repository's root. .ci/config/README.md describes the rules.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';

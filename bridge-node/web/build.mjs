@@ -1,5 +1,5 @@
 // Builds the page that a node serves, and the client's package. Called by Maven when something here has changed.
-// `node build.mjs page` builds the page alone, which is much faster.
+// `npm run build page` builds the page alone, which is much faster.
 //
 //   target/classes/dev/mallard/page/   the page, each file with a compressed one beside it
 //   target/mallard-client-VERSION.tgz  the client, for `npm install`
@@ -16,10 +16,11 @@ import { licensesOf } from './licenses.mjs';
 
 const run = promisify(execFile);
 const here = import.meta.dirname;
-const target = path.resolve(here, '../../../target');
+const target = path.resolve(here, '../target');
 const page = path.join(target, 'classes/dev/mallard/page');
+const clientSources = path.resolve(here, '../clients/typescript');
 const client = path.join(target, 'web/client');
-const openapi = path.resolve(here, '../resources/dev/mallard/api/openapi.yaml');
+const openapi = path.resolve(here, '../src/main/resources/dev/mallard/api/openapi.yaml');
 
 /** Returns a plugin that replaces text in a package's file, and fails once an upgrade has removed that text. */
 function patch(filter, text, replacement) {
@@ -63,7 +64,7 @@ async function buildPage() {
     },
     logLevel: 'warning',
   });
-  const font = 'node_modules/@fontsource-variable/hanken-grotesk/files/hanken-grotesk-latin-wght-normal.woff2';
+  const font = '../node_modules/@fontsource-variable/hanken-grotesk/files/hanken-grotesk-latin-wght-normal.woff2';
   fs.copyFileSync(path.join(here, font), path.join(page, 'font.woff2'));
   const bundled = Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs));
   fs.writeFileSync(path.join(page, 'licenses.txt'), licensesOf([...bundled, font]));
@@ -80,10 +81,10 @@ async function buildClient() {
   const transform = ({ pattern }) => (pattern?.startsWith('^0x') ? hex : undefined);
   const types = await openapiTypes(pathToFileURL(openapi), { transform });
   fs.writeFileSync(path.join(client, 'api.d.ts'), astToString(types));
-  const tsc = path.join(here, 'node_modules/typescript/bin/tsc');
-  await run(process.execPath, [tsc, '--project', here, '--noCheck', '--outDir', path.dirname(client)]);
+  const tsc = path.join(here, '../node_modules/typescript/bin/tsc');
+  await run(process.execPath, [tsc, '--project', clientSources, '--noCheck', '--outDir', client]);
   for (const name of ['package.json', 'README.md'])
-    fs.copyFileSync(path.join(here, 'client', name), path.join(client, name));
+    fs.copyFileSync(path.join(clientSources, name), path.join(client, name));
   fs.copyFileSync(path.resolve(target, '../../LICENSE'), path.join(client, 'LICENSE'));
   await run('npm', ['pack', '--silent', '--pack-destination', target], { cwd: client });
 }

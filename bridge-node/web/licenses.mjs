@@ -5,7 +5,7 @@ import path from 'node:path';
 const PERMISSIVE = new Set(['0BSD', 'Apache-2.0', 'BSD-3-Clause', 'ISC', 'MIT', 'OFL-1.1', 'Unlicense']);
 /** Its manifest says UNLICENSED, but its files are the Unlicense and MIT. */
 const MISLABELLED = 'tweetnacl-ts@1.0.3';
-/** Does not match the empty modules that esbuild names `(disabled):node_modules/...`. */
+/** Does not match the empty modules that esbuild names `(disabled):../node_modules/...`. */
 const PACKAGE_FOLDER = /^([^:]*\/)?node_modules\/(@[^/]+\/)?[^/]+/;
 
 /**

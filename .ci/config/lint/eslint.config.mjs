@@ -12,5 +12,5 @@ export default [
   // Scripts that only their shebang identifies.
   { files: ['**/!(*.*)'] },
   { files: ['**/*.jsx'], languageOptions: { parserOptions: { ecmaFeatures: { jsx: true } } } },
-  { files: ['bridge-node/src/main/web/**'], languageOptions: { globals: globals.browser } },
+  { files: ['bridge-node/{web,clients/typescript}/**'], languageOptions: { globals: globals.browser } },
 ];

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 
-const home = path.join(import.meta.dirname, '../../contracts-abi');
+const home = path.join(import.meta.dirname, '../../../contracts-abi');
 const sourceFolder = path.join(home, 'src/main/solidity');
 
 /**

@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { compileMutant } from './compile.mjs';
 
-const home = path.join(import.meta.dirname, '../../contracts-abi');
+const home = path.join(import.meta.dirname, '../../../contracts-abi');
 const shipped = path.join(home, 'target/solidity');
 /** Tests may read only under target/solidity. */
 const folder = path.join(shipped, 'mutant');

@@ -3,8 +3,8 @@
 // Fails if the index omits a page.
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { listTree } from '../../bridge-node/src/main/package/docs/files.mjs';
-import { linksOf, resolveTarget } from '../../bridge-node/src/main/package/docs/markdown.mjs';
+import { listTree } from '../../../bridge-node/src/main/package/docs/files.mjs';
+import { linksOf, resolveTarget } from '../../../bridge-node/src/main/package/docs/markdown.mjs';
 
 const INDEX = 'docs/README.md';
 const PARTS = ['Tutorials', 'Operate', 'Integrate', 'Hold', 'Reference', 'Internals'];

@@ -7,7 +7,7 @@ import path from 'node:path';
 /** @typedef {{ severity: string, formattedMessage: string }} Complaint */
 /** @typedef {Record<string, { abi: unknown }>} Contracts */
 
-const home = path.join(import.meta.dirname, '../../contracts-abi');
+const home = path.join(import.meta.dirname, '../../../contracts-abi');
 const solc = createRequire(path.join(home, 'package.json'))('solc');
 
 /** @param {string} file relative to contracts-abi */

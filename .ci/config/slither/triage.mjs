@@ -46,7 +46,7 @@ for (const { check, description, elements } of findings) {
 for (const row of unused) problems.push(`No longer found: ${row}\n`);
 
 if (problems.length > 0) {
-  process.stderr.write(`${problems.join('\n')}\nSlither: FAILED. Fix the contract, or update config/slither/README.md.\n`);
+  process.stderr.write(`${problems.join('\n')}\nSlither: FAILED. Fix the contract, or update .ci/config/slither/README.md.\n`);
   process.exitCode = 1;
 } else {
   process.stdout.write(`Slither: passed, ${findings.length} findings explained\n`);

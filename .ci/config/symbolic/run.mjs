@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { compileMutant } from '../mutants/compile.mjs';
 
-const home = path.join(import.meta.dirname, '../../contracts-abi');
+const home = path.join(import.meta.dirname, '../../../contracts-abi');
 const reportFile = path.join(home, 'target/symbolic/report.json');
 /** Halmos's exit code for a check that has a counterexample. */
 const counterexample = 1;

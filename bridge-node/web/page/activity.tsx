@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Mallard, Message } from '../client/index.js';
+import type { Mallard, Message } from '../../clients/typescript/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { Chart } from './chart.js';

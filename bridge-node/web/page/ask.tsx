@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Mallard, MallardError } from '../client/index.js';
+import type { Mallard, MallardError } from '../../clients/typescript/index.js';
 import { bridge, toError } from './bridge.js';
 import { useCell } from './cell.js';
 import { Notice } from './parts.js';

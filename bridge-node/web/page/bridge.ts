@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type Deployment, EMPTY, Mallard, MallardError, type Token } from '../client/index.js';
-import { sleep } from '../client/message.js';
-import { NodeApi } from '../client/node.js';
+import { type Deployment, EMPTY, Mallard, MallardError, type Token } from '../../clients/typescript/index.js';
+import { sleep } from '../../clients/typescript/message.js';
+import { NodeApi } from '../../clients/typescript/node.js';
 import { Cell } from './cell.js';
 
 /** Nodes under different paths of one origin share the storage, and must not be sent each other's tokens. */

@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { type Hex as HexText, hexToBytes, slice } from 'viem';
-import type { MallardError, Message, MessageDetails, NativeToken } from '../client/index.js';
-import { isSame } from '../client/index.js';
-import { sleep } from '../client/message.js';
-import { isPurchase, purchaseIn } from '../client/routes.js';
+import type { MallardError, Message, MessageDetails, NativeToken } from '../../clients/typescript/index.js';
+import { isSame } from '../../clients/typescript/index.js';
+import { sleep } from '../../clients/typescript/message.js';
+import { isPurchase, purchaseIn } from '../../clients/typescript/routes.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { amountOf, chainOf, clock, coinOf, coinsOf, count, endsOf, nameOf, namesOf, recipientOf, symbolOf, tokenOf } from './format.js';

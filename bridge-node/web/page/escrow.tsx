@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { zeroAddress } from 'viem';
-import type { Deployment, EscrowCover, NativeToken } from '../client/index.js';
+import type { Deployment, EscrowCover, NativeToken } from '../../clients/typescript/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { amountOf, coinOf, coinsOf, nameOf } from './format.js';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { isHash } from 'viem';
-import { algorandKindOf, isEvm } from '../client/families.js';
-import { parseAddress, trim } from '../client/input.js';
+import { algorandKindOf, isEvm } from '../../clients/typescript/families.js';
+import { parseAddress, trim } from '../../clients/typescript/input.js';
 import { Activity } from './activity.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';

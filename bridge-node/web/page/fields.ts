@@ -1,9 +1,9 @@
 import { getAddress, maxUint256, parseUnits, zeroAddress } from 'viem';
-import { ALGORAND_ADDRESS_LENGTH, parseAlgorandAddress } from '../client/algorand-address.js';
-import type { Chain, Deployment, NativeToken } from '../client/index.js';
-import { parseAddress, trim } from '../client/input.js';
-import { endOn } from '../client/routes.js';
-import { assetOn, type ListedToken } from '../client/tokens.js';
+import { ALGORAND_ADDRESS_LENGTH, parseAlgorandAddress } from '../../clients/typescript/algorand-address.js';
+import type { Chain, Deployment, NativeToken } from '../../clients/typescript/index.js';
+import { parseAddress, trim } from '../../clients/typescript/input.js';
+import { endOn } from '../../clients/typescript/routes.js';
+import { assetOn, type ListedToken } from '../../clients/typescript/tokens.js';
 import { addressOn, count, isClosed, nameOf, symbolOf, tokensOf } from './format.js';
 
 /** The transfer form's state, which the URL holds. */

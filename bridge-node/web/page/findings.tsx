@@ -1,6 +1,6 @@
 // Shows what the check before a transfer has found, and lets the user accept each risk that may be accepted.
 import type { JSX } from 'preact';
-import type { QuoteWarning } from '../client/index.js';
+import type { QuoteWarning } from '../../clients/typescript/index.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
 import { withChainNames } from './format.js';

@@ -1,6 +1,6 @@
 // Remembers the gas purchases and refund requests that this browser has sent for a transfer. No chain links them to it.
 import { type Hex, isHash, isHex } from 'viem';
-import type { Message, SentMessage } from '../client/index.js';
+import type { Message, SentMessage } from '../../clients/typescript/index.js';
 import { Cell, useCell } from './cell.js';
 import { useMessage } from './follow.js';
 import { readStored, store } from './storage.js';

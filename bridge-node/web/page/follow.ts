@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Hex } from 'viem';
-import type { MallardError, Message, Unknown } from '../client/index.js';
-import { sleep } from '../client/message.js';
+import type { MallardError, Message, Unknown } from '../../clients/typescript/index.js';
+import { sleep } from '../../clients/typescript/message.js';
 import { bridge, isAway, toError } from './bridge.js';
 import { useCell } from './cell.js';
 

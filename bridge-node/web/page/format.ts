@@ -1,11 +1,17 @@
 import { formatUnits, isAddress, isHash, zeroAddress } from 'viem';
-import { algorandKindOf, isEvm } from '../client/families.js';
-import type { Chain, Deployment, Message, NativeToken, TransferRequest } from '../client/index.js';
-import { isSame, nativeTokenOf } from '../client/index.js';
-import { endsOf } from '../client/message.js';
-import { printable } from '../client/reasons.js';
-import { endOn, findPair, isPurchase, isRejection } from '../client/routes.js';
-import { addressOn, decimalsOn, type ListedToken, routeToken, smallestAmount } from '../client/tokens.js';
+import { algorandKindOf, isEvm } from '../../clients/typescript/families.js';
+import type { Chain, Deployment, Message, NativeToken, TransferRequest } from '../../clients/typescript/index.js';
+import { isSame, nativeTokenOf } from '../../clients/typescript/index.js';
+import { endsOf } from '../../clients/typescript/message.js';
+import { printable } from '../../clients/typescript/reasons.js';
+import { endOn, findPair, isPurchase, isRejection } from '../../clients/typescript/routes.js';
+import {
+  addressOn,
+  decimalsOn,
+  type ListedToken,
+  routeToken,
+  smallestAmount,
+} from '../../clients/typescript/tokens.js';
 
 export { addressOn, endsOf };
 

@@ -2,9 +2,17 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Address, type Hex, isHash } from 'viem';
-import type { GasOffer, MallardError, Message, PurchaseRequest, Quote, QuoteWarning, SendStep } from '../client/index.js';
-import { isSame, nativeTokenOf } from '../client/index.js';
-import { isPurchase, needsRejection, sellsGas } from '../client/routes.js';
+import type {
+  GasOffer,
+  MallardError,
+  Message,
+  PurchaseRequest,
+  Quote,
+  QuoteWarning,
+  SendStep,
+} from '../../clients/typescript/index.js';
+import { isSame, nativeTokenOf } from '../../clients/typescript/index.js';
+import { isPurchase, needsRejection, sellsGas } from '../../clients/typescript/routes.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { Cell, useCell } from './cell.js';
 import { Findings } from './findings.js';

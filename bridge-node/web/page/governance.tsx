@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Deployment, GovernanceNotice } from '../client/index.js';
+import type { Deployment, GovernanceNotice } from '../../clients/typescript/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { count, nameOf, sentence } from './format.js';

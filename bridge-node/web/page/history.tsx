@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Deployment, Status, Unknown } from '../client/index.js';
+import type { Deployment, Status, Unknown } from '../../clients/typescript/index.js';
 import { count, routeOf, sentence } from './format.js';
 
 type StreamIndex = NonNullable<Status['index']>[number];

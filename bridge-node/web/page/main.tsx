@@ -1,6 +1,6 @@
 import { render } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { isEvm } from '../client/families.js';
+import { isEvm } from '../../clients/typescript/families.js';
 import { AlgorandDialogs } from './algorand/wallet-choice.js';
 import { bridge, isAway, readDeployment } from './bridge.js';
 import { useCell } from './cell.js';

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Message } from '../client/index.js';
+import type { Message } from '../../clients/typescript/index.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
 import { briefOf, recipientOf, routeOf, subjectOf } from './format.js';

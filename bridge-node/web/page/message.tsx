@@ -1,10 +1,10 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type Address, type Hex as HexText, isHash, zeroAddress } from 'viem';
-import { isSame, type MallardError, type Message, type MessageDetails } from '../client/index.js';
-import { parseAddress } from '../client/input.js';
-import { sleep } from '../client/message.js';
-import { needsRejection } from '../client/routes.js';
-import { isLasting } from '../client/status.js';
+import { isSame, type MallardError, type Message, type MessageDetails } from '../../clients/typescript/index.js';
+import { parseAddress } from '../../clients/typescript/input.js';
+import { sleep } from '../../clients/typescript/message.js';
+import { needsRejection } from '../../clients/typescript/routes.js';
+import { isLasting } from '../../clients/typescript/status.js';
 import { Release } from './algorand/actions.js';
 import { Ask } from './ask.js';
 import { bridge, toError } from './bridge.js';

@@ -1,4 +1,4 @@
-import type { Coverage, Deployment, Health, Overdue, Peers, Status, Stream } from '../client/index.js';
+import type { Coverage, Deployment, Health, Overdue, Peers, Status, Stream } from '../../clients/typescript/index.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { coinOf, coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';

@@ -1,4 +1,4 @@
-import type { Health } from '../client/index.js';
+import type { Health } from '../../clients/typescript/index.js';
 
 /**
  * Adds the codes that the page needs to a check from a node up to release 0.3.0, which sends none.

@@ -1,7 +1,7 @@
 import type { Address } from 'viem';
-import { type Log, senderIn } from '../client/calls.js';
-import { type Deployment, isSame, type Message } from '../client/index.js';
-import { sleep } from '../client/message.js';
+import { type Log, senderIn } from '../../clients/typescript/calls.js';
+import { type Deployment, isSame, type Message } from '../../clients/typescript/index.js';
+import { sleep } from '../../clients/typescript/message.js';
 import { chainOf, endsOf } from './format.js';
 import type { Connected } from './wallets.js';
 

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { getAddress, isAddress } from 'viem';
-import { algorandKindOf } from '../client/families.js';
-import type { Message, MallardError } from '../client/index.js';
+import { algorandKindOf } from '../../clients/typescript/families.js';
+import type { Message, MallardError } from '../../clients/typescript/index.js';
 import { bridge, useToken } from './bridge.js';
 import { useCell } from './cell.js';
 import { briefOf, clock, duration, endsOf, explorerUrl, nameOf, shorten, subjectOf, stageTime } from './format.js';

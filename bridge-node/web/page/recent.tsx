@@ -1,4 +1,4 @@
-import type { Mallard, Message } from '../client/index.js';
+import type { Mallard, Message } from '../../clients/typescript/index.js';
 import { algorandConnection } from './algorand/wallets.js';
 import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Message } from '../client/index.js';
-import { sleep } from '../client/message.js';
-import { isStuck } from '../client/status.js';
+import type { Message } from '../../clients/typescript/index.js';
+import { sleep } from '../../clients/typescript/message.js';
+import { isStuck } from '../../clients/typescript/status.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
 import { timeOf } from './words.js';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Mallard, MallardError, Message, Unknown } from '../client/index.js';
+import type { Mallard, MallardError, Message, Unknown } from '../../clients/typescript/index.js';
 import { bridge, toError, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import type { Filter } from './filters.js';

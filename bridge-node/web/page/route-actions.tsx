@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Mallard, MallardError } from '../client/index.js';
-import { needsRejection } from '../client/routes.js';
+import type { Mallard, MallardError } from '../../clients/typescript/index.js';
+import { needsRejection } from '../../clients/typescript/routes.js';
 import { Ask } from './ask.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';

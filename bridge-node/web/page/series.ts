@@ -1,4 +1,4 @@
-import type { Message } from '../client/index.js';
+import type { Message } from '../../clients/typescript/index.js';
 import { timeOf } from './words.js';
 
 export const WINDOW_MILLIS = 86_400_000;

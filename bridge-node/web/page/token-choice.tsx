@@ -1,8 +1,8 @@
 // The transfer form's choice of a token, and what it says about the contract that carries it.
 import type { JSX } from 'preact';
 import { zeroAddress } from 'viem';
-import type { Quote, RouteEnd, TokenRoute } from '../client/index.js';
-import type { ListedToken } from '../client/tokens.js';
+import type { Quote, RouteEnd, TokenRoute } from '../../clients/typescript/index.js';
+import type { ListedToken } from '../../clients/typescript/tokens.js';
 import { bridge } from './bridge.js';
 import { useCell } from './cell.js';
 import { crosses, routeName } from './fields.js';

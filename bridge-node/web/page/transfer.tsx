@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Address, formatUnits, zeroAddress } from 'viem';
-import { isEvm } from '../client/families.js';
-import type { Chain, Deployment, NativeToken, Quote, QuoteWarning, SendStep } from '../client/index.js';
-import { isSame, MallardError, nativeTokenOf } from '../client/index.js';
-import { findRefusal } from '../client/quote.js';
-import { endOn } from '../client/routes.js';
-import { assetOn, roundDown, smallestAmount } from '../client/tokens.js';
+import { isEvm } from '../../clients/typescript/families.js';
+import type { Chain, Deployment, NativeToken, Quote, QuoteWarning, SendStep } from '../../clients/typescript/index.js';
+import { isSame, MallardError, nativeTokenOf } from '../../clients/typescript/index.js';
+import { findRefusal } from '../../clients/typescript/quote.js';
+import { endOn } from '../../clients/typescript/routes.js';
+import { assetOn, roundDown, smallestAmount } from '../../clients/typescript/tokens.js';
 import { EarlierTransfer, OptIn } from './algorand/actions.js';
 import { openAlgorand, sendFromAlgorand, signerOf } from './algorand/sending.js';
 import { useSmartAccountCheck } from './algorand/smart-account.js';

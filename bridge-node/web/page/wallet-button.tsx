@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { type MallardError } from '../client/index.js';
-import { explain } from '../client/reasons.js';
+import { type MallardError } from '../../clients/typescript/index.js';
+import { explain } from '../../clients/typescript/reasons.js';
 import { Cell, useCell } from './cell.js';
 import { shorten } from './format.js';
 import { Dialog, Notice } from './parts.js';

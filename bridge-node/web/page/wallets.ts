@@ -1,5 +1,5 @@
 import type { Address } from 'viem';
-import type { Wallet } from '../client/index.js';
+import type { Wallet } from '../../clients/typescript/index.js';
 import { Cell } from './cell.js';
 
 /** EIP-6963: how wallets introduce themselves to a page. */

@@ -1,4 +1,4 @@
-import type { Deployment, Endpoint, Health, Overdue, Status } from '../client/index.js';
+import type { Deployment, Endpoint, Health, Overdue, Status } from '../../clients/typescript/index.js';
 import { duration, nameOf } from './format.js';
 
 export function describeState(state: NonNullable<Endpoint['state']>): string {

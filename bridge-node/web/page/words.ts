@@ -1,6 +1,13 @@
-import type { Deployment, Message, MessageDetails, MessageStatus, Stage, Unknown } from '../client/index.js';
-import { isPurchase, isRejection, needsRejection } from '../client/routes.js';
-import { isLasting } from '../client/status.js';
+import type {
+  Deployment,
+  Message,
+  MessageDetails,
+  MessageStatus,
+  Stage,
+  Unknown,
+} from '../../clients/typescript/index.js';
+import { isPurchase, isRejection, needsRejection } from '../../clients/typescript/routes.js';
+import { isLasting } from '../../clients/typescript/status.js';
 import { clock, endsOf, nameOf, sentence } from './format.js';
 
 type Waits = NonNullable<NonNullable<Message['transfer']>['waits']>;

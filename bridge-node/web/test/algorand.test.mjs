@@ -50,7 +50,7 @@ beforeEach(async () => {
 
 test('only the Algorand entry point imports algosdk', async () => {
   const importsSdk = async (entry) => {
-    const entryPoints = [fileURLToPath(new URL(`../../../../target/web/client/${entry}`, import.meta.url))];
+    const entryPoints = [fileURLToPath(new URL(`../../target/web/client/${entry}`, import.meta.url))];
     const { metafile } = await build({ entryPoints, bundle: true, packages: 'external', write: false, metafile: true });
     return Object.values(metafile.inputs).some(({ imports }) => imports.some(({ path }) => path === 'algosdk'));
   };

@@ -1,20 +1,13 @@
 // A real browser with a wallet in it that signs real transactions.
-import fs from 'node:fs';
 import path from 'node:path';
 import chromium from '@sparticuz/chromium';
 import { chromium as playwright } from 'playwright-core';
 import { checked } from './checked-wallet.mjs';
 
-const web = path.resolve(import.meta.dirname, '../../../../target/web');
+const web = path.resolve(import.meta.dirname, '../../target/web');
 
 /** The client as it is published; a dapp installs viem beside it. */
 export async function importClient(entry = 'index.js') {
-  try {
-    fs.symlinkSync(path.resolve(import.meta.dirname, '../node_modules'), path.join(web, 'node_modules'));
-  } catch (error) {
-    // An earlier test, or one that runs at the same time, has made the link.
-    if (error.code !== 'EEXIST') throw error;
-  }
   return import(path.join(web, 'client', entry));
 }
 

@@ -25,7 +25,7 @@ import { quoteOf } from './fake-quote.mjs';
 import { fakeRoutes } from './fake-routes.mjs';
 import { address, peersOf, statusOf } from './fake-status.mjs';
 
-const root = path.resolve(import.meta.dirname, '../../../../..');
+const root = path.resolve(import.meta.dirname, '../../..');
 const page = path.join(root, 'bridge-node/target/classes/dev/mallard/page');
 const openapi = path.join(root, 'bridge-node/src/main/resources/dev/mallard/api/openapi.yaml');
 const readAbi = (name) =>

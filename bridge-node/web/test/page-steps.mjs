@@ -21,7 +21,7 @@ export function awaitState(page, headline) {
 
 /** Checks accessibility and overflow at two widths, and saves screenshots if PICTURES names a folder. */
 export async function checkLayout(page, name) {
-  await page.evaluate(fs.readFileSync(new URL('../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8'));
+  await page.evaluate(fs.readFileSync(new URL('../../node_modules/axe-core/axe.min.js', import.meta.url), 'utf8'));
   const { violations } = await page.evaluate(() => globalThis.axe.run());
   assert.deepEqual(
     violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),

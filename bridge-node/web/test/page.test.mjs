@@ -66,7 +66,7 @@ async function close(page) {
 }
 
 async function checkAccess(page, name) {
-  const source = fs.readFileSync(path.resolve(import.meta.dirname, '../node_modules/axe-core/axe.min.js'), 'utf8');
+  const source = fs.readFileSync(path.resolve(import.meta.dirname, '../../node_modules/axe-core/axe.min.js'), 'utf8');
   await page.evaluate(source);
   const { violations } = await page.evaluate(() => globalThis.axe.run());
   assert.deepEqual(

@@ -25,7 +25,7 @@ before(async () => {
 /** Each test gets its own module: an instance of it matches an event with only one call. */
 let instances = 0;
 async function load() {
-  return (await import(`../../../../target/web/client/pending.js?${instances++}`)).PendingCall;
+  return (await import(`../../target/web/client/pending.js?${instances++}`)).PendingCall;
 }
 
 function pruned() {

@@ -9,7 +9,7 @@ import { importClient, openPage, startBrowser } from './browser.mjs';
 import { startFakeNode } from './fake-node.mjs';
 
 const KEY = '0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80';
-const folder = path.resolve(import.meta.dirname, '../../../../../docs/page');
+const folder = path.resolve(import.meta.dirname, '../../../docs/page');
 
 const amounts = [2.5, 40, 13, 7.5, 250, 1200, 3, 0.5, 18, 64];
 const history = [1, 3, 4, 4, 7, 9, 9, 9, 12, 15].map((minutes, i) => {

@@ -10,7 +10,7 @@ import { importClient } from './browser.mjs';
 const run = promisify(execFile);
 /** How Mallard is called: its command and first arguments. */
 const mallard = JSON.parse(process.env.MALLARD_COMMAND ?? 'null') ?? [
-  path.resolve(import.meta.dirname, '../../../../../mallard'),
+  path.resolve(import.meta.dirname, '../../../mallard'),
 ];
 
 /** An account, and the code that it gets: it reverts whatever it is given. */

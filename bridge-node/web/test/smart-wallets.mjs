@@ -13,7 +13,7 @@ const randomHash = generatePrivateKey;
 export const randomAddress = () => randomHash().slice(0, 42);
 
 function compile() {
-  const solc = createRequire(path.resolve(import.meta.dirname, '../../../../../contracts-abi/package.json'))('solc');
+  const solc = createRequire(path.resolve(import.meta.dirname, '../../../contracts-abi/package.json'))('solc');
   const content = fs.readFileSync(path.join(import.meta.dirname, 'Accounts.sol'), 'utf8');
   const settings = { evmVersion: 'prague', outputSelection: { '*': { '*': ['abi', 'evm.deployedBytecode.object'] } } };
   const input = { language: 'Solidity', sources: { all: { content } }, settings };

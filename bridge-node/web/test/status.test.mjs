@@ -7,7 +7,7 @@ import { describe, test } from 'node:test';
 import { importClient } from './browser.mjs';
 
 const ID = '1-2-3';
-const suite = JSON.parse(fs.readFileSync(new URL('../../../test/resources/client-cases.json', import.meta.url), 'utf8'));
+const suite = JSON.parse(fs.readFileSync(new URL('../../src/test/resources/client-cases.json', import.meta.url), 'utf8'));
 const { connect } = await importClient();
 
 /** Starts a node that sends the responses in order and repeats the last. An event stream sends all that remain. */

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { AlgorandBridge, UnsignedGroup } from '../../client/algorand/index.js';
-import type { Chain, MallardError, Message } from '../../client/index.js';
-import { assetOn } from '../../client/tokens.js';
+import type { AlgorandBridge, UnsignedGroup } from '../../../clients/typescript/algorand/index.js';
+import type { Chain, MallardError, Message } from '../../../clients/typescript/index.js';
+import { assetOn } from '../../../clients/typescript/tokens.js';
 import { bridge, toError, useAnswer } from '../bridge.js';
 import { useCell } from '../cell.js';
 import { symbolOf, tokenOf } from '../format.js';

@@ -1,8 +1,8 @@
 // The WalletConnect session with Pera or Defly. The page loads this module when a user chooses one of them.
 import { type BaseWallet, WalletId, WalletManager } from '@txnlab/use-wallet';
 import { base64ToBytes } from 'algosdk';
-import type { WalletTransaction } from '../../client/algorand/index.js';
-import { type Chain, MallardError } from '../../client/index.js';
+import type { WalletTransaction } from '../../../clients/typescript/algorand/index.js';
+import { type Chain, MallardError } from '../../../clients/typescript/index.js';
 import { readStored, store } from '../storage.js';
 
 /** Where both vendors' libraries keep the session, until either side ends it. */

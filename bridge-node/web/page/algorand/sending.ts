@@ -1,7 +1,11 @@
 // Sends from Algorand. An account keeps its nonce until the page has shown the transfer that used it, so that all
 // attempts until then, also after a reload or in another tab, send at most one transfer.
-import type { AlgorandBridge, AlgorandTransferRequest, AlgorandWallet } from '../../client/algorand/index.js';
-import type { Chain, CheckOptions, SentMessage } from '../../client/index.js';
+import type {
+  AlgorandBridge,
+  AlgorandTransferRequest,
+  AlgorandWallet,
+} from '../../../clients/typescript/algorand/index.js';
+import type { Chain, CheckOptions, SentMessage } from '../../../clients/typescript/index.js';
 import { bridge } from '../bridge.js';
 import { readStored, store } from '../storage.js';
 import { type Connection, notLoaded } from './wallets.js';
@@ -9,7 +13,7 @@ import { type Connection, notLoaded } from './wallets.js';
 const nonces = new Map<string, bigint>();
 
 function loadClient() {
-  return import('../../client/algorand/index.js').catch(notLoaded);
+  return import('../../../clients/typescript/algorand/index.js').catch(notLoaded);
 }
 
 /** Loads algosdk, and connects to the chain's public algod. */

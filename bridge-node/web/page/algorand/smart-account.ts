@@ -1,5 +1,5 @@
 import type { Hex } from 'viem';
-import { isContractCode } from '../../client/pending.js';
+import { isContractCode } from '../../../clients/typescript/pending.js';
 import { useAnswer } from '../bridge.js';
 import type { Finding } from '../findings.js';
 import type { Connected } from '../wallets.js';

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Chain, MallardError } from '../../client/index.js';
-import { readAlgorandAddress } from '../../client/input.js';
+import type { Chain, MallardError } from '../../../clients/typescript/index.js';
+import { readAlgorandAddress } from '../../../clients/typescript/input.js';
 import { Cell, useCell } from '../cell.js';
 import { shorten } from '../format.js';
 import { Account, Dialog, Trouble } from '../parts.js';

@@ -1,7 +1,7 @@
 // The Algorand wallets that the page offers, and the connected account.
-import { parseAlgorandAddress } from '../../client/algorand-address.js';
-import type { AlgorandWallet, WalletTransaction } from '../../client/algorand/index.js';
-import { type Chain, MallardError } from '../../client/index.js';
+import { parseAlgorandAddress } from '../../../clients/typescript/algorand-address.js';
+import type { AlgorandWallet, WalletTransaction } from '../../../clients/typescript/algorand/index.js';
+import { type Chain, MallardError } from '../../../clients/typescript/index.js';
 import { Cell } from '../cell.js';
 import type { MobileWalletId, MobileWalletSettings } from './mobile-session.js';
 import { readStored, store } from '../storage.js';

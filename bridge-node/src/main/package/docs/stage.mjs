@@ -18,7 +18,7 @@ const LAYOUT = {
   'bridge-node/src/main/package/nginx.conf': 'nginx.conf',
   'bridge-node/src/main/package/plugins/README.md': 'plugins/README.md',
   'bridge-node/src/main/resources/dev/mallard/api/openapi.yaml': 'docs/openapi.yaml',
-  'bridge-node/src/main/web/client/README.md': 'npm/mallard-client.md',
+  'bridge-node/clients/typescript/README.md': 'npm/mallard-client.md',
   'contracts-abi/src/main/npm/README.md': 'npm/mallard-contracts.md',
   docs: 'docs',
 };

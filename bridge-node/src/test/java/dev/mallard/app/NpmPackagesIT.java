@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @Tag("daily")
 final class NpmPackagesIT {
-  private static final String WEB = "bridge-node/src/main/web";
-
   /** The expected errors fail the compilation if the package's types are missing or are "any". */
   private static final String DAPP =
       """
@@ -68,13 +66,14 @@ final class NpmPackagesIT {
 
   @Test
   void aTypeScriptProjectSendsATransferWithTheClient() throws Exception {
+    String module = "bridge-node";
     ExternalBuild build =
-        install("bridge-node", "mallard-client", pinned(WEB, "typescript"), pinned(WEB, "algosdk"));
+        install(module, "mallard-client", pinned(module, "typescript"), pinned(module, "algosdk"));
     Files.writeString(folder.resolve("dapp.mts"), DAPP);
     Files.writeString(folder.resolve("main.mjs"), RUN_DAPP);
     build.run(
         "node_modules/.bin/tsc", "--strict", "--skipLibCheck", "--module", "nodenext", "dapp.mts");
-    String fakeNode = ROOT.resolve(WEB, "test/fake-node.mjs").toUri().toString();
+    String fakeNode = ROOT.resolve(module, "web/test/fake-node.mjs").toUri().toString();
     assertEquals("delivered bigint\n", build.run("node", "main.mjs", fakeNode));
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the TypeScript client and the web UI with a real algod, anvil, and one bridge node for
- * each. The scenarios are in {@code bridge-node/src/main/web/test/algorand-real.test.mjs}.
+ * each. The scenarios are in {@code bridge-node/web/test/algorand-real.test.mjs}.
  */
 @Tag("clients")
 final class AlgorandPageTest {

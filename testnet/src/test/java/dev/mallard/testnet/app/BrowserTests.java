@@ -13,11 +13,11 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the test scripts in {@code bridge-node/src/main/web}. */
+/** Runs the test scripts in {@code bridge-node/web}. */
 final class BrowserTests {
   private static final int MINUTES_MAX = 9;
 
-  private final Path web = Checkout.find("bridge-node/src/main/web").orElseThrow();
+  private final Path web = Checkout.find("bridge-node/web").orElseThrow();
   private final Path log;
 
   /** Checks that the browser starts. The profiles "system" and "clients" install it. */

@@ -37,8 +37,8 @@ final class DocExamples {
       tar -xzf "$1"/bridge-node/target/mallard-client-*.tgz --strip-components=1 -C node_modules/mallard-client
       ln -s "$1"/contracts-abi/node_modules/ethers "$1"/contracts-abi/node_modules/solc node_modules
       ln -s "$1"/contracts-abi/node_modules/@openzeppelin node_modules
-      ln -s "$1"/bridge-node/src/main/web/node_modules/viem node_modules
-      ln -s "$1"/bridge-node/src/main/web/node_modules/@noble node_modules
+      ln -s "$1"/bridge-node/node_modules/viem node_modules
+      ln -s "$1"/bridge-node/node_modules/@noble node_modules
       cp node_modules/mallard-contracts/example/* .
       """;
 

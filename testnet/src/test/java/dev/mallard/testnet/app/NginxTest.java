@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs a public node and a watcher behind nginx, with the package's {@code nginx.conf}. Most
- * scenarios are in {@code bridge-node/src/main/web/test/nginx.test.mjs}.
+ * scenarios are in {@code bridge-node/web/test/nginx.test.mjs}.
  */
 @Tag("system")
 @Tag("daily")

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the web UI in a real browser, with a signing wallet, real chains and real nodes. The
- * browser scenarios are in {@code bridge-node/src/main/web/test}.
+ * browser scenarios are in {@code bridge-node/web/test}.
  */
 @Tag("system")
 final class PageTest {

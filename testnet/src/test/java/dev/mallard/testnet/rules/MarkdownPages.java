@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Reads the repository's Markdown pages. */
 public final class MarkdownPages {
-  private static final Pattern IGNORED = Pattern.compile("target|node_modules|\\.(?!github).*");
+  private static final Pattern IGNORED = Pattern.compile("target|node_modules|\\.(?!ci|github).*");
 
   private MarkdownPages() {}
 

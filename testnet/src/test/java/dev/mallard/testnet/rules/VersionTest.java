@@ -19,7 +19,7 @@ final class VersionTest {
           """
           CHANGELOG.md                                  | ## VERSION
           bridge-node/src/main/package/Dockerfile       | =VERSION
-          bridge-node/src/main/web/client/package.json  | "version": "VERSION"
+          bridge-node/clients/typescript/package.json   | "version": "VERSION"
           bridge-node/src/main/package/helm/mallard/Chart.yaml | version: VERSION
           bridge-node/src/main/package/helm/mallard/Chart.yaml | appVersion: VERSION
           contracts-abi/src/main/npm/package.json       | "version": "VERSION"
