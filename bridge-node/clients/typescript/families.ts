@@ -5,7 +5,7 @@ import type { Chain } from './types.js';
 
 const APPLICATION_ID_MAX = 2n ** 63n - 1n;
 
-/** Whether a chain takes EVM wallets. Older nodes name no family, and serve only such chains. */
+/** Whether a chain takes EVM wallets. The field `family` is optional, and its default is EVM. */
 export function isEvm(chain: Chain | undefined): boolean {
   return (chain?.family ?? 'evm') === 'evm';
 }

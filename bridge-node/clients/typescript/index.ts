@@ -23,7 +23,6 @@ import { obey, readQuote } from './quote.js';
 import { purchaseCall, routeTransferCall } from './route-calls.js';
 import { notCancellable, RouteTransfer } from './route-transfer.js';
 import { findPair, isPurchase, isUnrecognizedTransfer, purchaseIn, requirePool } from './routes.js';
-import { withStatus } from './status.js';
 import { decimalsOn, roundDown, routeToken, smallestAmount } from './tokens.js';
 import { checkAmount, checkToken, fitToDestination } from './transfer-checks.js';
 import type {
@@ -164,7 +163,7 @@ export class Mallard {
   async quote(request: TransferRequest, account?: Address | string, signal?: AbortSignal): Promise<Quote> {
     const transfer = readTransfer(request);
     const { from, to, token, amount, route, recipientText: recipient, callGas, callData } = transfer;
-    checkToken(this.deployment, transfer); // An older node would not quote the route.
+    checkToken(this.deployment, transfer);
     const dataBytes = (callData.length - 2) / 2;
     const data = dataBytes > 0 && dataBytes <= QUOTED_DATA_BYTES_MAX ? { data: callData } : { dataBytes };
     const call = request.call && { callGas, ...data };
@@ -318,7 +317,7 @@ export class Mallard {
     for (let { before } = options; ;) {
       const page = await this.#node.get<Page<'messages'>>('/v1/messages/search', { ...query, before }, signal);
       const { messages, next } = page;
-      found.push(...messages.map(withStatus));
+      found.push(...messages);
       unknown ??= page.unknown;
       if (!next || found.length >= query.limit) return { messages: found, ...(next && { next }), ...(unknown && { unknown }) };
       before = next;
@@ -330,8 +329,7 @@ export class Mallard {
     filter: { tx?: Hex | string; sender?: Hex | string; state?: string; stream?: string; limit?: number; before?: string },
     signal?: AbortSignal,
   ): Promise<{ messages: Message[]; next?: string; unknown?: Unknown }> {
-    const page = await this.#node.get<Page<'messages'>>('/v1/messages', filter, signal);
-    return { ...page, messages: page.messages.map(withStatus) };
+    return this.#node.get<Page<'messages'>>('/v1/messages', filter, signal);
   }
 
   /** Token transfers that an account sends or receives, newest first. */
@@ -350,8 +348,7 @@ export class Mallard {
     signal?: AbortSignal,
   ): Promise<{ transfers: Message[]; next?: string; unknown?: Unknown }> {
     const query = { account: readAccount('account', account).address, limit, before };
-    const page = await this.#node.get<Page<'transfers'>>('/v1/transfers', query, signal);
-    return { ...page, transfers: page.transfers.map(withStatus) };
+    return this.#node.get<Page<'transfers'>>('/v1/transfers', query, signal);
   }
 
   /** Pays out a delayed transfer to its recipient. Open to the recipient and to any externally owned account. */
@@ -550,7 +547,7 @@ interface Sender {
   account: Address;
 }
 
-/** A chain's native token. An older node names it only in its list of tokens, if at all. */
+/** A chain's native token. If the deployment does not list the chain, its tokens may still name it. */
 export function nativeTokenOf(deployment: Deployment, chainId: number | bigint): NativeToken {
   const id = readChainId('chainId', chainId);
   const { symbol, name, decimals } =

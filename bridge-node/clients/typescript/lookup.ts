@@ -11,7 +11,7 @@ const NO_SUCH_STREAM = 'urn:mallard:problem:no-such-stream';
 const BUNDLE_MAX = 10n ** 18n - 1n;
 
 type Reply = Message | MallardError;
-/** Completes or corrects the status that a node reports. */
+/** Corrects the status that a node reports. */
 type Review = (message: Message) => Message;
 
 /** Reads a message from a node, and from its fallback nodes until one has no gap. Returns the most useful response. */
@@ -33,7 +33,7 @@ export async function lookUp(node: NodeApi, id: string, review: Review, signal?:
   return best;
 }
 
-/** Returns the first fallback node that serves a stream. Older nodes refuse only its bundles, not its messages. */
+/** Returns the first fallback node that serves a stream. A node refuses to list the bundles of any other stream. */
 export async function fallbackFor(node: NodeApi, stream: string, signal?: AbortSignal): Promise<NodeApi | undefined> {
   for (const fallback of node.fallbacks) {
     const page = await fallback.get('/v1/bundles', { stream, from: BUNDLE_MAX }, limited(signal)).catch(() => undefined);

@@ -3,7 +3,7 @@ import { guardMethods, MallardError, unknownStatus } from './errors.js';
 import { isSame } from './input.js';
 import { fallbackFor, isPassing, lookUp } from './lookup.js';
 import type { NodeApi } from './node.js';
-import { isLasting, isStuck, mayBeRouteTransfer, needsRejection, UNLISTED, withStatus, withUnseenPayout } from './status.js';
+import { isLasting, isStuck, mayBeRouteTransfer, needsRejection, UNLISTED, withUnseenPayout } from './status.js';
 import type { Deployment, Message, Unknown } from './types.js';
 
 const PAUSE_MILLIS_MIN = 300;
@@ -31,8 +31,7 @@ export class SentMessage {
   #id: string;
   #transaction: string | undefined;
   #last: Message | undefined;
-  readonly #review = (message: Message) =>
-    this.#isUnrecognized(message) ? withUnseenPayout(withStatus(message)) : withStatus(message);
+  readonly #review = (message: Message) => (this.#isUnrecognized(message) ? withUnseenPayout(message) : message);
 
   /**
    * @param transaction has sent it; what the node tells first, if it is left out

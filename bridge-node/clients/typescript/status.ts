@@ -1,7 +1,5 @@
-import type { Message, MessageStatus, Stage, Unknown } from './types.js';
+import type { Message, Unknown } from './types.js';
 
-const ASKED: Unknown = { reason: 'not-read', detail: 'the node is asking the other chain’s nodes about the message' };
-const SILENT: Unknown = { reason: 'remote', detail: 'the other chain’s nodes do not report the message’s status' };
 export const UNLISTED: Unknown = { reason: 'remote', detail: 'the node that has the message does not list its token route' };
 
 const ROUTE_TRANSFER_BYTES = 100;
@@ -27,32 +25,8 @@ export function needsRejection({ transfer, status = 'unknown' }: Message): boole
   return ['failed', 'expired', 'cancelled'].includes(status);
 }
 
-/** Adds `status` and `unknown` to a message from a node up to release 0.3.0, which sends neither. */
-export function withStatus(message: Message): Message {
-  if (message.status) return message;
-  const status = deriveStatus(message);
-  if (status !== 'unknown') return { ...message, status };
-  return { ...message, status, isFinal: false, unknown: message.isFinal ? SILENT : ASKED };
-}
-
 /** Withdraws the final status of a route's transfer that a node takes for a plain message: it sees no payout or refund. */
 export function withUnseenPayout(message: Message): Message {
   if (!['delivered', 'failed', 'expired'].includes(message.status ?? '')) return message;
   return { ...message, status: 'unknown', isFinal: false, awaitsOnlyReceipt: false, unknown: UNLISTED };
-}
-
-function deriveStatus(message: Message): MessageStatus {
-  const { outcome, transfer, isFinal } = message;
-  const has = (wanted: Stage['stage']) => message.stages.some(({ stage }) => stage === wanted);
-  // These nodes call a message final when they stop waiting for the other chain's nodes.
-  if (!outcome) return isFinal ? 'unknown' : 'pending';
-  if (transfer?.waits) return outcome === 'executed' ? 'payout-delayed' : 'refund-delayed';
-  if (transfer && message.error?.name === 'Cancelled') return 'cancelled';
-  // A receipt reports neither a delayed payout nor a retry; only the destination does.
-  if (outcome === 'executed') return transfer && !has('executed') ? 'unknown' : 'delivered';
-  if (transfer?.wasDelayed) return 'refunded';
-  if (!transfer || message.isReportedByClaim) return message.isRetryable && !has('executed') ? 'unknown' : outcome;
-  if (message.untakenAnswer) return 'refund-needs-retry';
-  if (has('receipt')) return 'refunded';
-  return isFinal ? 'unknown' : 'refund-pending';
 }

@@ -34,7 +34,7 @@ export function fitToDestination(deployment: Deployment, transfer: CheckedTransf
   return { ...transfer, amount, callGas: CALL_GAS_MIN, callData: publicKey };
 }
 
-/** Refuses a quote that rounds otherwise than the client. Older nodes name no amount. */
+/** Refuses a quote that rounds otherwise than the client. The field `amount` is optional. */
 export function checkAmount(quote: Quote, amount: bigint): void {
   if (BigInt(quote.amount ?? amount) === amount) return;
   throw new MallardError(

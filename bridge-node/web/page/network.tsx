@@ -3,7 +3,6 @@ import { bridge, useAnswer } from './bridge.js';
 import { useCell } from './cell.js';
 import { coinOf, coinsOf, count, duration, nameOf, percent, sentence, shorten } from './format.js';
 import { History } from './history.js';
-import { withCode } from './older-nodes.js';
 import { Hex, Trouble, useNow, Waiting } from './parts.js';
 import { describeState, findWarnings } from './warnings.js';
 
@@ -16,7 +15,7 @@ export function Network() {
   const { value, error } = useAnswer(
     async (signal) => {
       const [status, peers] = await Promise.all([mallard.status(signal), mallard.peers(signal)]);
-      return { status: { ...status, health: status.health.map(withCode) }, peers };
+      return { status, peers };
     },
     [mallard],
     2_000,

@@ -35,7 +35,7 @@ function needsRead(message: Message, reads: number): boolean {
 
 /**
  * Keeps listed messages up to date. A read makes the node ask the other chain's nodes, and a later read shows their
- * response. Nodes up to 0.3.0 do so only for a read by ID.
+ * response.
  */
 export function useRefreshed(listed: Message[]): Message[] {
   const mallard = useCell(bridge);

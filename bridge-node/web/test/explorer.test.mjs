@@ -53,6 +53,7 @@ for (const [name, amount, waits, headline, cause] of HELD) {
   test(`${name} is shown as delayed, with its cause`, async (t) => {
     const { node, page } = await open(t, '#/explorer?state=delayed', [outgoing(amount, MINUTE)]);
     await serveMessage({ node, page }, ({ transfer }) => ({
+      status: amount === REJECTED ? 'refund-delayed' : 'payout-delayed',
       isFinal: false,
       transfer: { ...transfer, waits: { why: 'pause', id: '7', ...waits } },
     }));
@@ -65,9 +66,15 @@ for (const [name, amount, waits, headline, cause] of HELD) {
   });
 }
 
-test('an old refund is read again, although the node calls it final without its receipt', async (t) => {
+test('an old refund is read again, although the other chain’s nodes have not reported its receipt', async (t) => {
   const { node, page } = await open(t, '#/message/31337-31338-1', [outgoing(REJECTED, 1500 * MINUTE)]);
-  const restore = await serveMessage({ node, page }, ({ stages }) => ({ state: 'failed', stages: stages.slice(0, -1) }));
+  const restore = await serveMessage({ node, page }, ({ stages }) => ({
+    state: 'failed',
+    status: 'unknown',
+    unknown: { reason: 'remote', detail: 'the other chain’s nodes do not report the message’s status' },
+    isFinal: false,
+    stages: stages.slice(0, -1),
+  }));
   assert.equal(await page.locator('.state strong').innerText(), 'Refund unconfirmed');
   restore();
   await page.getByText('The tokens were refunded').waitFor();

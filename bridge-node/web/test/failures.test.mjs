@@ -159,7 +159,9 @@ test('the network view shows an overdue message and each endpoint’s state', as
   await close(page);
 });
 
-async function showHealth(lostQuorum, starting) {
+test('a starting node shows no validators, and a lost quorum counts once', async () => {
+  const lostQuorum = { code: 'peers', chain: 31337, component: 'any name', detail: 'any wording' };
+  const starting = { code: 'start-no-epoch', component: 'any name', detail: 'any wording' };
   const page = await open('#/network');
   const [status, peers] = await Promise.all(['status', 'peers'].map(async (name) => (await fetch(`${node.url}/v1/${name}`)).json()));
   await page.route(/\/v1\/status/, (route) => route.fulfill({ json: status }));
@@ -178,19 +180,7 @@ async function showHealth(lostQuorum, starting) {
   await page.getByRole('heading', { name: 'This node is starting' }).waitFor(PATIENCE);
   assert.doesNotMatch(await page.locator('main').innerText(), /Validator|unreachable|Routes/);
   await close(page);
-}
-
-test('a starting node shows no validators, and a lost quorum counts once', () =>
-  showHealth(
-    { code: 'peers', chain: 31337, component: 'any name', detail: 'any wording' },
-    { code: 'start-no-epoch', component: 'any name', detail: 'any wording' },
-  ));
-
-test('a starting node and a lost quorum are recognized by the texts of releases 0.1.0 to 0.3.0', () =>
-  showHealth(
-    { component: 'peers 31337', detail: 'connected stake 50 of 100, needed 67' },
-    { component: 'start', detail: 'starting' },
-  ));
+});
 
 test('no symbol is guessed before the node has described its chain', async () => {
   const page = await open('#/network');
@@ -349,7 +339,7 @@ test('a failure on Algorand does not blame the recipient, and names the claim th
   const error = { name: 'Error', text: 'the application failed with: the payload is too long', data: '0x' };
   for (const needsClaim of [false, true]) {
     const page = await openPage(browser, node.url);
-    await showAlgorand(page, node.url, { state: 'failed', outcome: 'failed', wantsReceipt: true, error, isReportedByClaim: needsClaim });
+    await showAlgorand(page, node.url, { state: 'failed', status: 'failed', outcome: 'failed', wantsReceipt: true, error, isReportedByClaim: needsClaim });
     await page.goto(`${node.url}/#/message/31338-31337-1`);
     await page.getByText('“the payload is too long”').waitFor(PATIENCE);
     const text = await page.locator('body').innerText();
@@ -365,7 +355,7 @@ test('the sender counts as notified only once it has handled the response', asyn
   const stages = ['sent', 'executed', 'receipt'].map((stage) => ({ stage, millis: Date.now() }));
   for (const untakenAnswer of ['31337-31338-1', undefined]) {
     const page = await openPage(browser, node.url);
-    await showAlgorand(page, node.url, { state: 'receipt', outcome: 'failed', wantsReceipt: true, stages, untakenAnswer });
+    await showAlgorand(page, node.url, { state: 'receipt', status: 'failed', outcome: 'failed', wantsReceipt: true, stages, untakenAnswer });
     await page.goto(`${node.url}/#/message/31338-31337-1`);
     await page.getByText('Its recipient gave no reason').first().waitFor(PATIENCE);
     assert.equal((await page.locator('body').innerText()).includes('Sender notified'), !untakenAnswer);
@@ -400,7 +390,7 @@ test('an oversized transfer to Algorand names its claim, and is not shown as ref
   const transfer = { token, amount: '1', sender: account, recipient: account, refundTo: account };
   const stages = ['sent', 'executed', 'receipt'].map((stage) => ({ stage, millis: Date.now() }));
   const page = await openPage(browser, node.url);
-  await showAlgorand(page, node.url, { state: 'failed', outcome: 'failed', error, transfer, stages, isReportedByClaim: true });
+  await showAlgorand(page, node.url, { state: 'failed', status: 'failed', outcome: 'failed', error, transfer, stages, isReportedByClaim: true });
   await page.goto(`${node.url}/#/message/31338-31337-1`);
   await page.getByText('“the payload is too long”').waitFor(PATIENCE);
   const text = await page.locator('.state').innerText();

@@ -9,7 +9,7 @@ const CONTRACT = `0x${'c1'.repeat(20)}`;
 
 function messageOf(stream, fields) {
   const stages = ['sent', 'finalized', 'crossed', 'executed'].map((stage) => ({ stage, millis: Date.now() }));
-  const common = { index: 1, state: 'executed', outcome: 'executed', isFinal: true, sourceTransaction: HASH, deliveryTransaction: HASH };
+  const common = { index: 1, state: 'executed', status: 'delivered', outcome: 'executed', isFinal: true, sourceTransaction: HASH, deliveryTransaction: HASH };
   return { id: `${stream}-1`, stream, stages, sender: CONTRACT, recipient: CONTRACT, ...common, ...fields };
 }
 

@@ -60,3 +60,27 @@ export function localViewOf(message, chain) {
     ...(isSource && { deliveryTransaction: undefined }),
   };
 }
+
+/** Adds the `status` that follows from a message's other fields, unless the scenario has set one. */
+export function summarize(message) {
+  if (message.status) return message;
+  const status = statusFrom(message);
+  if (status !== 'unknown') return { ...message, status };
+  const unknown = message.isFinal
+    ? { reason: 'remote', detail: 'the other chain’s nodes do not report the message’s status' }
+    : { reason: 'not-read', detail: 'the node is asking the other chain’s nodes about the message' };
+  return { ...message, status, isFinal: false, unknown };
+}
+
+function statusFrom({ outcome, transfer, isFinal, isRetryable, untakenAnswer, stages }) {
+  const has = (wanted) => stages.some(({ stage }) => stage === wanted);
+  if (!outcome) return isFinal ? 'unknown' : 'pending';
+  if (transfer?.waits) return outcome === 'executed' ? 'payout-delayed' : 'refund-delayed';
+  // A receipt reports neither a delayed payout nor a retry; only the destination does.
+  if (outcome === 'executed') return transfer && !has('executed') ? 'unknown' : 'delivered';
+  if (!transfer) return isRetryable && !has('executed') ? 'unknown' : outcome;
+  if (transfer.wasDelayed) return 'refunded';
+  if (untakenAnswer) return 'refund-needs-retry';
+  if (has('receipt')) return 'refunded';
+  return isFinal ? 'unknown' : 'refund-pending';
+}

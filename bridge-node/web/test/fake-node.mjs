@@ -19,7 +19,7 @@ import {
   zeroAddress,
   zeroHash,
 } from 'viem';
-import { detailsOf, listOf, localViewOf, searchOf } from './fake-explorer.mjs';
+import { detailsOf, listOf, localViewOf, searchOf, summarize } from './fake-explorer.mjs';
 import { escrowOf } from './fake-escrow.mjs';
 import { quoteOf } from './fake-quote.mjs';
 import { fakeRoutes } from './fake-routes.mjs';
@@ -56,7 +56,7 @@ const unitsOf = ({ amount }) => BigInt(amount) / 10n ** 18n;
 
 /**
  * @param history earlier transfers, as `[source, destination, token, amount, ageMillis, recipient]`; the first three are indexes
- * @param hasRoutes whether the node lists token routes and gas pools; without them it responds like release 0.4.0
+ * @param hasRoutes whether the node lists token routes and gas pools
  */
 export async function startFakeNode({ port = 0, history, hasRoutes = false } = {}) {
   const began = Date.now();
@@ -141,7 +141,7 @@ export async function startFakeNode({ port = 0, history, hasRoutes = false } = {
     return message;
   }
 
-  const tell = (message) => listeners.forEach((listener) => listener(view(message)));
+  const tell = (message) => listeners.forEach((listener) => listener(summarize(view(message))));
 
   const routes = hasRoutes ? fakeRoutes({ chains, tokens, settings, detailed, readAbi, send, tell, logOf }) : undefined;
 
@@ -211,7 +211,8 @@ export async function startFakeNode({ port = 0, history, hasRoutes = false } = {
 
   // --- the node ---------------------------------------------------------------------------------------------------
 
-  const known = (message) => (completed.has(message.id) ? view(message) : localViewOf(view(message), chains[0].id));
+  const known = (message) =>
+    summarize(completed.has(message.id) ? view(message) : localViewOf(view(message), chains[0].id));
   const byTime = () => [...messages].sort((a, b) => b.sentMillis - a.sentMillis).map(known);
 
   async function answer(request, response) {

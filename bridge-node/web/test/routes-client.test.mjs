@@ -140,9 +140,9 @@ test('an unlisted route or pool, another token and a call never reach the wallet
 });
 
 test('a node without routes is not asked for the quote of one', async (t) => {
-  const older = await startFakeNode();
-  t.after(() => older.close());
-  const mallard = await connect({ eth_sendTransaction: refuseSending }, older.url);
+  const routeless = await startFakeNode();
+  t.after(() => routeless.close());
+  const mallard = await connect({ eth_sendTransaction: refuseSending }, routeless.url);
   await assert.rejects(mallard.quote(over(lock, 1n)), { message: /lists no token route/ });
   await assert.rejects(mallard.requestRefund(mallard.message(`${NORTH}-${SOUTH}-2`)), {
     message: /no transfer of a token route/,

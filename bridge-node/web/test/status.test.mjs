@@ -35,18 +35,6 @@ async function serve(t, responses, hasEvents) {
   return { url: `http://127.0.0.1:${server.address().port}`, tokens };
 }
 
-for (const [name, { message, status }] of Object.entries(suite.older)) {
-  test(`an older node: ${name}`, async (t) => {
-    const page = { messages: [message], transfers: [message] };
-    const mallard = await connect((await serve(t, [message, page])).url);
-    const account = `0x${'11'.repeat(20)}`;
-    assert.equal((await mallard.message(ID).now()).status, status);
-    assert.equal((await mallard.messages({})).messages[0].status, status);
-    assert.equal((await mallard.search(account)).messages[0].status, status);
-    assert.equal((await mallard.transferPage(account)).transfers[0].status, status);
-  });
-}
-
 test('a proxy’s error means that the node is unreachable, but the node’s own 503 does not', async (t) => {
   const busy = { status: 503, detail: 'Too many reads are waiting.' };
   for (const body of [{ status: 502 }, { status: 503 }, { status: 504 }, busy]) {
