@@ -1,7 +1,7 @@
 // Token routes and gas on arrival in a real browser, against a fake node. PICTURES=FOLDER keeps screenshots.
 import assert from 'node:assert/strict';
 import { after, afterEach, before, beforeEach, test } from 'node:test';
-import { parseEther } from 'viem';
+import { parseEther, zeroAddress } from 'viem';
 import { privateKeyToAddress } from 'viem/accounts';
 import { closePage, fill, press } from './algorand-wallets.mjs';
 import { importClient, openPage, startBrowser } from './browser.mjs';
@@ -162,7 +162,7 @@ test('“Max” leaves the cost of the chosen gas', async () => {
 test('a purchase that is declined is offered again, and one that fails is refunded', async () => {
   Object.assign(node.settings, { lacksGas: true, isPoolEmpty: true });
   responses.eth_sendTransaction = ([{ to }]) => (to === OFFER.pool ? Promise.reject({ code: 4001 }) : undefined);
-  await fill(page, { token: 'ETH', amount: '1' });
+  await fill(page, { token: zeroAddress, amount: '1' });
   await page.getByRole('checkbox').check();
   await press(page, 'Send 1 ETH and buy gas');
   await page.getByText('No gas was bought.').waitFor();
