@@ -29,9 +29,9 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
-# Mallard's addition to the wrapper: Maven runs on the JDK that the build needs, whatever the default java is, and what is missing is named.
+# Mallard's addition to the wrapper: Maven runs on a JDK that the build can use, and what is missing is named.
 . "$(dirname -- "$0")/.mvn/find-jdk.sh" || {
-  echo "mvnw needs a JDK 25 or newer (https://adoptium.net): install one, or set JAVA_HOME to it." >&2
+  echo "mvnw needs a JDK 25 or newer (https://adoptium.net): set JAVA_HOME to one, or put its java first on the PATH." >&2
   exit 69
 }
 for mallard_needs in node npm; do

@@ -42,7 +42,7 @@ install_npm_packages() {
 # Sets JAVA_HOME as ./mvnw does.
 require_jdk() {
   # shellcheck source=/dev/null
-  . .mvn/find-jdk.sh || { echo 'No JDK 25 found: set JAVA_HOME.' >&2; return 1; }
+  . .mvn/find-jdk.sh || { echo 'No JDK 25 or newer is in JAVA_HOME or first on the PATH.' >&2; return 1; }
 }
 
 # Prints the runtime class path of the built checkout $1.

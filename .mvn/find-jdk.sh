@@ -1,5 +1,5 @@
 # Sourced by mvnw and mallard: sets JAVA_HOME to a JDK that can build and run Mallard, or leaves it and returns 1.
-# Looks at JAVA_HOME, at java on PATH, then at the usual places; there 25 itself goes before anything newer.
+# Looks at JAVA_HOME, and then at java on PATH.
 
 jdk_required=25
 
@@ -28,23 +28,7 @@ find_jdk() {
   if [ -n "${JAVA_HOME:-}" ] && jdk_is_enough "$JAVA_HOME"; then
     return 0
   fi
-  if jdk_home=$(jdk_on_path) && jdk_is_enough "$jdk_home"; then
-    JAVA_HOME=$jdk_home
-    return 0
-  fi
-  jdk_newer=
-  for jdk_home in /usr/lib/jvm/* /usr/local/lib/jvm/* /usr/java/* /opt/java/* /opt/jdk* \
-    /Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home \
-    "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/* "$HOME"/.asdf/installs/java/* \
-    "$HOME"/.local/share/mise/installs/java/*; do
-    jdk_is_enough "$jdk_home" || continue
-    if [ "$jdk_found" -eq "$jdk_required" ]; then
-      JAVA_HOME=$jdk_home
-      return 0
-    fi
-    jdk_newer=$jdk_home
-  done
-  [ -n "$jdk_newer" ] && JAVA_HOME=$jdk_newer
+  jdk_home=$(jdk_on_path) && jdk_is_enough "$jdk_home" && JAVA_HOME=$jdk_home
 }
 
 find_jdk && export JAVA_HOME
