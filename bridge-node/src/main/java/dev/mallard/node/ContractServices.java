@@ -122,10 +122,7 @@ public final class ContractServices implements AutoCloseable {
 
   /** Returns the chains whose TokenBridge keeps records of transfers. */
   List<WatchedChain> transfers() {
-    return chains()
-        .filter(chain -> chain.family().traits().capabilities().keepsTransferRecords())
-        .map(this::watch)
-        .toList();
+    return chains().filter(chain -> chain.family().tickets().isPresent()).map(this::watch).toList();
   }
 
   /**
@@ -134,7 +131,7 @@ public final class ContractServices implements AutoCloseable {
    */
   SequencedMap<StreamId, ReadLimit.Read<FeeReport>> fees() {
     SequencedMap<StreamId, ReadLimit.Read<FeeReport>> readers = new LinkedHashMap<>();
-    if (local.isPresent() && local.get().family().traits().capabilities().hasRangeQueries()) {
+    if (local.isPresent() && local.get().family().traits().blockRules().blocksPerQuery() > 1) {
       WatchedChain own = watch(local.get());
       for (NodeChain remote : remotes) {
         if (remote.family().equals(local.get().family())) {

@@ -99,7 +99,7 @@ final class NodeIndexer implements AutoCloseable {
         new LinkIndex.Setup(
             store.messages(),
             incoming,
-            ContractServices.traits(config).of(config.chain().id()).capabilities(),
+            ContractServices.traits(config).of(config.chain().id()),
             replaced.eventsFrom(),
             replaced.recovery(),
             NodeClock.SYSTEM::nowMillis);
@@ -119,7 +119,10 @@ final class NodeIndexer implements AutoCloseable {
     }
     links.put(incoming.source(), link);
     remoteStatus.useHistory(new IndexedHistory(() -> new IndexStatus(link.status())));
-    remoteStatus.setAnsweredBytesMax(setup.capabilities().answeredBytesMax());
+    setup
+        .traits()
+        .deferredExecution()
+        .ifPresent(inbox -> remoteStatus.setAnsweredBytesMax(inbox.answeredBytesMax()));
     backfill.add(link);
     return link;
   }

@@ -1,7 +1,9 @@
 package dev.mallard.watch;
 
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.bridge.flow.audit.SourceCheck;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.keys.AccountKey;
@@ -99,16 +101,17 @@ public record WatchedEndpoints(
             .store()
             .folder()
             .resolve(context.scope().qualify("transactions-" + destination.id()));
-    boolean isEvm =
+    boolean hasRecovery =
         Stream.of(this, destination)
-            .allMatch(one -> one.files.getFirst().family().equals(ChainDescriptor.DEFAULT_FAMILY));
+            .map(one -> Families.of(one.files.getFirst()).traits().texts())
+            .allMatch(texts -> texts.whyUnsupported(Feature.RECOVERY).isEmpty());
     return new WatchedStream(
         new StreamId(id(), destination.id()),
         views(shared.chains(), destination.id()),
         destination.views(shared.chains(), id()),
         shared.key().map(key -> new KeyGuardian(key, id(), records, nonceCheck(), shared.roles())),
         administrators,
-        isEvm,
+        hasRecovery,
         new ListedRoutes() {
           @Override
           public List<BridgeAddress> addresses() {

@@ -5,20 +5,25 @@ import dev.mallard.bridge.algorand.client.AlgorandChain;
 import dev.mallard.bridge.algorand.client.AlgorandChainFile;
 import dev.mallard.bridge.algorand.client.AlgorandTexts;
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
+import dev.mallard.bridge.algorand.connect.AlgorandPrices;
 import dev.mallard.bridge.algorand.port.AlgorandDeployment;
 import dev.mallard.bridge.algorand.port.AlgorandNetwork;
-import dev.mallard.bridge.algorand.role.AlgorandRoles;
+import dev.mallard.bridge.algorand.port.AlgorandPlanner;
+import dev.mallard.bridge.algorand.token.WrappedAssets;
 import dev.mallard.bridge.family.Access;
+import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.MismatchException;
 import dev.mallard.bridge.family.Network;
-import dev.mallard.bridge.family.RolePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
+import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.traits.BlockRules;
+import dev.mallard.bridge.family.model.traits.DeferredExecution;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
@@ -26,6 +31,8 @@ import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.read.AlgodPool;
 import dev.mallard.chain.algorand.internal.read.BridgeState;
@@ -34,7 +41,6 @@ import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
@@ -45,17 +51,36 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 
 /** The family of Algorand networks. */
 public final class AlgorandFamily implements Family {
+  /** The overhead of a failure's answer: its head, and an ABI-encoded reason. */
+  private static final int ANSWER_BYTES = 32 + 100;
+
+  /**
+   * An algod has no index: it serves one block for each request, and searches up to 1,000 blocks
+   * for a transaction. After a halt, each block's timestamp advances by at most 25 s.
+   */
+  private static final BlockRules BLOCKS =
+      new BlockRules(
+          /* blocksPerQuery= */ 1,
+          /* blocksKept= */ 1_000,
+          /* lookupsMax= */ 2,
+          /* catchUpRate= */ 2);
+
   private static final FamilyTraits TRAITS =
       new FamilyTraits(
           AlgorandProvider.FAMILY,
           new AlgorandNotation(),
+          Bytes32.SIZE,
           AlgorandChain.ALGO,
-          AlgorandCapabilities.ALL,
+          WrappedAssets.RULES,
+          AlgorandPrices.RULES,
+          BLOCKS,
+          Optional.of(new DeferredExecution(InboxClient.ARGUMENT_BYTES_MAX - ANSWER_BYTES)),
           AlgorandTexts.ALL,
           AlgorandTexts.REMEDIES);
 
@@ -79,11 +104,6 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public RolePort roles(Deployment chain) throws IOException {
-    return new AlgorandRoles(((AlgorandDeployment) chain).chain());
-  }
-
-  @Override
   public AccountAddress parseAccount(String text) {
     Address address = Address.parse(text.toUpperCase(Locale.ROOT));
     if (address.equals(Address.ZERO)) {
@@ -95,6 +115,17 @@ public final class AlgorandFamily implements Family {
   @Override
   public AccountAddress requireAccountOf(AccountKey key) throws IOException {
     return AlgorandAccounts.of(AlgorandWallet.requireAddress(key));
+  }
+
+  /** An account may have been rekeyed, so that another key signs for it. */
+  @Override
+  public Optional<AccountAddress> controlledAccount(
+      Chains chains, ChainDescriptor file, AccountKey key) throws IOException {
+    AlgorandWallet wallet = ((AlgorandPlanner) chains.open(file).as(key)).wallet();
+    return !wallet.isReadOnly()
+            && wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent()
+        ? Optional.empty()
+        : accountOf(key);
   }
 
   @Override
@@ -167,8 +198,31 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public Optional<BridgeAddress> payoutName(MessageId incoming) {
-    return Optional.of(Tickets.ofArrival(incoming.stream().source(), incoming.index()));
+  public Optional<TicketScheme> tickets() {
+    return Optional.of(incoming -> Tickets.ofArrival(incoming.stream().source(), incoming.index()));
+  }
+
+  @Override
+  public boolean isTransferReference(String text) {
+    return Family.super.isTransferReference(text) || text.matches("(?i)0x[0-9a-f]{40}");
+  }
+
+  @Override
+  public Optional<String> payoutNameError(String name) {
+    return MessageId.parse(name).isPresent()
+        ? Optional.empty()
+        : Optional.of("names a payout by its transfer's ID");
+  }
+
+  /** The applications share one switch and one guardian. */
+  @Override
+  public Set<Part> pausedWith(Set<Part> contracts) {
+    return Set.of(Part.values());
+  }
+
+  @Override
+  public BigDecimal minimumBalance() {
+    return BigDecimal.valueOf(Deposits.ACCOUNT, AlgorandChain.ALGO.decimals());
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.mallard.bridge.evm;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callViewIfImplemented;
 
-import dev.mallard.bridge.evm.admin.EvmRoles;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.check.RpcChecks;
 import dev.mallard.bridge.evm.client.ChainClient;
@@ -16,7 +15,6 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.MismatchException;
 import dev.mallard.bridge.family.Network;
-import dev.mallard.bridge.family.RolePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.bridge.family.chain.Currency;
@@ -24,7 +22,9 @@ import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.price.PriceRules;
+import dev.mallard.bridge.family.model.token.TokenRules;
+import dev.mallard.bridge.family.model.traits.BlockRules;
 import dev.mallard.bridge.family.model.traits.FamilyTexts;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.bridge.family.model.traits.Remedies;
@@ -67,14 +67,18 @@ public final class EvmFamily implements Family {
               "      (without --bond where the chain's own stake counts; on Sonic and QBFT chains with"
                   + " --authorization)"),
           Optional.empty(),
-          Map.of());
+          Map.of(FamilyTexts.Feature.OPT_IN, "receive tokens without an opt-in"));
 
   private static final FamilyTraits TRAITS =
       new FamilyTraits(
           ChainDescriptor.DEFAULT_FAMILY,
           Notation.HEX,
+          BridgeAddress.ADDRESS_BYTES,
           Currency.EVM,
-          Capabilities.DEFAULT,
+          TokenRules.EVM,
+          PriceRules.EVM,
+          BlockRules.DEFAULT,
+          /* deferredExecution= */ Optional.empty(),
           TEXTS,
           Remedies.DEFAULT);
 
@@ -91,11 +95,6 @@ public final class EvmFamily implements Family {
   @Override
   public Optional<ChainFile> parse(TomlFields fields) {
     return ChainFile.parse(fields);
-  }
-
-  @Override
-  public RolePort roles(Deployment chain) {
-    return new EvmRoles(((EvmDeployment) chain).chain());
   }
 
   @Override

@@ -49,6 +49,8 @@ public interface Deployment extends AutoCloseable {
 
   TokenBridgePort tokenBridge();
 
+  RolePort roles() throws IOException;
+
   /**
    * Returns the token routes that the chain file lists, without a request. No other contract may be
    * presented as a route: any contract can copy a route's messages and events.
@@ -71,6 +73,14 @@ public interface Deployment extends AutoCloseable {
 
   /** Pins the newest block, and reads the streams to and from a chain there. */
   Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException;
+
+  /**
+   * Scans the logs that a snapshot of the tokens needs, and returns a snapshot from which to {@link
+   * Snapshot#advance}. Returns empty, without a request, if snapshots need no logs.
+   */
+  default Optional<Snapshot> scan(RsmId remote) throws IOException {
+    return Optional.of(pin(remote, Snapshot.Scope.TOKENS));
+  }
 
   /** Like {@link #pin}, for only the streams at the newest finalized block. */
   Snapshot pinFinalized(RsmId remote) throws IOException;
@@ -120,6 +130,14 @@ public interface Deployment extends AutoCloseable {
    * is pending, a change without an event may show some minutes late.
    */
   Governance governance(List<RsmId> remotes) throws IOException;
+
+  /**
+   * Returns the switches that stop the given contracts' traffic with a chain. A switch that the
+   * contracts share is named after the TokenBridge.
+   */
+  default List<Part> switches(List<Part> contracts, BigInteger remote) throws IOException {
+    return contracts;
+  }
 
   /**
    * Reads the switch that stops a contract's traffic with one of the {@link

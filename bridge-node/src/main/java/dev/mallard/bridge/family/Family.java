@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.BridgeGuide;
+import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.NodeConfig;
@@ -18,6 +19,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -30,9 +32,6 @@ public interface Family {
 
   /** Opens a chain of this family. Commands call {@link Chains#open} instead. */
   Deployment open(ChainDescriptor file, Access access) throws IOException;
-
-  /** Returns the roles of a chain that this family has opened. */
-  RolePort roles(Deployment chain) throws IOException;
 
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */
   Optional<? extends ChainDescriptor> parse(TomlFields fields);
@@ -57,6 +56,15 @@ public interface Family {
     } catch (IOException none) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Like {@link #accountOf}, but empty unless the key can sign for that account now. It opens the
+   * chain only if accounts can change their keys.
+   */
+  default Optional<AccountAddress> controlledAccount(
+      Chains chains, ChainDescriptor file, AccountKey key) throws IOException {
+    return accountOf(key);
   }
 
   /** Returns the chain at a URL, without sending a request. */
@@ -92,9 +100,45 @@ public interface Family {
     return Optional.empty();
   }
 
-  /** Returns the name of an incoming transfer's delayed payout, unless payouts have numbers. */
-  default Optional<BridgeAddress> payoutName(MessageId incoming) {
+  /**
+   * The names of the records in a TokenBridge that stores each transfer ([AVM-6]). An outgoing
+   * transfer carries its name, called a ticket, in the place of its refund address. Such a
+   * TokenBridge has at most one delayed payout for each transfer.
+   */
+  @FunctionalInterface
+  interface TicketScheme {
+    /** Returns the name of an incoming transfer's delayed payout. */
+    BridgeAddress ofPayout(MessageId incoming);
+  }
+
+  /** Returns empty if the TokenBridge keeps no records of transfers, and numbers its payouts. */
+  default Optional<TicketScheme> tickets() {
     return Optional.empty();
+  }
+
+  /** Returns whether a text has a form that {@link History#transfers} can look up. */
+  default boolean isTransferReference(String text) {
+    return text.matches("(?i)0x[0-9a-f]{64}") || traits().notation().parseHash(text).isPresent();
+  }
+
+  /**
+   * Checks that a number or a transfer's ID can name exactly one payout of the TokenBridge. If not,
+   * returns the rest of a sentence that begins with the chain's name.
+   */
+  default Optional<String> payoutNameError(String name) {
+    return MessageId.parse(name).map(_ -> "names a payout by its number");
+  }
+
+  /**
+   * Returns the given contracts, and any others that share a pause switch and guardian with them.
+   */
+  default Set<Part> pausedWith(Set<Part> contracts) {
+    return contracts;
+  }
+
+  /** Returns the native tokens that an account must keep, and so cannot spend. */
+  default BigDecimal minimumBalance() {
+    return BigDecimal.ZERO;
   }
 
   /** Reads a remote chain's validators and their endpoints, given only its StakeRegistry. */

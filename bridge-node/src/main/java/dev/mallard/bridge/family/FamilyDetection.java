@@ -1,5 +1,6 @@
 package dev.mallard.bridge.family;
 
+import dev.mallard.bridge.family.model.IoFunction;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -16,25 +17,17 @@ import java.util.stream.Stream;
  * @param isGiven tells whether the user gave a command-line option
  */
 public record FamilyDetection(Predicate<String> isGiven) {
-  /** A command's first use of a node. */
-  @FunctionalInterface
-  public interface Attempt<T> {
-    /**
-     * Uses the node as one of the network's family.
-     *
-     * @throws UnrecognizedNodeException if the node may belong to another family
-     */
-    T on(Network network) throws IOException;
-  }
-
   /** A node's family and network, which the caller closes, and the result of its attempt. */
   public record Found<T>(Family family, Network network, T result) {}
 
   /**
    * Tries the default family first, unless an option of another family was given. If no family
    * recognizes the node, throws the first failure.
+   *
+   * @param attempt the command's first use of the node, which throws {@link
+   *     UnrecognizedNodeException} if the node may belong to another family
    */
-  public <T> Found<T> detect(URI rpc, Attempt<T> attempt) throws IOException {
+  public <T> Found<T> detect(URI rpc, IoFunction<Network, T> attempt) throws IOException {
     Family defaultFamily = Families.all().getFirst();
     List<Family> families = new ArrayList<>(Families.all());
     families.sort(
@@ -44,7 +37,7 @@ public record FamilyDetection(Predicate<String> isGiven) {
     for (Family family : families) {
       Network network = family.network(rpc);
       try {
-        return new Found<>(family, network, attempt.on(network));
+        return new Found<>(family, network, attempt.apply(network));
       } catch (UnrecognizedNodeException unrecognized) {
         network.close();
         failures.add(unrecognized);

@@ -49,8 +49,17 @@ public interface Planner {
 
   TokenPlanner tokenBridge();
 
-  /** Plans the transfer of administration to the validators. The chain must have a council. */
-  Plan handOver() throws IOException;
+  /** The contract through which a chain's validators can administer the deployment. */
+  @FunctionalInterface
+  interface Council {
+    /** Plans to make the council the administrator. */
+    Plan handOver() throws IOException;
+  }
+
+  /** Returns the chain's council, if it has one, without a request. */
+  default Optional<Council> council() {
+    return Optional.empty();
+  }
 
   /**
    * Returns the calls that give a role to an account, which the caller must have examined. Fails if
@@ -65,11 +74,6 @@ public interface Planner {
    */
   default Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
     return Optional.empty();
-  }
-
-  /** Returns whether the account is now under another key than this one. */
-  default boolean isRekeyedAway() throws IOException {
-    return false;
   }
 
   /**

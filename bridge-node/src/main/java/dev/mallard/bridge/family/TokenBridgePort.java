@@ -1,9 +1,9 @@
 package dev.mallard.bridge.family;
 
+import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -31,7 +31,18 @@ public interface TokenBridgePort extends TokenCarrier {
   BridgeAddress address() throws IOException;
 
   /** Returns the token bridge that this chain has bound for another. */
-  Optional<BridgePeer> peer(RsmId remote) throws IOException;
+  Optional<BridgeAddress> peer(RsmId remote) throws IOException;
+
+  /** Fails with a remedy if no token can be registered for a remote chain yet. */
+  default void requireCanRegister(ChainDescriptor remote) throws IOException {}
+
+  /**
+   * Returns how many more transfers from a chain can be delayed ([AVM-8]). Empty if that is not
+   * limited, or the chain has no {@link #peer}.
+   */
+  default Optional<Long> freeSlots(RsmId from) throws IOException {
+    return Optional.empty();
+  }
 
   /**
    * Returns the gas that each transfer to a chain gets there. Without a peer, it is the default.
@@ -128,8 +139,7 @@ public interface TokenBridgePort extends TokenCarrier {
 
   /**
    * Returns the record behind the ticket of a transfer from this chain, or empty if it has no such
-   * record. Only families with {@code keepsTransferRecords} have records, which outlast their
-   * blocks.
+   * record. Only families with {@link Family#tickets} have records, which outlast their blocks.
    *
    * @param sentIn the transaction, which may be needed to name the sender
    */

@@ -8,7 +8,6 @@ import dev.mallard.bridge.family.model.claim.RefusedPayout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.price.ArrivalTarget;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -62,8 +61,8 @@ public interface TokenPlanner {
       throws IOException;
 
   /**
-   * Returns the payment that raises the {@link BridgePeer#freeSlots} to a number, or empty if there
-   * are none to raise.
+   * Returns the payment that raises the {@link TokenBridgePort#freeSlots} to a number, or empty if
+   * there are none to raise.
    */
   default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
     return Optional.empty();

@@ -8,7 +8,7 @@
  *
  * <ul>
  *   <li>{@code Family} and {@code ChainDescriptor} give its addresses, its chain file and its
- *       constant capabilities, and open a chain.
+ *       constant rules, and open a chain.
  *   <li>{@code Network} is a chain that needs no contracts yet. It serves probing, deployment,
  *       balances and payments.
  *   <li>{@code Deployment} is one opened chain with contracts. It supplies the ports below.
@@ -22,6 +22,17 @@
  *   <li>{@link dev.mallard.bridge.flow.send.TransactionPort} builds, signs, sends and finds
  *       transactions for the transaction runner.
  * </ul>
+ *
+ * <p>Shared code never asks which family it has. Where families differ, use the first of these that
+ * fits:
+ *
+ * <ol>
+ *   <li>A method that does the work, and whose default does nothing or returns an empty result,
+ *       such as {@code TokenBridgePort.requireCanRegister}.
+ *   <li>An optional interface for a whole feature, such as {@code Deployment.routes}.
+ *   <li>A quantity in {@code FamilyTraits}, such as the number of blocks that a chain node keeps.
+ *   <li>A refusal in {@code FamilyTexts}, if it is needed before any chain is opened.
+ * </ol>
  *
  * <p>The test {@code FamilyConformance} checks a family through these interfaces. It connects two
  * chains, delivers transfers, and checks limits, pauses, snapshots and claims. It does not complete

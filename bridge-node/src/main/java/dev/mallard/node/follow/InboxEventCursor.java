@@ -21,9 +21,6 @@ final class InboxEventCursor {
   /** The number of blocks in a query for Inbox events, unless the last queries found few. */
   private static final int PAGE_BLOCKS_MIN = 100;
 
-  /** The number of blocks up to which a query doubles, if one request can read many blocks. */
-  private static final int PAGE_BLOCKS_MAX = 2_000;
-
   /** A query that returns fewer events than this is followed by a wider one. */
   private static final int FEW_EVENTS = 64;
 
@@ -60,8 +57,8 @@ final class InboxEventCursor {
   /** The first block of the last page, if its query has returned no events. */
   private OptionalLong emptyFrom = OptionalLong.empty();
 
-  InboxEventCursor(ChainConnector chain, StreamId incoming, long from, boolean hasRangeQueries) {
-    this.pageBlocksMax = hasRangeQueries ? PAGE_BLOCKS_MAX : PAGE_BLOCKS_MIN;
+  InboxEventCursor(ChainConnector chain, StreamId incoming, long from, int blocksPerQuery) {
+    this.pageBlocksMax = Math.max(PAGE_BLOCKS_MIN, blocksPerQuery);
     this.chain = chain;
     this.incoming = incoming;
     this.lastReadBlock = from - 1;
@@ -85,7 +82,7 @@ final class InboxEventCursor {
 
   /** Returns another cursor of the same stream, which starts a few blocks before {@code head}. */
   InboxEventCursor near(long head) {
-    return new InboxEventCursor(chain, incoming, head - RECENT_BLOCKS, false);
+    return new InboxEventCursor(chain, incoming, head - RECENT_BLOCKS, PAGE_BLOCKS_MIN);
   }
 
   boolean isAt(InboxEventCursor other) {

@@ -78,8 +78,8 @@ final class InboxEventReader {
     this.listener = listener;
     this.worker = worker;
     this.unreportedBlock = from;
-    this.latestEvents = new InboxEventCursor(chain, incoming, from, listener.hasRangeQueries());
-    this.finalizedEvents = new InboxEventCursor(chain, incoming, from, listener.hasRangeQueries());
+    this.latestEvents = new InboxEventCursor(chain, incoming, from, listener.blocksPerQuery());
+    this.finalizedEvents = new InboxEventCursor(chain, incoming, from, listener.blocksPerQuery());
   }
 
   /** Sets the states up to which the next calls of {@link #proceed} read. */
@@ -175,7 +175,7 @@ final class InboxEventReader {
     }
     InboxState finalized = to.finalized().get();
     boolean isSweeping = listener.isSweepWanted();
-    if (isSweeping && listener.hasRangeQueries()) {
+    if (isSweeping && listener.blocksPerQuery() > 1) {
       finalizedEvents.confirmEmptyPages();
     }
     boolean isFinalRead = true;

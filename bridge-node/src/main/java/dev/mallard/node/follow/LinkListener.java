@@ -1,5 +1,6 @@
 package dev.mallard.node.follow;
 
+import dev.mallard.bridge.family.model.traits.BlockRules;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -90,9 +91,9 @@ public interface LinkListener {
    */
   default void onBehind(BlockRef readTo) {}
 
-  /** Returns whether one request can read the events of many blocks. The result must not change. */
-  default boolean hasRangeQueries() {
-    return true;
+  /** Returns the most blocks whose events one request should cover. The result must not change. */
+  default int blocksPerQuery() {
+    return BlockRules.DEFAULT.blocksPerQuery();
   }
 
   // The remaining methods are called on the event worker.

@@ -118,9 +118,7 @@ public final class ChainStatus {
       Supplier<List<EndpointStatus>> endpoints,
       RestoreDiagnosis restores) {
     this.headAgeSecondsMax = settings.headAgeSecondsMax();
-    this.lag =
-        new HeadLag(
-            ageSecondsMaxWithGrace(), settings.traits().capabilities().timestampsLagAfterHalt());
+    this.lag = new HeadLag(ageSecondsMaxWithGrace(), settings.traits().blockRules().catchUpRate());
     this.waitSecondsMax = settings.waitSecondsMax();
     this.trustLeftMin = Duration.ofHours(settings.trustHoursMin());
     this.hasEmptyBlocks = hasEmptyBlocks;

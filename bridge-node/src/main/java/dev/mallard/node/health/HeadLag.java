@@ -31,7 +31,7 @@ final class HeadLag {
   private static final int CATCHING_UP_ARRIVALS = 8;
 
   private final long secondsMax;
-  private final boolean timestampsLagAfterHalt;
+  private final double catchUpRate;
   private @Nullable BlockHead last;
   private long lastMillis;
   private int equalTimestamps;
@@ -47,9 +47,9 @@ final class HeadLag {
   /** The number of arrivals that must still catch up before the lag is no longer reported. */
   private int arrivalsToRecover;
 
-  HeadLag(long secondsMax, boolean timestampsLagAfterHalt) {
+  HeadLag(long secondsMax, double catchUpRate) {
     this.secondsMax = secondsMax;
-    this.timestampsLagAfterHalt = timestampsLagAfterHalt;
+    this.catchUpRate = catchUpRate;
   }
 
   /** Records the arrival of a new latest block. */
@@ -68,7 +68,7 @@ final class HeadLag {
     lagSeconds = Math.min(lag, lastLagSeconds);
     if (before == null || lagSeconds <= secondsMax) {
       arrivalsToRecover = 0;
-    } else if (timestampsLagAfterHalt && isCatchingUp(before, block, nowMillis - lastMillis)) {
+    } else if (isCatchingUp(before, block, nowMillis - lastMillis)) {
       arrivalsToRecover = Math.max(0, arrivalsToRecover - 1);
     } else {
       arrivalsToRecover = CATCHING_UP_ARRIVALS;
@@ -78,9 +78,10 @@ final class HeadLag {
     lastMillis = nowMillis;
   }
 
-  /** Returns whether the timestamps advanced more than twice as fast as this node's clock. */
-  private static boolean isCatchingUp(BlockHead before, BlockHead block, long elapsedMillis) {
-    return 1_000.0 * (block.timestampSeconds() - before.timestampSeconds()) > 2.0 * elapsedMillis;
+  /** Returns whether the timestamps advanced as fast as they do only after a halt. */
+  private boolean isCatchingUp(BlockHead before, BlockHead block, long elapsedMillis) {
+    return 1_000.0 * (block.timestampSeconds() - before.timestampSeconds())
+        > catchUpRate * elapsedMillis;
   }
 
   /**

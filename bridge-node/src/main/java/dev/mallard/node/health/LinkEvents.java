@@ -155,8 +155,8 @@ final class LinkEvents implements LinkListener {
   }
 
   @Override
-  public boolean hasRangeQueries() {
-    return traits.capabilities().hasRangeQueries();
+  public int blocksPerQuery() {
+    return traits.blockRules().blocksPerQuery();
   }
 
   @Override

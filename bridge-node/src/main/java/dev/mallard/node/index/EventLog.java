@@ -47,7 +47,7 @@ public final class EventLog {
     this.incoming = link.incoming();
     this.counts = counts;
     this.watch = watch;
-    this.projection = new EventProjection(incoming, link.capabilities().executesInAnyOrder());
+    this.projection = new EventProjection(incoming, link.traits().deferredExecution().isPresent());
   }
 
   /** Records events of the newest blocks, unless they are recorded as finalized already. */

@@ -41,7 +41,7 @@ public final class EventWatch {
     this.incoming = link.incoming();
     this.clock = link.clock();
     // Without range queries, a block costs no request only while the connector has it cached.
-    this.sweepMillis = link.capabilities().hasRangeQueries() ? SWEEP_MILLIS : 0;
+    this.sweepMillis = link.traits().blockRules().blocksPerQuery() > 1 ? SWEEP_MILLIS : 0;
     this.isSweepWanted = hasContracts;
     this.sweptMillis = clock.getAsLong();
   }

@@ -1,6 +1,6 @@
 package dev.mallard.node.index;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.InboxRecovery;
@@ -30,7 +30,7 @@ public final class LinkIndex {
   /**
    * The index and the streams.
    *
-   * @param capabilities those of the local chain
+   * @param traits those of the local chain
    * @param rewoundAt the block at which the node has noticed the Inbox's last rewind, or 0. Earlier
    *     events may concern forged entries
    * @param recovery the rewinds that the store reflects
@@ -39,7 +39,7 @@ public final class LinkIndex {
   public record Setup(
       MessageIndex index,
       StreamId incoming,
-      Capabilities capabilities,
+      ChainTraits traits,
       long rewoundAt,
       InboxRecovery recovery,
       LongSupplier clock) {}
@@ -75,9 +75,9 @@ public final class LinkIndex {
 
   /** Creates an index that records only what the follower reads, as a simulation needs. */
   public static LinkIndex withoutBackfill(
-      MessageIndex index, StreamId incoming, Capabilities capabilities, LongSupplier clock) {
+      MessageIndex index, StreamId incoming, ChainTraits traits, LongSupplier clock) {
     return new LinkIndex(
-        new Setup(index, incoming, capabilities, 0, InboxRecovery.NONE, clock),
+        new Setup(index, incoming, traits, 0, InboxRecovery.NONE, clock),
         Optional.empty(),
         EntrySource.NONE);
   }

@@ -1,6 +1,7 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
+import dev.mallard.bridge.family.model.traits.DeferredExecution;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -73,7 +74,7 @@ public record MessageFacts(
   }
 
   /** Returns the facts that a node of the source chain, or else of the destination, has indexed. */
-  static MessageFacts of(MessageRecord message, Capabilities destination, boolean isSource) {
+  static MessageFacts of(MessageRecord message, ChainTraits destination, boolean isSource) {
     MessageOutcome progress = message.status();
     Delay delay =
         progress
@@ -87,7 +88,9 @@ public record MessageFacts(
             .orElse(Delay.NONE);
     boolean wantsFailure =
         !message.has(OutboxEntry.SYSTEM) && message.has(OutboxEntry.RECEIPT | OutboxEntry.REFUND);
-    boolean isByClaim = wantsFailure && message.payloadBytes() > destination.answeredBytesMax();
+    Optional<DeferredExecution> deferred = destination.deferredExecution();
+    boolean isByClaim =
+        wantsFailure && deferred.filter(inbox -> inbox.cancels(message.payloadBytes())).isPresent();
     boolean hasResponse =
         progress.isExecuted() ? message.has(OutboxEntry.ANSWER) : wantsFailure && !isByClaim;
     boolean isResponseSeen = progress.isResponseHandled() || delay != Delay.NONE;
@@ -102,7 +105,7 @@ public record MessageFacts(
         .with(Flag.ROUTE, isRoute)
         .with(Flag.PAYOUT_UNSEEN, isPayoutUnseen)
         .with(Flag.EXPECTS_RECEIPT, message.isAnswered())
-        .with(Flag.KEPT, message.has(OutboxEntry.KEEP) && destination.keepsFailedMessages())
+        .with(Flag.KEPT, message.has(OutboxEntry.KEEP) && deferred.isEmpty())
         .with(Flag.REPORTED_BY_CLAIM, isByClaim)
         .with(Flag.REFUND_DELAYED, progress.refund() == Refund.DELAYED)
         .with(Flag.REFUND_PAID, progress.refund() == Refund.PAID)

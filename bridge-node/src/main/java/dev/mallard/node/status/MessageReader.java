@@ -136,7 +136,7 @@ public record MessageReader(NodeView view, boolean isPublic) {
         check.applicationFailure(),
         isPublic ? waiting.redacted() : waiting,
         isSource,
-        view.traits().of(stream.source()).capabilities());
+        view.traits().of(stream.source()));
   }
 
   /** Returns why the Inbox's outcome may not be the message's result. */
@@ -175,7 +175,6 @@ public record MessageReader(NodeView view, boolean isPublic) {
 
   private MessageFacts facts(MessageRecord message) {
     StreamId stream = message.stream();
-    return MessageFacts.of(
-        message, view.traits().of(stream.destination()).capabilities(), view.isSource(stream));
+    return MessageFacts.of(message, view.traits().of(stream.destination()), view.isSource(stream));
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
@@ -16,10 +16,6 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public record MessageReport(
     MessageRecord message, MessageVerdict verdict, Wait waiting, Optional<Bytes> failure) {
-  private static final String UNPAYABLE =
-      "its refund could not be paid, as when its owner has opted out or is frozen, or payouts are"
-          + " paused; `mallard release` pays it once that is fixed, or to another account that the owner names";
-
   /**
    * Derives what a message is waiting for.
    *
@@ -31,7 +27,7 @@ public record MessageReport(
       Optional<Bytes> applicationFailure,
       Wait stream,
       boolean isSource,
-      Capabilities source) {
+      ChainTraits source) {
     MessageFacts facts = verdict.facts();
     Optional<TransferDelay> delay =
         message.status().delay().filter(_ -> message.delayedOn().isPresent());
@@ -84,7 +80,7 @@ public record MessageReport(
     };
   }
 
-  private static String describe(TransferDelay open, boolean isRefund, Capabilities source) {
+  private static String describe(TransferDelay open, boolean isRefund, ChainTraits source) {
     String tokens = isRefund ? "its refund" : "its payout";
     if (open.awaitsVerifier()) {
       return tokens + " waits for the route's verifier; then any account can release the tokens";
@@ -103,9 +99,6 @@ public record MessageReport(
     if (!isRefund) {
       return "its payout was delayed by a pause; any account can release the tokens after the pause";
     }
-    return source.pauseDelaysPayouts()
-        ? "its refund is delayed by a pause, or because the refund address could not receive it;"
-            + " any account can release the tokens once they can be paid"
-        : UNPAYABLE;
+    return source.remedies().heldRefund();
   }
 }

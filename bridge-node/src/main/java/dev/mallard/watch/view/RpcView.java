@@ -80,7 +80,7 @@ public final class RpcView implements ChainView {
 
   @Override
   public boolean hasInboxSwitch() {
-    return Families.of(file).traits().capabilities().hasSeparateSwitches();
+    return !Families.of(file).pausedWith(Set.of(Part.TOKEN_BRIDGE)).contains(Part.INBOX);
   }
 
   @Override

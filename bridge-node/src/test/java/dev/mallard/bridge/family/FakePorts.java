@@ -1,18 +1,14 @@
 package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.chain.Currency;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.token.TokenRules;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
-import dev.mallard.bridge.family.model.traits.Remedies;
-import dev.mallard.chain.spi.Notation;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -73,28 +69,19 @@ public final class FakePorts {
     throw new UnsupportedOperationException("no fake has " + method);
   }
 
-  /** Returns a copy of the capabilities with some components replaced, by name. */
-  public static Capabilities with(Capabilities base, Map<String, ?> changes) {
-    try {
-      List<Object> values = new ArrayList<>();
-      for (var component : Capabilities.class.getRecordComponents()) {
-        Object changed = changes.get(component.getName());
-        values.add(changed != null ? changed : component.getAccessor().invoke(base));
-      }
-      return (Capabilities) Capabilities.class.getConstructors()[0].newInstance(values.toArray());
-    } catch (ReflectiveOperationException impossible) {
-      throw new IllegalStateException(impossible);
-    }
-  }
-
-  /** Returns the traits of a family with the default notation and texts. */
-  public static FamilyTraits family(Currency currency, Capabilities capabilities) {
+  /** Returns the default family's traits, with another currency and other token rules. */
+  public static FamilyTraits family(Currency currency, TokenRules tokens) {
+    FamilyTraits usual = Families.all().getFirst().traits();
     return new FamilyTraits(
         "fake",
-        Notation.HEX,
+        usual.notation(),
+        usual.accountBytes(),
         currency,
-        capabilities,
-        Families.all().getFirst().traits().texts(),
-        Remedies.DEFAULT);
+        tokens,
+        usual.priceRules(),
+        usual.blockRules(),
+        usual.deferredExecution(),
+        usual.texts(),
+        usual.remedies());
   }
 }

@@ -82,11 +82,6 @@ final class EmptyResponseTest implements ChainListener, LinkListener {
   }
 
   @Override
-  public boolean hasRangeQueries() {
-    return true;
-  }
-
-  @Override
   public boolean isReadWanted() {
     return true;
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.family.model.traits.BlockRules;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -26,7 +27,7 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
   private final FakeChain chain = new FakeChain(Blocks.STREAM.source());
   private final Queue<Runnable> worker = new ArrayDeque<>();
   private final ChainFollower follower = new ChainFollower(chain, 1_000, this);
-  private boolean hasRangeQueries = true;
+  private int blocksPerQuery = BlockRules.DEFAULT.blocksPerQuery();
   private long outboxBlock;
   private long inboxBlock;
   private long nextEventBlock;
@@ -80,7 +81,7 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
 
   @Test
   void pagesStaySmallIfEachBlockNeedsARequest() {
-    hasRangeQueries = false;
+    blocksPerQuery = 1;
     restart();
     for (int i = 0; i < 3; i++) {
       pollAndRead();
@@ -141,8 +142,8 @@ final class InboxEventReaderTest implements ChainListener, LinkListener {
   }
 
   @Override
-  public boolean hasRangeQueries() {
-    return hasRangeQueries;
+  public int blocksPerQuery() {
+    return blocksPerQuery;
   }
 
   @Override

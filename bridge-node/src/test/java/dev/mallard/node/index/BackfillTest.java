@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.AlgorandFamily;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.InboxEvent;
@@ -67,7 +67,7 @@ final class BackfillTest {
   private BridgeStore store;
   private LinkIndex link;
   private Backfill backfill;
-  private Capabilities capabilities = Capabilities.DEFAULT;
+  private ChainTraits traits = ChainTraits.DEFAULT;
   private EntrySource peers = this::serveIncoming;
   private long history = Long.MAX_VALUE;
   private boolean isQueueFull;
@@ -85,8 +85,7 @@ final class BackfillTest {
             StoreLimits.defaults());
     link =
         new LinkIndex(
-            new LinkIndex.Setup(
-                index(), IN, capabilities, rewoundAt, InboxRecovery.NONE, () -> now),
+            new LinkIndex.Setup(index(), IN, traits, rewoundAt, InboxRecovery.NONE, () -> now),
             Optional.of(new LinkIndex.PastChain(chain, chain)),
             (missing, millis) -> peers.fill(missing, millis));
     backfill = new Backfill(10);
@@ -377,7 +376,7 @@ final class BackfillTest {
   @Test
   @Tag("AVM-4")
   void aHeldReceiptOutlastsARestart() throws IOException {
-    capabilities = new AlgorandFamily().traits().forNode().capabilities();
+    traits = new AlgorandFamily().traits().forNode();
     chain.send(100, 1);
     deliver(900, Outcome.EXECUTED);
     chain.events.add(new InboxEvent.ReceiptReceived(head(900), TX, 1, List.of(Outcome.FAILED)));

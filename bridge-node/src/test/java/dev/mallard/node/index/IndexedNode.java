@@ -4,7 +4,7 @@ import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -79,7 +79,7 @@ final class IndexedNode implements AutoCloseable {
             UnaryOperator.identity(),
             Map.of(OUT.source(), BRIDGE, IN.source(), BRIDGE),
             Map.of());
-    log = LinkIndex.withoutBackfill(index(), IN, Capabilities.DEFAULT, () -> 0).events();
+    log = LinkIndex.withoutBackfill(index(), IN, ChainTraits.DEFAULT, () -> 0).events();
   }
 
   void restart() throws IOException {

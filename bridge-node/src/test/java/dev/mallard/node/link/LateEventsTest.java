@@ -3,7 +3,7 @@ package dev.mallard.node.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.index.LinkIndex;
@@ -59,7 +59,7 @@ final class LateEventsTest implements NodeClock {
     assertTrue(store.messages().write(facts -> facts.onBlocksRead(OUT.reverse(), 0, 1)));
     LinkIndex farBehind =
         LinkIndex.withoutBackfill(
-            store.messages(), OUT.reverse(), Capabilities.DEFAULT, this::nowMillis);
+            store.messages(), OUT.reverse(), ChainTraits.DEFAULT, this::nowMillis);
     monitor.add(
         new ChainMonitor.Link(
             node.replica,

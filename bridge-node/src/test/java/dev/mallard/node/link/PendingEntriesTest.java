@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -108,7 +108,7 @@ class PendingEntriesTest {
             node.replica,
             node.remoteStatus,
             Optional.empty(),
-            LinkIndex.withoutBackfill(index, INCOMING, Capabilities.DEFAULT, clock::nowMillis),
+            LinkIndex.withoutBackfill(index, INCOMING, ChainTraits.DEFAULT, clock::nowMillis),
             Runnable::run,
             false,
             _ -> {}));

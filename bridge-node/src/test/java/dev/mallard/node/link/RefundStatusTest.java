@@ -94,8 +94,7 @@ class RefundStatusTest {
             node.replica,
             node.remoteStatus,
             Optional.empty(),
-            LinkIndex.withoutBackfill(
-                recordingIndex(), IN, traits.capabilities(), clock::nowMillis),
+            LinkIndex.withoutBackfill(recordingIndex(), IN, traits, clock::nowMillis),
             Runnable::run,
             false,
             _ -> {}));

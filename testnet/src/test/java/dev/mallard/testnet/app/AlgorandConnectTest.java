@@ -123,7 +123,7 @@ final class AlgorandConnectTest {
     assertEquals(
         BigInteger.valueOf(50_000_000_000L), evm.outbox().priceBounds(NUMBER).send().component2());
     assertEquals(algorand.view.tokenBridge().address(), evm.deployed().peer(NUMBER));
-    assertEquals(evm.file().bridge(), algorand.view.tokenBridge().peer(EVM).orElseThrow().bridge());
+    assertEquals(evm.file().bridge(), algorand.view.tokenBridge().peer(EVM).orElseThrow());
     List<Long> blocks = blocks();
     assertContains(TestCli.run(connect()), CONNECTED);
     assertEquals(blocks, blocks());

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpHandler;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
@@ -42,7 +41,6 @@ import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.stream.Opening;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -61,7 +59,6 @@ import dev.mallard.bridge.flow.claim.MessageRetry;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
@@ -72,7 +69,6 @@ import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,7 +76,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -169,7 +164,8 @@ abstract class FamilyConformance {
     assertEquals(family.traits().name(), account.family());
     assertEquals(account, Families.parseAccount(account.text()));
     assertEquals(account, family.parseAccount(a.admin().account()));
-    assertEquals(family.traits().capabilities().accountBytes(), account.bytes().size());
+    assertEquals(Optional.of(account), family.controlledAccount(chains, a.chain.file(), a.key));
+    assertEquals(family.traits().accountBytes(), account.bytes().size());
     String cut = account.text().substring(0, 30);
     assertThrows(IllegalArgumentException.class, () -> family.parseAccount(cut));
   }
@@ -189,21 +185,7 @@ abstract class FamilyConformance {
   @Test
   @Order(4)
   void onlyACommandNeedsAReachableChainToOpenIt() throws IOException {
-    AtomicInteger requests = new AtomicInteger();
-    HttpHandler failing =
-        exchange -> {
-          requests.incrementAndGet();
-          exchange.sendResponseHeaders(500, -1);
-          exchange.close();
-        };
-    try (StubHttpServer down = StubHttpServer.start("/", failing);
-        Deployment lazy =
-            family.open(a.chain.file().withRpc(URI.create(down.url())), Access.THIRD_PARTIES)) {
-      assertEquals(0, requests.get());
-      assertThrows(IOException.class, lazy::time);
-      IOException failure = assertThrows(IOException.class, () -> chains.open(lazy.file()));
-      assertFalse(failure instanceof MismatchException, failure::toString);
-    }
+    UnreachableChainCheck.assertHolds(a.chain.file(), chains);
   }
 
   @Test
@@ -219,11 +201,10 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.find(new TokenId(UNKNOWN, NATIVE)));
     assertEquals(Optional.empty(), bridge.limit(NATIVE, UNKNOWN));
     assertEquals(BigInteger.ZERO, bridge.escrowed(NATIVE, UNKNOWN));
+    assertEquals(Optional.empty(), bridge.freeSlots(UNKNOWN));
     assertFalse(bridge.acceptsDeposits(NATIVE, UNKNOWN));
     TransferRequest request = TransferRequest.of(a.id(), UNKNOWN, NATIVE, coin);
-    assertEquals(
-        Optional.empty(),
-        bridge.quoteSending(request, family.traits().capabilities().accountBytes()));
+    assertEquals(Optional.empty(), bridge.quoteSending(request, family.traits().accountBytes()));
   }
 
   @Test
@@ -279,8 +260,8 @@ abstract class FamilyConformance {
               .orElseThrow()
               .matches(firstSet(remote).table()));
       assertFalse(local.chain.inbox().trust(remote.id()).isExpired());
-      assertEquals(
-          Optional.of(peer), local.chain.tokenBridge().peer(remote.id()).map(BridgePeer::bridge));
+      local.chain.tokenBridge().requireCanRegister(remote.chain.file());
+      assertEquals(Optional.of(peer), local.chain.tokenBridge().peer(remote.id()));
     }
   }
 
@@ -290,7 +271,7 @@ abstract class FamilyConformance {
     TokenId token = new TokenId(a.id(), NATIVE);
     TokenMetadata metadata =
         new TokenMetadata("Coin", "COIN", OptionalInt.of(family.traits().currency().decimals()));
-    Wrapping form = family.traits().capabilities().tokenRules().wrap(metadata, TokenSupply.UNKNOWN);
+    Wrapping form = family.traits().tokenRules().wrap(metadata, TokenSupply.UNKNOWN);
     Change refused = b.chain.as(a.key).tokenBridge().registerWrapped(token, form, "wrap");
     assertFalse(refused.hasRole());
     assertEquals(Change.State.OPEN, refused.status().state());
@@ -335,6 +316,7 @@ abstract class FamilyConformance {
         new StreamPosition(BigInteger.valueOf(transfer.index()), entry.acc()),
         a.chain.outbox().stream(b.id()));
     assertEquals(transfer, a.chain.tokenBridge().transferIn(entry).orElseThrow().id());
+    assertTrue(family.isTransferReference(sent.transaction()));
     assertEquals(Optional.of(List.of(sent)), history.transfers(sent.transaction()).found());
     assertEquals(
         sent.transaction(),
@@ -364,6 +346,7 @@ abstract class FamilyConformance {
     if (slots.isPresent()) {
       slots.get().plan().remaining().execute();
     }
+    assertEquals(slots.isPresent(), b.chain.tokenBridge().freeSlots(a.id()).isPresent());
     MessageId delayed = send().id();
 
     assertEquals(PayoutStatus.State.DELAYED, deliver(delayed));
@@ -374,6 +357,9 @@ abstract class FamilyConformance {
     assertEquals(List.of(), b.chain.tokenBridge().payoutsOf(Payout.Selection.from(UNKNOWN)));
     assertEquals(List.of(payout), b.chain.tokenBridge().payoutsOf(Payout.Selection.ALL));
     assertEquals(coin, payout.amount());
+    assertEquals(Optional.empty(), family.payoutNameError(payout.name()));
+    String otherName = payout.number().isPresent() ? delayed.toString() : "1";
+    assertTrue(family.payoutNameError(otherName).isPresent());
     assertTrue(b.admin().tokenBridge().releaseObstacle(payout, Optional.empty()).isPresent());
   }
 
@@ -401,10 +387,14 @@ abstract class FamilyConformance {
     assertThrows(
         NotGuardianException.class, () -> a.chain.as(b.key).setPaused(part, number(b), true));
 
+    assertEquals(List.of(part), a.chain.switches(List.of(part), number(b)));
+    assertTrue(family.pausedWith(Set.of(part)).contains(part));
     for (boolean pauses : List.of(true, false)) {
       apply(a, admin -> admin.setPaused(part, number(b), pauses));
-
-      assertEquals(pauses, a.chain.pause(part, number(b)).isPaused());
+      for (Part other : Part.values()) {
+        boolean isStopped = pauses && family.pausedWith(Set.of(part)).contains(other);
+        assertEquals(isStopped, a.chain.pause(other, number(b)).isPaused());
+      }
       assertEquals(pauses, quote(request()).isPaused());
     }
   }
@@ -558,7 +548,7 @@ abstract class FamilyConformance {
   private Outbound quote(TransferRequest request) throws IOException {
     return a.chain
         .tokenBridge()
-        .quoteSending(request, family.traits().capabilities().accountBytes())
+        .quoteSending(request, family.traits().accountBytes())
         .orElseThrow();
   }
 

@@ -3,7 +3,7 @@ package dev.mallard.testnet.campaign;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
@@ -142,7 +142,7 @@ final class IdleCallsTest implements RpcEnvironment, RpcEnvironment.Timer, NodeC
             new LinkIndex.Setup(
                 new NoOpIndex(),
                 model.outgoing().reverse(),
-                Capabilities.DEFAULT,
+                ChainTraits.DEFAULT,
                 0,
                 InboxRecovery.NONE,
                 time::now),

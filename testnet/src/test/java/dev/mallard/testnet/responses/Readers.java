@@ -143,7 +143,9 @@ record Readers(Interrupter proxies, Path folder) {
   String follower(Path local, Path remote, OptionalLong eventsFrom) throws IOException {
     ChainDescriptor file = proxied(local);
     StreamId outgoing = new StreamId(file.id(), Families.read(remote).id());
-    Findings findings = new Findings(eventsFrom.isEmpty(), file instanceof ChainFile);
+    Findings findings =
+        new Findings(
+            eventsFrom.isEmpty(), Families.of(file).traits().blockRules().blocksPerQuery());
     // A clock that stands still starts no health check, whose calls would race with the polls.
     InstantSource clock = InstantSource.fixed(Instant.now());
     try (ChainConnector chain =
@@ -230,13 +232,13 @@ record Readers(Interrupter proxies, Path folder) {
     private final List<String> entries = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
     private final boolean isReadWanted;
-    private final boolean hasRangeQueries;
+    private final int blocksPerQuery;
     private String inbox = "";
     private String problem = "";
 
-    Findings(boolean isReadWanted, boolean hasRangeQueries) {
+    Findings(boolean isReadWanted, int blocksPerQuery) {
       this.isReadWanted = isReadWanted;
-      this.hasRangeQueries = hasRangeQueries;
+      this.blocksPerQuery = blocksPerQuery;
     }
 
     @Override
@@ -245,8 +247,8 @@ record Readers(Interrupter proxies, Path folder) {
     }
 
     @Override
-    public boolean hasRangeQueries() {
-      return hasRangeQueries;
+    public int blocksPerQuery() {
+      return blocksPerQuery;
     }
 
     @Override

@@ -28,13 +28,10 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeAll;
@@ -252,18 +249,13 @@ final class ArchitectureTest {
         .should()
         .accessTargetWhere(JavaAccess.Predicates.target(nameMatching(methods)))
         .check(all);
-    Pattern literal = Pattern.compile('"' + methods + '"');
-    List<String> naming = new ArrayList<>();
-    for (String module : List.of("bridge-node", "bridge-node/picsou", "chain-connectors")) {
-      try (Stream<Path> files = Files.walk(SpecMapTest.ROOT.resolve(module + "/src/main/java"))) {
-        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-          if (literal.matcher(Files.readString(file)).find()) {
-            naming.add(file.getFileName().toString());
-          }
-        }
-      }
-    }
-    assertEquals(List.of("LogFilter.java", "RpcCall.java", "TransactionReader.java"), naming);
+    assertEquals(
+        List.of("LogFilter.java", "RpcCall.java", "TransactionReader.java"),
+        Sources.matching(
+            '"' + methods + '"',
+            "bridge-node/src/main/java",
+            "bridge-node/picsou/src/main/java",
+            "chain-connectors/src/main/java"));
   }
 
   /** A transaction that bypasses the runner has no record, so a repeat could pay it again. */
@@ -504,6 +496,20 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAnyPackage(EVM)
         .check(all);
+  }
+
+  /** Shared code asks a family to act. Neither a name nor a flag tells it which it has (ADR 44). */
+  @Test
+  void sharedCodeNeverAsksWhichFamilyItHas() throws IOException {
+    String root = "bridge-node/src/main/java/dev/mallard/";
+    String[] shared = {root + "app", root + "bridge/flow", root + "node", root + "watch"};
+    // The compiler inlines a family's name, so only the sources show it.
+    List<String> naming = Sources.matching("DEFAULT_FAMILY|\"(evm|algorand)\"", shared);
+    // These select the chains of EVM-only commands, recognize a Safe, and register a connector.
+    String allowed = "(BridgeOptions|SendingCommand|TransactionOptions|EvmProvider)[.]java";
+    assertEquals(List.of(), naming.stream().filter(file -> !file.matches(allowed)).toList());
+    String[] traits = {root + "bridge/family/Family.java", root + "bridge/family/model/traits"};
+    assertEquals(List.of(), Sources.matching("boolean \\w+([(][)]|[,)])", traits));
   }
 
   @Test

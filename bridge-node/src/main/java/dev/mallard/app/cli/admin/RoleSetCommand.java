@@ -78,7 +78,7 @@ final class RoleSetCommand extends BaseCommand {
     ChainDescriptor file = chainOf(account);
     Set<Part> contracts = contractsOn(file);
     Deployment chain = openChains().open(file);
-    RolePort roles = chain.family().roles(chain);
+    RolePort roles = chain.roles();
     List<RoleHolder> holders =
         roles.holders().stream().filter(holder -> contracts.contains(holder.contract())).toList();
     require(!holders.isEmpty(), file.label() + " has no such contract");
@@ -161,10 +161,11 @@ final class RoleSetCommand extends BaseCommand {
     if (parts.isEmpty() || parts.containsAll(all)) {
       return all;
     }
+    Set<Part> chosen = Set.copyOf(parts);
     require(
-        role == Role.GUARDIAN && Families.of(file).traits().capabilities().hasSeparateSwitches(),
+        role == Role.GUARDIAN && Families.of(file).pausedWith(chosen).equals(chosen),
         file.label() + " needs one " + role.title() + " for all its contracts: omit --contract");
-    return Set.copyOf(parts);
+    return chosen;
   }
 
   private static void requireAdministrator(ChainDescriptor file, List<RoleHolder> holders)

@@ -70,7 +70,7 @@ final class RoleShowCommand extends BaseCommand {
   }
 
   private static List<Row> read(Deployment chain) throws IOException {
-    RolePort roles = chain.family().roles(chain);
+    RolePort roles = chain.roles();
     Collection<List<RoleHolder>> groups =
         roles.holders().stream()
             .collect(

@@ -116,7 +116,7 @@ final class TokenLimitCommand extends BaseCommand {
     Planner end = openChains().open(direction.destination()).as(key);
     Rate rate = new Rate(atOnce, perSecond);
     require(
-        end.deployment().family().traits().capabilities().tokenRules().canStore(rate),
+        end.deployment().family().traits().tokenRules().canStore(rate),
         "--capacity and --per-day together exceed the maximum rate limit on "
             + direction.destination().label());
     new ForgeryCheck(openChains(), files)

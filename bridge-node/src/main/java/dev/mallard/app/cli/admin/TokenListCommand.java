@@ -174,14 +174,7 @@ final class TokenListCommand extends BaseCommand {
           "  wrapped  "
               + location(wrapped.chain(), wrapped.token().address())
               + (wrapped.token().droppedDecimals() == 0
-                      && wrapped
-                          .chain()
-                          .family()
-                          .traits()
-                          .capabilities()
-                          .tokenRules()
-                          .shorten(token)
-                          .equals(token)
+                      && wrapped.chain().family().traits().tokenRules().shorten(token).equals(token)
                   ? ""
                   : ", with " + wrapped.token().metadata().describe()));
       json.printText(

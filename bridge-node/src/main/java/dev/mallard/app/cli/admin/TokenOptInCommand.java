@@ -12,6 +12,7 @@ import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.token.LocalToken;
+import dev.mallard.bridge.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.bridge.flow.token.TokenCatalog;
 import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.keys.AccountKey;
@@ -80,21 +81,25 @@ final class TokenOptInCommand extends BaseCommand {
     if (chains.isEmpty()) {
       throw new IOException("no chain file was found: name one with --chain");
     }
+    List<ChainDescriptor> named = at == null ? chains : List.of(choice.chain("--at", at, chains));
     List<ChainDescriptor> candidates =
-        (at == null ? chains : List.of(choice.chain("--at", at, chains)))
-            .stream()
-                .filter(chain -> Families.of(chain).traits().capabilities().needsOptIn())
-                .toList();
-    require(
-        !candidates.isEmpty(),
-        "accounts on "
-            + (at == null ? "these chains" : chainLabel(at))
-            + " receive tokens without an opt-in");
+        named.stream().filter(chain -> refusal(chain).isEmpty()).toList();
+    if (candidates.isEmpty()) {
+      throw usageError(
+          "accounts on "
+              + (at == null ? "these chains" : chainLabel(at))
+              + " "
+              + refusal(named.getFirst()).orElseThrow());
+    }
     require(
         candidates.size() == 1,
         "name the account's chain with --at: one of "
             + candidates.stream().map(ChainDescriptor::id).toList());
     return candidates.getFirst();
+  }
+
+  private static Optional<String> refusal(ChainDescriptor chain) {
+    return Families.of(chain).traits().texts().whyUnsupported(Feature.OPT_IN);
   }
 
   /** An id is looked up on its own chain alone, so that it needs no other chain's file or RPC. */

@@ -45,8 +45,7 @@ public record SetupChecks(
       return wrongChain.isEmpty() ? endpoints : wrongChain;
     }
     BigDecimal spendable =
-        fund.subtract(Families.require(config.chain()).traits().capabilities().minimumBalance())
-            .max(BigDecimal.ZERO);
+        fund.subtract(Families.require(config.chain()).minimumBalance()).max(BigDecimal.ZERO);
     List<CheckRow> contracts =
         new LiveCheck(config, dependencies, chains, readStage())
             .beforeJoining(key.address(), files, Amounts.toWei(spendable));

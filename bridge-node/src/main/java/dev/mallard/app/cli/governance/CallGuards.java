@@ -71,7 +71,7 @@ final class CallGuards extends CommandSupport {
   }
 
   private void checkNominee(Deployment chain, Role role, String address) throws IOException {
-    var nominee = chain.family().roles(chain).inspect(Families.parseAccount(address));
+    var nominee = chain.roles().inspect(Families.parseAccount(address));
     nominees.verify(chain.file(), role, address, nominee).ifPresent(this::warn);
   }
 

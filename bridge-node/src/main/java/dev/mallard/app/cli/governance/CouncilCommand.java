@@ -84,7 +84,7 @@ public final class CouncilCommand extends CommandGroup {
 
     EvmDeployment open() throws IOException {
       ChainDescriptor chain = descriptor();
-      if (Families.of(chain).traits().capabilities().hasCouncil()) {
+      if (chain instanceof ChainFile) {
         return EvmDeployment.in(bridge.openChains(), bridge.named(chain.id()));
       }
       throw new IOException(
@@ -256,8 +256,7 @@ public final class CouncilCommand extends CommandGroup {
       return callReplacement(call.name(), what.getLast(), at, guards, options);
     }
     ChainDescriptor file = at.descriptor();
-    if (call.name().equals(CouncilCall.HOLD)
-        && !Families.of(file).traits().capabilities().hasCouncil()) {
+    if (call.name().equals(CouncilCall.HOLD) && !(file instanceof ChainFile)) {
       RsmId remote = remoteId(what.getLast(), file);
       AccountKey key = options.openAccount();
       Deployment chain = openChains().open(file);
@@ -329,11 +328,10 @@ public final class CouncilCommand extends CommandGroup {
       var _ = named(what);
     }
     ChainDescriptor file = at.descriptor();
-    if (isTransfer == Families.of(file).traits().capabilities().numbersPayouts()) {
+    Optional<String> misnamed = Families.of(file).payoutNameError(what.getLast());
+    if (misnamed.isPresent()) {
       throw usageError(
-          file.label()
-              + " names a payout by "
-              + (isTransfer ? "its number" : "its transfer's ID")
+          (file.label() + " " + misnamed.get())
               + ": see `mallard release --list`, and name the paying chain with --at");
     }
     if (MessageId.parse(what.getLast())

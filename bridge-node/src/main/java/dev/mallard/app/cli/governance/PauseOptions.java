@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -132,13 +133,12 @@ final class PauseOptions extends CommandSupport {
 
   /** Leaves out the chains on which a change would affect more contracts than the user named. */
   private List<ChainDescriptor> withChosenSwitches(List<ChainDescriptor> files) {
-    if (parts.isEmpty() || parts.containsAll(List.of(Part.values()))) {
+    if (parts.isEmpty()) {
       return files;
     }
+    Set<Part> chosen = Set.copyOf(parts);
     List<ChainDescriptor> able =
-        files.stream()
-            .filter(file -> Families.of(file).traits().capabilities().hasSeparateSwitches())
-            .toList();
+        files.stream().filter(file -> Families.of(file).pausedWith(chosen).equals(chosen)).toList();
     for (ChainDescriptor file : files) {
       if (!able.contains(file)) {
         String reason = file.label() + " has one switch for all its contracts";

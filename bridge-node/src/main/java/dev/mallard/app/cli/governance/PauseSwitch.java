@@ -5,11 +5,11 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.pause.Pause;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** A guardian's switch for the traffic with one remote chain. */
 record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
@@ -17,12 +17,9 @@ record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
   static List<PauseSwitch> all(Deployment chain, List<Part> parts) throws IOException {
     List<PauseSwitch> switches = new ArrayList<>();
     for (BigInteger remote : chain.outbox().destinations()) {
-      if (chain.family().traits().capabilities().hasSeparateSwitches()) {
-        parts.forEach(part -> switches.add(new PauseSwitch(chain, part, remote)));
-      } else if (chain.inbox().stream(new RsmId(remote.longValueExact())).isConnected()) {
-        // The single switch exists once the Inbox holds the remote validator set.
-        switches.add(new PauseSwitch(chain, Part.TOKEN_BRIDGE, remote));
-      }
+      chain
+          .switches(parts, remote)
+          .forEach(part -> switches.add(new PauseSwitch(chain, part, remote)));
     }
     return switches;
   }
@@ -41,7 +38,7 @@ record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
     Pause pause = read();
     String verb = pause.isPaused() ? " is paused" : " is not paused";
     String clause =
-        chain.family().traits().capabilities().hasSeparateSwitches()
+        chain.family().pausedWith(Set.of(part)).size() == 1
             ? "The " + part + " of " + chain.label() + verb + " for " + chainLabel(remote)
             : "The traffic of " + chain.label() + " with " + chainLabel(remote) + verb;
     String end = pause.until().map(time -> " until " + time).orElse(", for at most 7 days");

@@ -5,12 +5,14 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import dev.mallard.app.cli.CommandSupport;
 import dev.mallard.app.cli.holder.AcceptOption;
 import dev.mallard.bridge.family.Deployment;
+import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.bridge.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.bridge.flow.audit.Containment;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
@@ -218,13 +220,12 @@ public final class ResumeGuard extends CommandSupport {
         warn(problem);
         return;
       }
-      boolean hasRecovery =
-          Stream.concat(Stream.of(chain.file()), source.stream())
-              .allMatch(one -> one.family().equals(ChainDescriptor.DEFAULT_FAMILY));
       String runbook =
-          hasRecovery
-              ? "`mallard recover status --from " + forgers + "`"
-              : "\"After a forgery\" in docs/operate/ALGORAND.md";
+          Stream.concat(Stream.of(chain.file()), source.stream())
+              .flatMap(file ->
+                  Families.of(file).traits().texts().whyUnsupported(Feature.RECOVERY).stream())
+              .findFirst()
+              .orElse("`mallard recover status --from " + forgers + "`");
       throw new Refusal(
           ("not resumed, because " + problem + "\nFollow " + runbook)
               + (". To resume anyway and risk all tokens, add " + OVERRIDE + "."));

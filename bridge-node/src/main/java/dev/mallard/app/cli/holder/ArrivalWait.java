@@ -2,7 +2,6 @@ package dev.mallard.app.cli.holder;
 
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.family.Chains;
-import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Refusal;
@@ -92,7 +91,6 @@ final class ArrivalWait {
     // A refunded purchase of gas says nothing about the transfer that follows it.
     Runner.setRefunded(false);
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
-    boolean canLogsLag = Families.of(chains.getLast()).traits().capabilities().canLogsLag();
     String status;
     boolean isErrorPrinted = false;
     do {
@@ -100,8 +98,7 @@ final class ArrivalWait {
       try {
         History history = opened.open(chains.getLast()).history();
         Lookup<Arrival> arrival = history.arrival(id, Optional.empty());
-        while ((canLogsLag ? arrival.found().isEmpty() : arrival instanceof Lookup.NotYet)
-            && waiting.pause(arrival.obstacle().orElse(inFlight))) {
+        while (arrival.isAwaited() && waiting.pause(arrival.obstacle().orElse(inFlight))) {
           arrival = history.arrival(id, Optional.empty());
         }
         if (arrival.obstacle().isPresent()) {
@@ -115,7 +112,7 @@ final class ArrivalWait {
             return reportArrival(chains, id, found, isRouted);
           }
         }
-        if (arrival instanceof Lookup.Unavailable<Arrival>(String why)) {
+        if (arrival instanceof Lookup.Unavailable<Arrival>(String why, _)) {
           printUnknown(why);
           return Result.IN_FLIGHT;
         }

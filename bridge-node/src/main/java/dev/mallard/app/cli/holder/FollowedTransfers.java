@@ -1,7 +1,6 @@
 package dev.mallard.app.cli.holder;
 
 import dev.mallard.bridge.family.Chains;
-import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
@@ -96,13 +95,5 @@ record FollowedTransfers(
             ("none of the known chains has mined transaction " + references.getFirst())
                 + (": " + String.join("; ", advice)))
         : failures.getFirst();
-  }
-
-  /** Returns whether a text has the form of a family's transaction ids, or of its tickets. */
-  static boolean isReference(Family family, String text) {
-    return text.matches("(?i)0x[0-9a-f]{64}")
-        || family.traits().notation().parseHash(text).isPresent()
-        || (family.traits().capabilities().keepsTransferRecords()
-            && text.matches("(?i)0x[0-9a-f]{40}"));
   }
 }

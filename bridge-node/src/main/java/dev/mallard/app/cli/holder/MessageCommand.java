@@ -182,8 +182,7 @@ public final class MessageCommand extends BaseCommand {
   }
 
   private static boolean isTransaction(String text) {
-    return Families.all().stream()
-        .anyMatch(family -> FollowedTransfers.isReference(family, text.strip()));
+    return Families.all().stream().anyMatch(family -> family.isTransferReference(text.strip()));
   }
 
   private void show(
@@ -292,10 +291,12 @@ public final class MessageCommand extends BaseCommand {
                 GatewayOutcome.ofChain(openChains(), id, destination, arrived.mark().transaction()))
             .orElse(GatewayOutcome.NONE);
     Settlement settlement =
-        executed.isPresent()
-            ? Settlement.NONE
-            : Settlement.withClaim(
-                openChains(), id, trace.pending(), Optional.of(source), to.traits().capabilities());
+        to.traits()
+            .deferredExecution()
+            .filter(_ -> executed.isEmpty())
+            .map(inbox ->
+                Settlement.withClaim(openChains(), id, trace.pending(), Optional.of(source), inbox))
+            .orElse(Settlement.NONE);
     TraceReport report =
         new TraceReport(id, trace, from.traits().notation(), to.traits().notation(), tokens);
     show(id, report.lines(), report.toJson(), gateway, settlement);

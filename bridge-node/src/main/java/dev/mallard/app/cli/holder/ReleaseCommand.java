@@ -204,7 +204,7 @@ public final class ReleaseCommand extends BaseCommand {
         number.isEmpty() || files.size() == 1,
         "each chain numbers its own payouts: name one with --at");
     require(
-        number.isEmpty() || numbersPayouts(files.getFirst()),
+        number.isEmpty() || namesOnePayout(typed.orElseThrow(), files.getFirst()),
         files.getFirst().label() + " does not number its payouts: give the transfer's ID");
     if (transfer.isPresent()) {
       files = bridge.ends(transfer.get()).stream().filter(files::contains).toList();
@@ -223,14 +223,15 @@ public final class ReleaseCommand extends BaseCommand {
     }
     List<ChainDescriptor> named =
         files.stream()
-            .filter(file -> !numbersPayouts(file) && file.family().equals(account.family()))
+            .filter(file -> namesOnePayout(transfer.orElseThrow().toString(), file))
+            .filter(file -> file.family().equals(account.family()))
             .toList();
     require(!named.isEmpty(), TO_USAGE + ", and an Algorand address");
     return named;
   }
 
-  private static boolean numbersPayouts(ChainDescriptor file) {
-    return Families.of(file).traits().capabilities().numbersPayouts();
+  private static boolean namesOnePayout(String name, ChainDescriptor file) {
+    return Families.of(file).payoutNameError(name).isEmpty();
   }
 
   private List<Payout> find(ClaimChains chains, Deployment chain) throws IOException {
@@ -316,7 +317,7 @@ public final class ReleaseCommand extends BaseCommand {
    */
   private Set<Payout> unconfirmed(ClaimChains chains, Deployment chain, List<Payout> payouts)
       throws IOException {
-    if (transfer.isPresent() && numbersPayouts(chain.file())) {
+    if (transfer.isPresent() && !namesOnePayout(transfer.get().toString(), chain.file())) {
       return Set.of();
     }
     List<Payout> others = payouts.stream().filter(payout -> !chains.isOwn(payout)).toList();

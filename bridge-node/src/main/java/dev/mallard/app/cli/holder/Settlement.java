@@ -3,11 +3,10 @@ package dev.mallard.app.cli.holder;
 import dev.mallard.app.client.MessageLifecycle;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.message.ClaimState;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.DeferredExecution;
 import dev.mallard.chain.MessageId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -34,17 +33,16 @@ record Settlement(
       Chains chains, MessageId id, List<ChainDescriptor> files, MessageLifecycle reported) {
     Optional<ChainDescriptor> source = ChainDescriptor.find(files, id.stream().source());
     Optional<ChainDescriptor> destination = ChainDescriptor.find(files, id.stream().destination());
-    Optional<Family> family =
+    DeferredExecution inbox =
         destination
             .map(Families::of)
-            .or(() -> reported.field("destinationFamily").flatMap(Families::named));
-    if (family.isEmpty()) {
+            .or(() -> reported.field("destinationFamily").flatMap(Families::named))
+            .flatMap(family -> family.traits().deferredExecution())
+            .orElse(null);
+    if (inbox == null) {
       return NONE;
     }
-    Capabilities inbox = family.get().traits().capabilities();
-    if (source.isEmpty()
-        && reported.payloadBytes() > inbox.answeredBytesMax()
-        && !reported.hasRefund()) {
+    if (source.isEmpty() && inbox.cancels(reported.payloadBytes()) && !reported.hasRefund()) {
       String unchecked =
           ("its payload is too long for an answer, so its sender may need `mallard claim " + id)
               + ("`: to check that, give the file of chain "
@@ -52,9 +50,7 @@ record Settlement(
                   + " with --chain");
       return new Settlement(Optional.empty(), Optional.empty(), Optional.of(unchecked));
     }
-    if (destination.isEmpty()
-        || reported.field("outcome").isPresent()
-        || !inbox.defersExecution()) {
+    if (destination.isEmpty() || reported.field("outcome").isPresent()) {
       return withClaim(chains, id, Optional.empty(), source, inbox);
     }
     try {
@@ -68,14 +64,14 @@ record Settlement(
     }
   }
 
-  /** Reads the claim from the source, if the destination's family can cause one. */
+  /** Reads the message's claim from the source, if that chain's file is known. */
   static Settlement withClaim(
       Chains chains,
       MessageId id,
       Optional<String> pending,
       Optional<ChainDescriptor> source,
-      Capabilities destination) {
-    if (source.isEmpty() || !destination.cancelsMessages()) {
+      DeferredExecution destination) {
+    if (source.isEmpty()) {
       return new Settlement(pending, Optional.empty(), Optional.empty());
     }
     try {

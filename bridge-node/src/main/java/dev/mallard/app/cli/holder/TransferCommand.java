@@ -19,6 +19,7 @@ import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.bridge.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.bridge.family.model.transfer.ContractCall;
 import dev.mallard.bridge.family.model.transfer.SentTransfer;
 import dev.mallard.bridge.flow.route.RoutePair;
@@ -289,11 +290,10 @@ public final class TransferCommand extends BaseCommand {
             + " chain");
     List<ChainDescriptor> chains = sourceAndDestination(bridge.descriptors());
     ChainDescriptor source = chains.getFirst();
-    require(
-        Families.of(source).traits().capabilities().listsCalls(),
-        "--sender cannot print the calls of a transfer from "
-            + source.label()
-            + ": use --key, or a wallet in the web UI");
+    requireFeature(
+        source,
+        Feature.PRINTED_CALLS,
+        "--sender cannot print the calls of a transfer from " + source.label());
     address.requireFamily(source.family(), this::usageError);
 
     AccountAddress receiver = parseRecipient(Objects.requireNonNull(recipient), chains);
@@ -319,15 +319,12 @@ public final class TransferCommand extends BaseCommand {
             + reference
             + "' is not a transaction hash: expected 0x and 64 hex digits, or an Algorand chain's transaction id or ticket";
     require(
-        Families.all().stream()
-            .anyMatch(family -> FollowedTransfers.isReference(family, reference)),
+        Families.all().stream().anyMatch(family -> family.isTransferReference(reference)),
         malformed);
     List<ChainDescriptor> chains = bridge.descriptors();
     List<ChainDescriptor> sources =
         (from == null ? chains : List.of(choice.chain("--from", from, chains)))
-            .stream()
-                .filter(chain -> FollowedTransfers.isReference(Families.of(chain), reference))
-                .toList();
+            .stream().filter(chain -> Families.of(chain).isTransferReference(reference)).toList();
     require(!sources.isEmpty(), malformed);
     FollowedTransfers found = FollowedTransfers.find(openChains(), sources, reference);
     Optional<AccountAddress> account = Optional.ofNullable(sender);
@@ -447,15 +444,22 @@ public final class TransferCommand extends BaseCommand {
     ChainDescriptor destination =
         to != null ? choice.chain("--to", to, chains) : other(source, chains);
     require(!source.equals(destination), "--from and --to name the same chain: name two");
-    for (ChainDescriptor chain : List.of(source, destination)) {
-      require(
-          Families.of(chain).traits().capabilities().supportsCalls()
-              || !(isGiven("--data") || isGiven("--gas")),
-          "a transfer to or from "
-              + chain.label()
-              + " cannot call its recipient: omit --data and --gas");
+    if (isGiven("--data") || isGiven("--gas")) {
+      for (ChainDescriptor chain : List.of(source, destination)) {
+        requireFeature(
+            chain,
+            Feature.RECIPIENT_CALLS,
+            "a transfer to or from " + chain.label() + " cannot call its recipient");
+      }
     }
     return List.of(source, destination);
+  }
+
+  private void requireFeature(ChainDescriptor chain, Feature feature, String refusal) {
+    Optional<String> advice = Families.of(chain).traits().texts().whyUnsupported(feature);
+    if (advice.isPresent()) {
+      throw usageError(refusal + ": " + advice.get());
+    }
   }
 
   private static ChainDescriptor other(ChainDescriptor chain, List<ChainDescriptor> pair) {

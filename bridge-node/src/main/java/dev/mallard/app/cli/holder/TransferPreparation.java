@@ -5,7 +5,6 @@ import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.TokenCarrier;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
@@ -192,10 +191,6 @@ record TransferPreparation(
     if (key instanceof ExportAccount) {
       return Optional.empty(); // On another chain, its address may have other owners or none.
     }
-    Family family = Families.of(chain);
-    return family.traits().capabilities().hasRekeying()
-            && chains.open(chain).as(key).isRekeyedAway()
-        ? Optional.empty()
-        : family.accountOf(key);
+    return Families.of(chain).controlledAccount(chains, chain, key);
   }
 }

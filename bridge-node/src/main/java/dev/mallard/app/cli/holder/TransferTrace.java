@@ -286,6 +286,6 @@ record TransferTrace(
   }
 
   private static boolean keepsRecords(ChainDescriptor chain) {
-    return Families.of(chain).traits().capabilities().keepsTransferRecords();
+    return Families.of(chain).tickets().isPresent();
   }
 }

@@ -150,7 +150,7 @@ public final class InitOptions extends CommandSupport {
 
     require(!token.isGiven() || !rpcs.isEmpty(), "--rpc-token-file requires --rpc");
     require(
-        !token.isGiven() || family.traits().capabilities().takesRpcToken(),
+        !token.isGiven() || family.traits().texts().ownOptions().contains("--rpc-token-file"),
         "--rpc-token-file: the nodes of chain "
             + local.id()
             + " take no API token; write any credentials into --rpc");

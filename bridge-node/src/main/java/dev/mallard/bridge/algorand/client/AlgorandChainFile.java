@@ -167,6 +167,12 @@ public record AlgorandChainFile(
     return AlgorandProvider.FAMILY;
   }
 
+  /** Algorand's wallets only sign. */
+  @Override
+  public Optional<URI> browserRpc() {
+    return Optional.of(publicRpc());
+  }
+
   @Override
   public Currency currency() {
     return AlgorandChain.ALGO;

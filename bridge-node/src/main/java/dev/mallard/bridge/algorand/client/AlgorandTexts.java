@@ -48,7 +48,13 @@ public final class AlgorandTexts {
               Feature.FEE_HISTORY,
               "Algorand keeps no fees by epoch. A share by stake that is unclaimed when the epoch"
                   + " ends passes to the next validator set; fees for deliveries stay, and are"
-                  + " shown until they are claimed"));
+                  + " shown until they are claimed",
+              Feature.RECIPIENT_CALLS,
+              "omit --data and --gas",
+              Feature.PRINTED_CALLS,
+              "use --key, or a wallet in the web UI",
+              Feature.RECOVERY,
+              "\"After a forgery\" in docs/operate/ALGORAND.md"));
 
   /** A node's advice for faults of an Algorand network. */
   public static final Remedies REMEDIES =
@@ -58,7 +64,9 @@ public final class AlgorandTexts {
           "check with `goal node status` that algod is synced and the network produces blocks",
           "this chain's administrator must register the current validator set: run"
               + " `mallard council call Outbox.announceReplacement REMOTE`, and after the notice"
-              + " `mallard council call Inbox.renewTable REMOTE`");
+              + " `mallard council call Inbox.renewTable REMOTE`",
+          "its refund could not be paid, as when its owner has opted out or is frozen, or payouts are"
+              + " paused; `mallard release` pays it once that is fixed, or to another account that the owner names");
 
   private AlgorandTexts() {}
 }

@@ -11,6 +11,7 @@ import dev.mallard.bridge.algorand.node.AssetDirectory;
 import dev.mallard.bridge.algorand.node.ConnectionReader;
 import dev.mallard.bridge.algorand.node.GovernanceNotices;
 import dev.mallard.bridge.algorand.pause.AlgorandPauseSwitch;
+import dev.mallard.bridge.algorand.role.AlgorandRoles;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.History;
@@ -18,6 +19,7 @@ import dev.mallard.bridge.family.InboxPort;
 import dev.mallard.bridge.family.OutboxPort;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.RegistryPort;
+import dev.mallard.bridge.family.RolePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.TokenBridgePort;
 import dev.mallard.bridge.family.model.Finding;
@@ -141,6 +143,11 @@ public final class AlgorandDeployment implements Deployment {
   }
 
   @Override
+  public RolePort roles() throws IOException {
+    return new AlgorandRoles(chain());
+  }
+
+  @Override
   public History history() {
     return new AlgorandHistory(this);
   }
@@ -153,6 +160,11 @@ public final class AlgorandDeployment implements Deployment {
   @Override
   public Snapshot pin(RsmId remote, Snapshot.Scope scope) throws IOException {
     return AlgorandSnapshot.pin(this, chain(), remote, scope);
+  }
+
+  @Override
+  public Optional<Snapshot> scan(RsmId remote) {
+    return Optional.empty();
   }
 
   @Override
@@ -215,6 +227,14 @@ public final class AlgorandDeployment implements Deployment {
   @Override
   public Governance governance(List<RsmId> remotes) throws IOException {
     return GovernanceNotices.read(connections(), remotes);
+  }
+
+  /** The single switch exists once the Inbox holds the remote validator set. */
+  @Override
+  public List<Part> switches(List<Part> contracts, BigInteger remote) throws IOException {
+    return inbox().stream(new RsmId(remote.longValueExact())).isConnected()
+        ? List.of(Part.TOKEN_BRIDGE)
+        : List.of();
   }
 
   @Override

@@ -84,17 +84,6 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   }
 
   @Override
-  public Plan handOver() throws IOException {
-    throw new IOException(deployment.label() + " has no council");
-  }
-
-  @Override
-  public boolean isRekeyedAway() throws IOException {
-    return !wallet.isReadOnly()
-        && wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent();
-  }
-
-  @Override
   public Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException {
     return new AlgorandPauseSwitch(deployment.chain(), new RsmId(remote.longValueExact()))
         .plan(wallet, pauses);

@@ -19,7 +19,6 @@ import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -54,7 +53,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /** Reads the TokenBridge of an Algorand network. */
@@ -65,11 +63,22 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   }
 
   @Override
-  public Optional<BridgePeer> peer(RsmId remote) throws IOException {
-    return deployment
-        .tokens()
-        .peer(remote)
-        .map(box -> new BridgePeer(box.bridge(), OptionalLong.of(box.freeSlots())));
+  public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
+    return deployment.tokens().peer(remote).map(PeerBox::bridge);
+  }
+
+  @Override
+  public void requireCanRegister(ChainDescriptor remote) throws IOException {
+    if (peer(remote.id()).isEmpty()) {
+      throw new IOException(
+          (deployment.label() + " has not bound the TokenBridge of " + remote.label())
+              + ": run `mallard connect` first");
+    }
+  }
+
+  @Override
+  public Optional<Long> freeSlots(RsmId from) throws IOException {
+    return deployment.tokens().peer(from).map(PeerBox::freeSlots);
   }
 
   @Override

@@ -28,7 +28,6 @@ import dev.mallard.bridge.family.model.transfer.TransferPlan;
 import dev.mallard.bridge.flow.register.PermanentEffects;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.BridgeAddress;
@@ -174,7 +173,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   @Override
   public Optional<Change> provideSlots(RsmId from, long free) throws IOException {
-    Optional<Long> present = deployment.tokens().peer(from).map(PeerBox::freeSlots);
+    Optional<Long> present = deployment.tokenBridge().freeSlots(from);
     if (present.isEmpty()) {
       return Optional.empty();
     }
@@ -187,7 +186,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
                     + ", beside the "
                     + present.get()
                     + " that are free",
-                () -> deployment.tokens().peer(from).map(PeerBox::freeSlots).orElse(0L) >= free,
+                () -> deployment.tokenBridge().freeSlots(from).orElse(0L) >= free,
                 client().addSlots(wallet.signer(), from, missing))
             .permanent(PermanentEffects.SLOTS);
     // Arrivals use slots, so the number of free ones does not show an earlier payment.

@@ -200,7 +200,7 @@ public final class EvmSnapshot implements Snapshot {
   public Lookup<StreamFault> findReorg(Snapshot destination) throws IOException {
     long count = destination.streams().accepted().last();
     Lookup<Certified> last = destination.lastCertificate();
-    if (last instanceof Lookup.Unavailable<Certified>(String why)) {
+    if (last instanceof Lookup.Unavailable<Certified>(String why, _)) {
       return new Lookup.Unavailable<>(why);
     }
     Optional<StreamFault> fault =

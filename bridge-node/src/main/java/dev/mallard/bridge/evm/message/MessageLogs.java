@@ -59,7 +59,8 @@ public record MessageLogs(DeployedChain deployment) {
   private <T> Lookup<T> missingLog() {
     return new Lookup.Unavailable<>(
         deployment.rpcLabel()
-            + " lacks the log: use one that keeps all logs, and check deployment-block");
+            + " lacks the log: use one that keeps all logs, and check deployment-block",
+        /* mayBeLate= */ true);
   }
 
   private static BigInteger number(RsmId chain) {

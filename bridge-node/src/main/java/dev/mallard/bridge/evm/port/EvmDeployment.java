@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.port;
 import static dev.mallard.bridge.evm.client.ContractViews.callAddressView;
 
 import dev.mallard.bridge.evm.admin.EvmPauseSwitch;
+import dev.mallard.bridge.evm.admin.EvmRoles;
 import dev.mallard.bridge.evm.audit.EvmSnapshot;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
@@ -29,6 +30,7 @@ import dev.mallard.bridge.family.History;
 import dev.mallard.bridge.family.InboxPort;
 import dev.mallard.bridge.family.OutboxPort;
 import dev.mallard.bridge.family.RegistryPort;
+import dev.mallard.bridge.family.RolePort;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.TokenBridgePort;
@@ -134,6 +136,11 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public TokenBridgePort tokenBridge() {
     return new EvmTokenBridge(chain, terms, tokens);
+  }
+
+  @Override
+  public RolePort roles() {
+    return new EvmRoles(chain);
   }
 
   @Override

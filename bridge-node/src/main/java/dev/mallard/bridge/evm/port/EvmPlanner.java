@@ -94,8 +94,8 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   }
 
   @Override
-  public Plan handOver() throws IOException {
-    return CouncilClient.handOver(chain);
+  public Optional<Council> council() {
+    return Optional.of(() -> CouncilClient.handOver(chain));
   }
 
   @Override

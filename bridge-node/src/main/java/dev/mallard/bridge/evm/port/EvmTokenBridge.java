@@ -20,7 +20,6 @@ import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.token.TokenId;
@@ -41,7 +40,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
@@ -59,10 +57,8 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   }
 
   @Override
-  public Optional<BridgePeer> peer(RsmId remote) throws IOException {
-    return Optional.of(chain.peer(number(remote)))
-        .filter(peer -> !peer.equals(BridgeAddress.ZERO))
-        .map(peer -> new BridgePeer(peer, OptionalLong.empty()));
+  public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
+    return Optional.of(chain.peer(number(remote))).filter(peer -> !peer.equals(BridgeAddress.ZERO));
   }
 
   @Override

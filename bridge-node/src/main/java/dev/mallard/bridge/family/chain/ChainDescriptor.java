@@ -111,6 +111,11 @@ public interface ChainDescriptor {
     return listing().publicRpc().orElseGet(() -> Urls.withoutSecrets(rpc()));
   }
 
+  /** Returns the RPC URL that the web UI calls itself; empty if wallets make its requests. */
+  default Optional<URI> browserRpc() {
+    return Optional.empty();
+  }
+
   /** Returns the chain's name as the file gives it, or else "Chain" followed by its id. */
   default String name() {
     return listing().name().orElse("Chain " + id());

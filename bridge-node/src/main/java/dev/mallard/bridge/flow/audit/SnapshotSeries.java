@@ -42,8 +42,8 @@ public final class SnapshotSeries {
 
   /** Scans the logs since the deployment, unless that is done or the chain cannot. */
   private void scan() throws IOException {
-    if (last == null && chain.family().traits().capabilities().hasRangeQueries()) {
-      last = chain.pin(remote, Snapshot.Scope.TOKENS);
+    if (last == null) {
+      last = chain.scan(remote).orElse(null);
     }
   }
 

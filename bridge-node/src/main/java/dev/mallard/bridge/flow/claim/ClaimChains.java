@@ -19,7 +19,7 @@ import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.token.TokenId;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.chain.MessageId;
 import dev.mallard.keys.AccountKey;
@@ -72,9 +72,9 @@ public final class ClaimChains {
           .toList();
     }
     TokenBridgePort bridge = get(chain).tokenBridge();
-    return capabilities(chain).numbersPayouts()
-        ? payouts(chain, transfer(id))
-        : bridge.payoutsOf(Payout.Selection.of(chain, id));
+    return Families.of(file(chain)).payoutNameError(id.toString()).isEmpty()
+        ? bridge.payoutsOf(Payout.Selection.of(chain, id))
+        : payouts(chain, transfer(id));
   }
 
   /**
@@ -152,12 +152,12 @@ public final class ClaimChains {
   public List<Payout> payouts(RsmId chain, TransferEntry transfer) throws IOException {
     List<Payout> found =
         get(chain).tokenBridge().payoutsOf(Payout.Selection.of(chain, transfer.id()));
-    if (!capabilities(chain).numbersPayouts() || transfer.payload().isEmpty()) {
+    if (transfer.payload().isEmpty()) {
       return found;
     }
     List<Payout> matching = new ArrayList<>();
     for (Payout payout : found) {
-      if (matches(payout, transfer)) {
+      if (payout.number().isEmpty() || matches(payout, transfer)) {
         matching.add(payout);
       }
     }
@@ -232,11 +232,14 @@ public final class ClaimChains {
     return get(stream.destination()).inbox().stream(stream.source());
   }
 
-  /** Returns a stream's entries, from whichever of its chains has them. */
+  /**
+   * Returns a stream's entries. It uses the destination's copies, which may be forged, only if that
+   * chain keeps more blocks than the source.
+   */
   public EntryLog log(StreamId stream) throws IOException {
     EntryLog originals = get(stream.source()).history().entries(stream);
-    if (!capabilities(stream.source()).prunesEntries()
-        || capabilities(stream.destination()).prunesEntries()) {
+    if (traits(stream.source()).blockRules().blocksKept()
+        >= traits(stream.destination()).blockRules().blocksKept()) {
       return originals;
     }
     EntryLog copies = get(stream.destination()).history().entries(stream);
@@ -287,8 +290,8 @@ public final class ClaimChains {
     return ChainDescriptor.find(files, id).orElseThrow();
   }
 
-  Capabilities capabilities(RsmId id) {
-    return Families.of(file(id)).traits().capabilities();
+  FamilyTraits traits(RsmId id) {
+    return Families.of(file(id)).traits();
   }
 
   private Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {

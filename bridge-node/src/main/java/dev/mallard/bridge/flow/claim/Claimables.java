@@ -7,7 +7,7 @@ import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.stream.InboxStream;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.DeferredExecution;
 import dev.mallard.bridge.flow.route.RoutedTransfer;
 import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.chain.MessageId;
@@ -83,10 +83,11 @@ public record Claimables(ClaimChains chains) {
     }
     Optional<TransferEntry> transfer = chains.findTransfer(id);
     if (transfer.isEmpty()) {
-      Capabilities destination = chains.capabilities(stream.destination());
-      if (!destination.cancelsMessages()) {
-        throw ClaimChains.noTransfer(id);
-      }
+      DeferredExecution destination =
+          chains
+              .traits(stream.destination())
+              .deferredExecution()
+              .orElseThrow(() -> ClaimChains.noTransfer(id));
       return List.of(
           chains.planner(stream.source()).inbox().messageClaim(id, destination.answeredBytesMax()));
     }
@@ -135,7 +136,7 @@ public record Claimables(ClaimChains chains) {
     ClaimStreams streams =
         new ClaimStreams(
             outgoing.destination(),
-            chains.capabilities(outgoing.destination()).cancelsMessages(),
+            chains.traits(outgoing.destination()).deferredExecution().isPresent(),
             chains.log(outgoing),
             chains.log(outgoing.reverse()));
     return chains.planner(outgoing.source()).inbox().claims(streams, only);

@@ -61,7 +61,7 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
 
   /** An Inbox that defers execution tries a message during its window instead ([AVM-4]). */
   private boolean keepsNoMessages() {
-    return chains.capabilities(id.stream().destination()).defersExecution();
+    return chains.traits(id.stream().destination()).deferredExecution().isPresent();
   }
 
   private Optional<Retry> response() throws IOException {

@@ -7,7 +7,6 @@ import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.stream.Opening;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -148,12 +147,8 @@ public final class Comparison {
   }
 
   private void compareBridge() throws IOException {
-    BridgeAddress peer =
-        source
-            .tokenBridge()
-            .peer(destination.id())
-            .map(BridgePeer::bridge)
-            .orElse(BridgeAddress.ZERO);
+    BridgeAddress peer = source.tokenBridge().peer(destination.id()).orElse(BridgeAddress.ZERO);
+
     if (peer.equals(BridgeAddress.ZERO)) {
       add(
           Code.CONNECT_UNFINISHED,

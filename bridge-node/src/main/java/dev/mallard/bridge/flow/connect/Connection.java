@@ -491,7 +491,7 @@ public final class Connection {
   private Result handOver() throws IOException {
     List<Plan> plans = new ArrayList<>();
     for (Side side : withCouncil()) {
-      plans.add(side.planner().handOver());
+      plans.add(side.planner().council().orElseThrow().handOver());
     }
     return dialog.execute(plans);
   }

@@ -34,8 +34,11 @@ public record LedgerConnection(
       BigInteger price = terms.weiPerGas().orElse(chain.inbox().gasCosts().weiPerGas());
       end = dialog.execute(List.of(admin.inbox().connectLedger(ledger, price)));
     }
-    return end.isDone() && terms.isHandOverRequested()
-        ? dialog.execute(List.of(admin.handOver()))
-        : end;
+    if (!end.isDone() || !terms.isHandOverRequested()) {
+      return end;
+    }
+    Planner.Council council =
+        admin.council().orElseThrow(() -> new IOException(chain.label() + " has no council"));
+    return dialog.execute(List.of(council.handOver()));
   }
 }

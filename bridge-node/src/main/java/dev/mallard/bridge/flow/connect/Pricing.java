@@ -85,8 +85,7 @@ record Pricing(Side first, Side second, ConnectionTerms terms) {
   }
 
   private static void requireStorable(Side source, BigInteger weiPerGas) throws IOException {
-    if (weiPerGas.compareTo(source.chain().family().traits().capabilities().priceRules().max())
-        > 0) {
+    if (weiPerGas.compareTo(source.chain().family().traits().priceRules().max()) > 0) {
       throw MessagePrice.tooHigh(source.remote().id(), weiPerGas, source.currency());
     }
   }

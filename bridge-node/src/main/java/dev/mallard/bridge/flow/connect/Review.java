@@ -131,8 +131,7 @@ final class Review {
 
   private static String fee(Side side, BigInteger weiPerGas, long messageGas) {
     return MessagePrice.exampleFee(
-            side.chain().family().traits().capabilities().priceRules().roundUp(weiPerGas),
-            messageGas)
+            side.chain().family().traits().priceRules().roundUp(weiPerGas), messageGas)
         + " "
         + side.currency().label();
   }

@@ -34,7 +34,7 @@ record Side(Planner planner, Planner other) {
   }
 
   boolean hasCouncil() {
-    return chain().family().traits().capabilities().hasCouncil();
+    return planner.council().isPresent();
   }
 
   boolean hasPrice() throws IOException {

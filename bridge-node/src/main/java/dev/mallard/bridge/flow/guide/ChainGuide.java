@@ -39,12 +39,6 @@ import org.apache.tuweni.bytes.Bytes;
  * third parties trigger its reads ([G-4]).
  */
 public final class ChainGuide implements BridgeGuide {
-  private static final int TRANSACTION_READS_MAX = 4;
-
-  /**
-   * The bound for nodes without an index: an algod searches up to 1,000 blocks for a transaction.
-   */
-  private static final int TRANSACTION_SEARCHES_MAX = 2;
 
   private final List<Deployment> chains;
   private final Map<Family, ReadLimit> transactionReads = new ConcurrentHashMap<>();
@@ -80,10 +74,7 @@ public final class ChainGuide implements BridgeGuide {
 
   @Override
   public List<URI> browserRpcs() {
-    return chains.stream()
-        .filter(chain -> chain.family().traits().capabilities().walletsOnlySign())
-        .map(chain -> chain.file().publicRpc())
-        .toList();
+    return chains.stream().flatMap(chain -> chain.file().browserRpc().stream()).toList();
   }
 
   @Override
@@ -148,12 +139,7 @@ public final class ChainGuide implements BridgeGuide {
 
   private ReadLimit limitOf(Deployment chain) {
     return transactionReads.computeIfAbsent(
-        chain.family(),
-        family ->
-            new ReadLimit(
-                family.traits().capabilities().hasRangeQueries()
-                    ? TRANSACTION_READS_MAX
-                    : TRANSACTION_SEARCHES_MAX));
+        chain.family(), family -> new ReadLimit(family.traits().blockRules().lookupsMax()));
   }
 
   /** The Inboxes of all families encode their reasons as the default family does. */

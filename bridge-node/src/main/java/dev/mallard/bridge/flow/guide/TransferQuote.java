@@ -14,6 +14,7 @@ import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.bridge.family.model.transfer.Inbound;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
@@ -127,9 +128,7 @@ public final class TransferQuote {
     TransferRequest request =
         withDefaultRecipient(asked, source, there).withAmount(asked.amount().subtract(dust));
     Outbound outbound =
-        carrier(source, route)
-            .quoteSending(request, there.capabilities().accountBytes())
-            .orElse(null);
+        carrier(source, route).quoteSending(request, there.accountBytes()).orElse(null);
     if (outbound == null) {
       return Quote.refused(unknownToken(request, source, destination.label()));
     }
@@ -178,8 +177,7 @@ public final class TransferQuote {
     if (recipient == null) {
       return request.sender().map(_ -> noRecipient(destination.label()));
     }
-    if (recipient.bytes().size()
-        != Families.of(destination).traits().capabilities().accountBytes()) {
+    if (recipient.bytes().size() != Families.of(destination).traits().accountBytes()) {
       return Optional.of(noRecipient(destination.label()));
     }
     if (!request.data().isEmpty()) {
@@ -208,8 +206,8 @@ public final class TransferQuote {
     boolean isRouted = request.route().isPresent();
     if ((!request.isCall() && request.data().isEmpty())
         || (!isRouted
-            && source.family().traits().capabilities().supportsCalls()
-            && there.capabilities().supportsCalls())) {
+            && Stream.of(source.family().traits(), there)
+                .allMatch(end -> end.texts().whyUnsupported(Feature.RECIPIENT_CALLS).isEmpty()))) {
       return Optional.empty();
     }
     return Optional.of(
@@ -266,9 +264,7 @@ public final class TransferQuote {
 
   private Optional<Outbound> sending(BigInteger amount) throws IOException {
     return carrier(source, route.map(RoutePair::source))
-        .quoteSending(
-            request.withAmount(amount),
-            destination.family().traits().capabilities().accountBytes());
+        .quoteSending(request.withAmount(amount), destination.family().traits().accountBytes());
   }
 
   private static TokenCarrier carrier(Deployment chain, Optional<RoutePair.End> route) {

@@ -129,8 +129,8 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
       destination
           .tokenBridge()
           .peer(stream.source())
-          .ifPresent(peer ->
-              peers.add(Map.entry(new Carrier(Kind.TOKEN_BRIDGE, stream, peer.bridge()), own)));
+          .ifPresent(
+              peer -> peers.add(Map.entry(new Carrier(Kind.TOKEN_BRIDGE, stream, peer), own)));
     }
     for (RoutePort route : routes(destination)) {
       route

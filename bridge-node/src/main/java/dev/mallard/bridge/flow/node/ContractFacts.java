@@ -4,7 +4,6 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.stream.Opening;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -55,11 +54,7 @@ public record ContractFacts(
             && opened.equals(tokenBridges.getOrDefault(local.id(), opened));
     for (RsmId remote : chains.stream().filter(config.remoteInboxes()::containsKey).toList()) {
       if (hasBridge && !bridges.containsKey(remote)) {
-        local
-            .tokenBridge()
-            .peer(remote)
-            .map(BridgePeer::bridge)
-            .ifPresent(peer -> tokenBridges.put(remote, peer));
+        local.tokenBridge().peer(remote).ifPresent(peer -> tokenBridges.put(remote, peer));
       }
       if (!inboxes.containsKey(remote)) {
         // Zero records that the stream was opened without an Inbox.

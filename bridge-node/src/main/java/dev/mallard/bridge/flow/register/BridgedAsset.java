@@ -46,7 +46,7 @@ public record BridgedAsset(
 
   /** Returns the form of the wrapped token on a chain. An existing one keeps its unit. */
   Wrapping formOn(Planner destination) throws IOException {
-    TokenRules rules = destination.deployment().family().traits().capabilities().tokenRules();
+    TokenRules rules = destination.deployment().family().traits().tokenRules();
     Optional<LocalToken> existing = destination.deployment().tokenBridge().find(id());
     if (existing.isEmpty()) {
       return rules.wrap(metadata, supply);

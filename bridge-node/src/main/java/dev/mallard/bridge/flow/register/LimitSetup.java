@@ -95,7 +95,7 @@ public final class LimitSetup {
     }
 
     boolean canStore(Rate rate) {
-      return to.deployment().family().traits().capabilities().tokenRules().canStore(rate);
+      return to.deployment().family().traits().tokenRules().canStore(rate);
     }
 
     /** Converts the user's capacity, if any. */

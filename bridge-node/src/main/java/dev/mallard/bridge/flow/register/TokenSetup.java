@@ -77,8 +77,8 @@ public final class TokenSetup {
     OriginToken token = OriginToken.read(origin.deployment(), address);
     TokenMetadata known = given;
     for (Planner destination : destinations) {
-      requirePeer(origin.deployment(), destination.deployment());
-      requirePeer(destination.deployment(), origin.deployment());
+      origin.deployment().tokenBridge().requireCanRegister(destination.deployment().file());
+      destination.deployment().tokenBridge().requireCanRegister(origin.deployment().file());
       known = known.or(existing(token, given, destination.deployment()).orElse(known));
     }
     BridgedAsset asset =
@@ -110,17 +110,6 @@ public final class TokenSetup {
         : Optional.of(source.tokenBridge().setArrivalGas(destination.id(), target));
   }
 
-  private static void requirePeer(Deployment local, Deployment remote) throws IOException {
-    if (local.family().traits().capabilities().needsPeer()
-        && local.tokenBridge().peer(remote.id()).isEmpty()) {
-      throw new IOException(
-          local.label()
-              + " has not bound the TokenBridge of "
-              + remote.label()
-              + ": run `mallard connect` first");
-    }
-  }
-
   /**
    * Returns the metadata of the wrapped token on a destination, if it already exists. That metadata
    * is permanent, so this method throws if it conflicts with the original token's decimals or with
@@ -140,7 +129,6 @@ public final class TokenSetup {
                 destination
                     .family()
                     .traits()
-                    .capabilities()
                     .tokenRules()
                     .shorten(given)
                     .mismatch(found, "this command"));

@@ -16,10 +16,10 @@ public record Slots(RsmId from, RsmId to, long free) {
     List<Slots> slots = new ArrayList<>();
     for (Deployment to : catalog.chains()) {
       for (Deployment from : catalog.chains()) {
-        if (to.family().traits().capabilities().hasPayoutSlots() && !from.id().equals(to.id())) {
-          to.tokenBridge().peer(from.id()).stream()
-              .flatMapToLong(peer -> peer.freeSlots().stream())
-              .forEach(free -> slots.add(new Slots(from.id(), to.id(), free)));
+        if (!from.id().equals(to.id())) {
+          to.tokenBridge()
+              .freeSlots(from.id())
+              .ifPresent(free -> slots.add(new Slots(from.id(), to.id(), free)));
         }
       }
     }

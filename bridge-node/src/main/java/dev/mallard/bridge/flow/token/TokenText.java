@@ -43,6 +43,6 @@ public final class TokenText {
   private static String name(Deployment chain, BridgeAddress token) {
     return token.equals(BridgeAddress.ZERO)
         ? "the native token"
-        : chain.family().traits().capabilities().tokenRules().noun() + " " + write(chain, token);
+        : chain.family().traits().tokenRules().noun() + " " + write(chain, token);
   }
 }

@@ -75,12 +75,13 @@ public record TransferJson(
         sender.flatMap(source.notation()::parseAddress).orElse(transfer.sender()),
         transfer.recipient(),
         owner.flatMap(source.notation()::parseAddress).orElse(transfer.refundTo()),
-        transfer.hasCall() && !destination.capabilities().hasLongAccounts(),
+        transfer.hasCall()
+            && family(destination).traits().accountBytes() == BridgeAddress.ADDRESS_BYTES,
         Optional.empty(),
         Optional.empty(),
         /* wasDelayed= */ false,
         Optional.empty(),
-        Optional.of(transfer.refundTo()).filter(_ -> source.capabilities().keepsTransferRecords()),
+        family(source).tickets().map(_ -> transfer.refundTo()),
         sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
   }
 
@@ -148,10 +149,11 @@ public record TransferJson(
         holder.isPresent() ? NO_BRIDGE_PAYOUT : number,
         isRefund
             ? ticket
-            : family(traits).payoutName(new MessageId(message.stream(), message.index())),
-        isRefund
-            && delay.state() == TransferDelay.State.PAUSE
-            && !traits.capabilities().pauseDelaysPayouts());
+            : family(traits)
+                .tickets()
+                .map(names -> names.ofPayout(new MessageId(message.stream(), message.index()))),
+        // A transfer's record has this state if the payment of its refund has failed.
+        isRefund && delay.state() == TransferDelay.State.PAUSE && ticket.isPresent());
   }
 
   boolean involves(BridgeAddress account) {

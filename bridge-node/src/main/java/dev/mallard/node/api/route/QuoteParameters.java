@@ -2,7 +2,6 @@ package dev.mallard.node.api.route;
 
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.account.AccountAddress;
 import dev.mallard.bridge.family.model.guide.QuoteRequest;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
@@ -128,9 +127,7 @@ final class QuoteParameters {
                 bytes,
                 account,
                 recipient,
-                sender
-                    .filter(named -> !named.family().equals(ChainDescriptor.DEFAULT_FAMILY))
-                    .map(AccountAddress::text))
+                sender.map(AccountAddress::text).filter(text -> !text.startsWith("0x")))
             : new TransferRequest(
                 from.orElseThrow(),
                 to.orElseThrow(),
@@ -275,7 +272,7 @@ final class QuoteParameters {
           family.traits().name(),
           text,
           address,
-          Bytes.wrap(new byte[family.traits().capabilities().accountBytes()]));
+          Bytes.wrap(new byte[family.traits().accountBytes()]));
     }
   }
 }

@@ -355,8 +355,12 @@ final class TransferRulesTest {
       return new FamilyTraits(
           name,
           real.notation(),
+          real.accountBytes(),
           real.currency(),
-          real.capabilities(),
+          real.tokenRules(),
+          real.priceRules(),
+          real.blockRules(),
+          real.deferredExecution(),
           real.texts(),
           real.remedies());
     }

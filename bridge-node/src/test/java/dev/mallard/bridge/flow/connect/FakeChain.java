@@ -18,7 +18,7 @@ import dev.mallard.bridge.family.model.price.GasCosts;
 import dev.mallard.bridge.family.model.price.PriceBasis;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.bridge.family.model.stream.Opening;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.token.TokenRules;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.bridge.family.model.trust.SetHistory;
 import dev.mallard.bridge.family.model.trust.TrustedSet;
@@ -206,9 +206,7 @@ public final class FakeChain {
   public void requireChain() {}
 
   public FamilyTraits traits() {
-    return FakePorts.family(
-        currency,
-        FakePorts.with(Capabilities.DEFAULT, Map.of("hasCouncil", hasCouncil, "needsPeer", true)));
+    return FakePorts.family(currency, TokenRules.EVM);
   }
 
   public KeyStatus status(BridgeAddress key) {
@@ -306,7 +304,11 @@ public final class FakeChain {
         : new Administrator.Account(account(), /* mayBeMultisignature= */ false, hasCouncil);
   }
 
-  public Plan handOver() {
+  public Optional<Planner.Council> council() {
+    return hasCouncil ? Optional.of(this::handOver) : Optional.empty();
+  }
+
+  private Plan handOver() {
     return plan(
         "hand over",
         false,

@@ -13,7 +13,7 @@ import dev.mallard.bridge.family.model.guide.EscrowCover;
 import dev.mallard.bridge.family.model.price.FeeShare;
 import dev.mallard.bridge.family.model.price.PriceBasis;
 import dev.mallard.bridge.family.model.stream.Opening;
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.token.TokenRules;
 import dev.mallard.bridge.family.model.traits.FamilyTraits;
 import dev.mallard.bridge.family.model.trust.TrustedSet;
 import dev.mallard.chain.ledger.NamedTable;
@@ -45,7 +45,7 @@ final class EscrowListTest {
   /** Holds 20 native tokens. Its quorum is 3, of which 1 is slashed. Its id is its decimals. */
   record Chain(RsmId id) {
     public FamilyTraits traits() {
-      return FakePorts.family(new Currency("T", (int) id.value()), Capabilities.DEFAULT);
+      return FakePorts.family(new Currency("T", (int) id.value()), TokenRules.EVM);
     }
 
     public Instant time() {

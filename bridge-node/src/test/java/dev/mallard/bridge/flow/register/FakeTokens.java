@@ -2,14 +2,12 @@ package dev.mallard.bridge.flow.register;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.FakePorts;
-import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Change;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.price.GasNeeds;
-import dev.mallard.bridge.family.model.token.BridgePeer;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.Rate;
 import dev.mallard.bridge.family.model.token.RateLimit;
@@ -74,8 +72,14 @@ public final class FakeTokens {
     return id.asAddress();
   }
 
-  public Optional<BridgePeer> peer(RsmId remote) {
-    return peer.map(bridge -> new BridgePeer(bridge, OptionalLong.empty()));
+  public Optional<BridgeAddress> peer(RsmId remote) {
+    return peer;
+  }
+
+  public void requireCanRegister(ChainDescriptor remote) throws IOException {
+    if (peer.isEmpty()) {
+      throw new IOException("run `mallard connect` first");
+    }
   }
 
   public List<BridgeAddress> originals() {
@@ -138,11 +142,7 @@ public final class FakeTokens {
             limitBits,
             Duration.ZERO,
             Optional.of(range).filter(_ -> droppedDecimals > 0));
-    return FakePorts.family(
-        Currency.EVM,
-        FakePorts.with(
-            Families.named("algorand").orElseThrow().traits().capabilities(),
-            Map.of("tokenRules", rules)));
+    return FakePorts.family(Currency.EVM, rules);
   }
 
   public GasNeeds gasNeedsAhead() {

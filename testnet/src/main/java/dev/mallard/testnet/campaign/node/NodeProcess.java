@@ -1,6 +1,6 @@
 package dev.mallard.testnet.campaign.node;
 
-import dev.mallard.bridge.family.model.traits.Capabilities;
+import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
@@ -285,7 +285,7 @@ public final class NodeProcess {
             LinkIndex.withoutBackfill(
                 node.index(),
                 created.destination().stream(),
-                Capabilities.DEFAULT,
+                ChainTraits.DEFAULT,
                 environment::nowMillis),
             task -> events.post(task, () -> {}),
             false,

@@ -15,8 +15,22 @@ public sealed interface Lookup<T> {
   /** The chain's state shows that the event has not happened yet. */
   record NotYet<T>() implements Lookup<T> {}
 
-  /** The event has happened, but its block is pruned or beyond the search's limit. */
-  record Unavailable<T>(String why) implements Lookup<T> {}
+  /**
+   * The event has happened, but its block is pruned or beyond the search's limit.
+   *
+   * @param mayBeLate whether the RPC may only be slower to index the event than to show its state
+   */
+  record Unavailable<T>(String why, boolean mayBeLate) implements Lookup<T> {
+    public Unavailable(String why) {
+      this(why, /* mayBeLate= */ false);
+    }
+  }
+
+  /** Returns whether the same search may find the event later. */
+  default boolean isAwaited() {
+    return this instanceof NotYet
+        || (this instanceof Unavailable<T> missing && missing.mayBeLate());
+  }
 
   /** Returns the event, if it was found. */
   default Optional<T> found() {
@@ -25,7 +39,7 @@ public sealed interface Lookup<T> {
 
   /** Returns why an event that has happened could not be read. */
   default Optional<String> obstacle() {
-    return this instanceof Unavailable<T>(String why) ? Optional.of(why) : Optional.empty();
+    return this instanceof Unavailable<T>(String why, _) ? Optional.of(why) : Optional.empty();
   }
 
   /** Converts the event, if it was found. */
@@ -33,7 +47,7 @@ public sealed interface Lookup<T> {
     return switch (this) {
       case Found<T>(T value) -> new Found<>(convert.apply(value));
       case NotYet<T> _ -> new NotYet<>();
-      case Unavailable<T>(String why) -> new Unavailable<>(why);
+      case Unavailable<T>(String why, boolean mayBeLate) -> new Unavailable<>(why, mayBeLate);
     };
   }
 }

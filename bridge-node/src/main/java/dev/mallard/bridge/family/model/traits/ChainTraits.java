@@ -9,12 +9,14 @@ import java.util.Optional;
  *
  * @param family the name of its family; empty for the default family, ledgers and plug-ins
  * @param currency the words that follow an amount of the native token
+ * @param deferredExecution empty if the Inbox executes each entry when it accepts it
  */
 public record ChainTraits(
     Optional<String> family,
     Notation notation,
     String currency,
-    Capabilities capabilities,
+    BlockRules blockRules,
+    Optional<DeferredExecution> deferredExecution,
     Remedies remedies) {
   /** The traits of EVM chains, which also serve plug-ins. */
   public static final ChainTraits DEFAULT = plain("native tokens", Remedies.DEFAULT);
@@ -22,10 +24,10 @@ public record ChainTraits(
   /** The traits of a chain that is a ledger. */
   public static final ChainTraits LEDGER = plain(DEFAULT.currency(), Remedies.LEDGER);
 
-  /** Returns traits with the default notation and capabilities. */
+  /** Returns traits with the default notation and rules. */
   public static ChainTraits plain(String currency, Remedies remedies) {
     return new ChainTraits(
-        Optional.empty(), Notation.HEX, currency, Capabilities.DEFAULT, remedies);
+        Optional.empty(), Notation.HEX, currency, BlockRules.DEFAULT, Optional.empty(), remedies);
   }
 
   /** Returns the configuration key that lists the chain's nodes. */

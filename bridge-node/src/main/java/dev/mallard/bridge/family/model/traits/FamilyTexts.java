@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param ownOptions the command-line options that it supports, and some other family does not
  * @param nextSteps the lines that tell the operator of a new node how to join
  * @param keyWarning a restriction on the use of a new bridge key
- * @param unsupported for each feature that it lacks, the reason and what to do instead
+ * @param unsupported for each feature that it lacks, the end of the refusal: the reason, or what to
+ *     do instead
  */
 public record FamilyTexts(
     String addressLabel,
@@ -25,13 +26,20 @@ public record FamilyTexts(
     List<String> nextSteps,
     Optional<String> keyWarning,
     Map<Feature, String> unsupported) {
-  /** An operation for validators that not every family has. */
+  /** An operation that a family may refuse before any chain is opened. */
   public enum Feature {
     KEY_ROTATION,
     AUTHORIZATIONS,
     KEY_REUSE_SEARCH,
     FEE_HISTORY,
-    FEES_WITHOUT_CHAIN_FILE
+    FEES_WITHOUT_CHAIN_FILE,
+    /** A transfer from or to the family that calls its recipient. */
+    RECIPIENT_CALLS,
+    /** Printing the contract calls of a transfer, for another wallet to make. */
+    PRINTED_CALLS,
+    OPT_IN,
+    /** {@code mallard recover}. The refusal only names the instructions to follow instead. */
+    RECOVERY
   }
 
   /** Returns the key of {@code [chain]} that lists the URLs of the operator's chain nodes. */

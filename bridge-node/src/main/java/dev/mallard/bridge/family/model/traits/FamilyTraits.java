@@ -2,6 +2,8 @@ package dev.mallard.bridge.family.model.traits;
 
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.price.PriceRules;
+import dev.mallard.bridge.family.model.token.TokenRules;
 import dev.mallard.chain.spi.Notation;
 import java.util.Optional;
 
@@ -10,13 +12,20 @@ import java.util.Optional;
  *
  * @param name its name in chain files and configurations
  * @param notation how its users write addresses and ids
+ * @param accountBytes the length of an account's address. A transfer carries an account of more
+ *     than 20 bytes in the place of a call's data ([AVM-7])
  * @param currency the unit of the native token, without any one chain's symbol
+ * @param deferredExecution empty if the Inbox executes each entry when it accepts it
  */
 public record FamilyTraits(
     String name,
     Notation notation,
+    int accountBytes,
     Currency currency,
-    Capabilities capabilities,
+    TokenRules tokenRules,
+    PriceRules priceRules,
+    BlockRules blockRules,
+    Optional<DeferredExecution> deferredExecution,
     FamilyTexts texts,
     Remedies remedies) {
   /** Returns the part that affects what a node shows and advises. */
@@ -25,7 +34,8 @@ public record FamilyTraits(
         Optional.of(name).filter(own -> !own.equals(ChainDescriptor.DEFAULT_FAMILY)),
         notation,
         currency.label(),
-        capabilities,
+        blockRules,
+        deferredExecution,
         remedies);
   }
 }

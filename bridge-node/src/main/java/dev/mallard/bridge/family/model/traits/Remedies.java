@@ -11,6 +11,8 @@ import dev.mallard.stake.RsmId;
  * @param undelivered for bundles that this node holds and no node delivers
  * @param noBlocks for a chain that shows no new block
  * @param expiry for an expired remote validator set, with {@code REMOTE} for that chain's id
+ * @param heldRefund for a transfer from this chain whose refund waits, although no rate limit has
+ *     delayed it
  */
 public record Remedies(
     String rpcKey,
@@ -18,7 +20,8 @@ public record Remedies(
     String cannotDeliver,
     String undelivered,
     String noBlocks,
-    String expiry) {
+    String expiry,
+    String heldRefund) {
   /** The advice for EVM chains and plug-ins. */
   public static final Remedies DEFAULT =
       of(
@@ -27,7 +30,9 @@ public record Remedies(
           "check that the chain node is synced and the chain produces blocks; if it produces"
               + " them only for transactions, set chain.empty-blocks = false",
           "this chain's council must register the current validator set: `mallard"
-              + " council propose Inbox.renewTable REMOTE`");
+              + " council propose Inbox.renewTable REMOTE`",
+          "its refund is delayed by a pause, or because the refund address could not receive it;"
+              + " any account can release the tokens once they can be paid");
 
   private static final String CHECK_WRITES =
       "check that the ledger at chain.ledger accepts writes: it needs free space, and on etcd a"
@@ -41,10 +46,12 @@ public record Remedies(
           CHECK_WRITES,
           "fix the reported error, and " + CHECK_WRITES,
           CHECK_WRITES,
-          DEFAULT.expiry());
+          DEFAULT.expiry(),
+          DEFAULT.heldRefund());
 
   /** Returns the advice for a chain whose deliveries are paid transactions. */
-  public static Remedies of(String rpcKey, String unreachable, String noBlocks, String expiry) {
+  public static Remedies of(
+      String rpcKey, String unreachable, String noBlocks, String expiry, String heldRefund) {
     return new Remedies(
         rpcKey,
         unreachable,
@@ -53,7 +60,8 @@ public record Remedies(
         "fix the reported error; if it is always another replica's turn to deliver, check"
             + " the accounts that pay for deliveries, and whether the Inbox is paused",
         noBlocks,
-        expiry);
+        expiry,
+        heldRefund);
   }
 
   public String expiryOf(RsmId remote) {
