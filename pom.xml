@@ -88,8 +88,8 @@
     <rocksdb.version>11.14.0</rocksdb.version>
     <secp256k1.version>0.23.0</secp256k1.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <!-- The last version that includes tuweni-toml. -->
-    <tuweni.version>2.7.2</tuweni.version>
+    <tomlj.version>2.2.0</tomlj.version>
+    <tuweni.version>2.8.0</tuweni.version>
     <vertx.version>5.2.3</vertx.version>
     <web3j.version>6.1.0</web3j.version>
 
@@ -303,21 +303,9 @@
         <version>${tuweni.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.consensys.tuweni</groupId>
-        <artifactId>tuweni-crypto</artifactId>
-        <version>${tuweni.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.consensys.tuweni</groupId>
-        <artifactId>tuweni-toml</artifactId>
-        <version>${tuweni.version}</version>
-        <exclusions>
-          <!-- The generator of the TOML parser, which needs only antlr4-runtime to run. -->
-          <exclusion>
-            <groupId>org.antlr</groupId>
-            <artifactId>antlr4</artifactId>
-          </exclusion>
-        </exclusions>
+        <groupId>org.tomlj</groupId>
+        <artifactId>tomlj</artifactId>
+        <version>${tomlj.version}</version>
       </dependency>
 
       <dependency>

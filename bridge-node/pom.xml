@@ -53,8 +53,8 @@
       <artifactId>tuweni-rlp</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.consensys.tuweni</groupId>
-      <artifactId>tuweni-toml</artifactId>
+      <groupId>org.tomlj</groupId>
+      <artifactId>tomlj</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

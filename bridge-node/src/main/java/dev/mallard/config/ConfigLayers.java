@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlParseResult;
-import org.apache.tuweni.toml.TomlTable;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlParseResult;
+import org.tomlj.TomlTable;
 
 /**
  * Merges the configuration layers: environment variables override the file, and flags override
@@ -77,7 +77,7 @@ final class ConfigLayers {
    * cannot be checked.
    */
   boolean addFile(String toml) {
-    Optional<TomlParseResult> parsed = TomlText.parse(toml, errors, TomlText::redactQuotes);
+    Optional<TomlParseResult> parsed = TomlText.parse(toml, errors);
     parsed.ifPresent(this::addFile);
     return parsed.isPresent();
   }
@@ -88,7 +88,7 @@ final class ConfigLayers {
         .sorted(ConfigLayers::compareByKey)
         .forEach(path -> addPath("", file, path, settings));
     if (file.get(List.of(ConfigKey.REMOTE)) instanceof TomlArray tables
-        && tables.containsTables()) {
+        && tables.toList().stream().allMatch(TomlTable.class::isInstance)) {
       for (int i = 0; i < tables.size(); i++) {
         addRemote(tables.getTable(i));
       }

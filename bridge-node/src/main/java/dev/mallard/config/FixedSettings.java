@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.tuweni.toml.TomlArray;
 import org.jspecify.annotations.Nullable;
+import org.tomlj.TomlArray;
 
 /**
  * The settings of a configuration that only a restart can change. Their values may be secret, so

@@ -4,9 +4,9 @@ import dev.mallard.chain.http.HttpEndpoint;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
-import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlPosition;
-import org.apache.tuweni.toml.TomlTable;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlPosition;
+import org.tomlj.TomlTable;
 
 /**
  * The unvalidated value of one configuration key, after the file, environment and flags are merged.

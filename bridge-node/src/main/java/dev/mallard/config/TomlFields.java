@@ -26,8 +26,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
-import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlTable;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlTable;
 
 /**
  * Reads and validates configuration settings by key. An invalid value is recorded as a {@link

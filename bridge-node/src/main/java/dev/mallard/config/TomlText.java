@@ -4,22 +4,24 @@ import dev.mallard.chain.Mistake;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.tuweni.toml.Toml;
-import org.apache.tuweni.toml.TomlParseResult;
+import org.tomlj.Toml;
+import org.tomlj.TomlParseError;
+import org.tomlj.TomlParseOptions;
+import org.tomlj.TomlParseResult;
+import org.tomlj.TomlVersion;
 
-/**
- * Parses untrusted TOML. Syntax errors and parser crashes are reported as a {@link Mistake}
- * (configuration error) instead of being thrown.
- */
+/** Parses untrusted TOML, and reports each syntax error as a {@link Mistake} with a remedy. */
 public final class TomlText {
   private static final String REMEDY = "correct the TOML syntax";
   private static final int ERRORS_SHOWN_MAX = 20;
 
-  private static final Pattern LONE_CR = Pattern.compile("\r(?!\r?\n)");
+  /** The version is 1.0, because tools that know no later version read the same files. */
+  private static final TomlParseOptions OPTIONS =
+      TomlParseOptions.defaults().withVersion(TomlVersion.V1_0_0).withMaxNestingDepth(16);
+
+  private static final Pattern LONE_CR = Pattern.compile("\r(?!\n)");
   private static final Pattern ODD_SPACE = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
   private static final Pattern CURLY_QUOTE = Pattern.compile("[‘’“”„«»]");
 
@@ -29,7 +31,7 @@ public final class TomlText {
    * Redacts single-quoted text of four or more characters from a parser message. Such text is
    * copied from the input, and may be a secret.
    */
-  public static String redactQuotes(String message) {
+  private static String redactQuotes(String message) {
     return message.replaceAll("(?s)'[^']{4,}'", "'…'");
   }
 
@@ -56,45 +58,18 @@ public final class TomlText {
    * Parses a document, whose lines may end with LF, CR LF or CR.
    *
    * @param errors the list to which syntax errors are added
-   * @param redact redacts each parser message, which quotes the input
-   * @return the parsed document, or empty if it has a syntax error, is nested too deeply or crashes
-   *     the parser
+   * @return the parsed document, or empty if it has a syntax error or is nested too deeply
    */
-  public static Optional<TomlParseResult> parse(
-      String text, List<Mistake> errors, UnaryOperator<String> redact) {
-    // The parser does not treat a lone CR as a line end, so a comment in such a file would extend
-    // to the end of the file. Convert lone CRs to LFs.
+  public static Optional<TomlParseResult> parse(String text, List<Mistake> errors) {
+    // TOML does not allow a lone CR as a line end.
     String toml = LONE_CR.matcher(text).replaceAll("\n");
-    OptionalInt deep = TomlNesting.firstTooDeep(toml);
-    if (deep.isPresent()) {
-      errors.add(
-          new Mistake(
-              "line " + deep.getAsInt(),
-              Setting.NOT_SHOWN,
-              "nest lists, tables and keys at most " + TomlNesting.DEPTH_MAX + " deep"));
-      return Optional.empty();
+    TomlParseResult parsed = Toml.parse(toml, OPTIONS);
+    for (TomlParseError error : parsed.errors().stream().limit(ERRORS_SHOWN_MAX).toList()) {
+      int line = error.position().line();
+      String message = redactQuotes(String.valueOf(error.getMessage()));
+      errors.add(new Mistake("line " + line, message, remedy(toml, line)));
     }
-    try {
-      TomlParseResult parsed = Toml.parse(toml);
-      parsed.errors().stream()
-          .limit(ERRORS_SHOWN_MAX)
-          .forEach(error ->
-              errors.add(
-                  new Mistake(
-                      "line " + error.position().line(),
-                      redact.apply(String.valueOf(error.getMessage())),
-                      remedy(toml, error.position().line()))));
-      return parsed.hasErrors() ? Optional.empty() : Optional.of(parsed);
-    } catch (AssertionError
-        | StackOverflowError
-        | RuntimeException crash) { // The parser itself failed.
-      errors.add(
-          new Mistake(
-              "a string",
-              Mistake.NOTHING,
-              REMEDY + ": parsing failed, possibly because of an invalid backslash escape"));
-      return Optional.empty();
-    }
+    return parsed.hasErrors() ? Optional.empty() : Optional.of(parsed);
   }
 
   /**

@@ -6,9 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlTable;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlTable;
 
 /**
  * Reads peer addresses from the file named by {@link RetiredKey#VALIDATORS_FILE}. The validator
@@ -40,7 +39,7 @@ final class ValidatorsFile {
     List<Mistake> unreadable = new ArrayList<>();
     try {
       return ConfigFile.text(UserPaths.resolve(base, path), unreadable)
-          .flatMap(text -> TomlText.parse(text, unreadable, UnaryOperator.identity()))
+          .flatMap(text -> TomlText.parse(text, unreadable))
           .map(ValidatorsFile::endpoints)
           .orElse(List.of());
     } catch (IllegalArgumentException noPath) {

@@ -14,7 +14,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,13 +111,13 @@ final class TypedValuesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"x = |[", "x = |{a=", "x = |[\"]\",", "a|.a"})
+      value = {"x = |[", "x = |{a=", "x = |[\"]\",", "x = ['''a'''', |[", "a|.a"})
   void deepTomlIsRefused(String start, String unit) {
     List<Mistake> errors = new ArrayList<>();
-    String toml = "id = 1\n" + start + unit.repeat(20_000);
-    assertTrue(TomlText.parse(toml, errors, UnaryOperator.identity()).isEmpty());
+    String toml = "id = 1\n" + start + unit.repeat(20_000) + " = 1";
+    assertTrue(TomlText.parse(toml, errors).isEmpty());
     assertEquals("line 2", errors.getFirst().key());
-    assertTrue(errors.getFirst().remedy().contains("16 deep"));
+    assertTrue(errors.getFirst().value().contains("16 levels"));
   }
 
   @ParameterizedTest
@@ -137,7 +136,7 @@ final class TypedValuesTest {
   }
 
   private static Optional<Long> quotedPositive(String text, List<Mistake> errors) {
-    return TomlText.parse("id = " + TomlText.quoted(text), errors, UnaryOperator.identity())
+    return TomlText.parse("id = " + TomlText.quoted(text), errors)
         .flatMap(table -> new TomlFields(table, "", errors).positive("id", "write the ID"));
   }
 
@@ -148,8 +147,7 @@ final class TypedValuesTest {
       String toml = "path = " + TomlText.quoted(text);
       assertEquals(
           Optional.of(text),
-          TomlText.parse(toml, new ArrayList<>(), UnaryOperator.identity())
-              .map(table -> table.getString("path")),
+          TomlText.parse(toml, new ArrayList<>()).map(table -> table.getString("path")),
           "character " + (int) c);
     }
   }
@@ -158,6 +156,6 @@ final class TypedValuesTest {
   void bracketsInCommentsAndStringsDoNotCountAsNesting() {
     String many = "[.".repeat(50);
     String toml = "# " + many + "\na = \"\\\"" + many + "\"\nb = '''\n" + many + "'''\n";
-    assertTrue(TomlText.parse(toml, new ArrayList<>(), UnaryOperator.identity()).isPresent());
+    assertTrue(TomlText.parse(toml, new ArrayList<>()).isPresent());
   }
 }

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlParseResult;
-import org.apache.tuweni.toml.TomlPosition;
-import org.apache.tuweni.toml.TomlTable;
 import org.jspecify.annotations.Nullable;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlParseResult;
+import org.tomlj.TomlPosition;
+import org.tomlj.TomlTable;
 
 /**
  * Carries chosen settings from a newly generated configuration into an existing {@code node.toml},
@@ -184,8 +184,7 @@ public final class ConfigUpdate {
     lines.add(position.line() - 1, key + " = " + format(value));
     String edited = String.join("\n", lines) + "\n";
     // A line edit goes wrong on dotted keys, inline tables and values that span lines.
-    Optional<TomlParseResult> after =
-        TomlText.parse(edited, new ArrayList<>(), TomlText::redactQuotes);
+    Optional<TomlParseResult> after = TomlText.parse(edited, new ArrayList<>());
     if (after.isEmpty() || !items(section.in(after.get()).get(key)).equals(items(value))) {
       throw manualEdit(option, prefix + key);
     }
@@ -264,7 +263,7 @@ public final class ConfigUpdate {
 
   private TomlTable parse(String toml) throws IOException {
     List<Mistake> errors = new ArrayList<>();
-    return TomlText.parse(toml, errors, TomlText::redactQuotes)
+    return TomlText.parse(toml, errors)
         .orElseThrow(() -> new IOException(file + ": " + errors.getFirst()));
   }
 }

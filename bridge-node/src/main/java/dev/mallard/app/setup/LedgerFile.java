@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
@@ -57,7 +56,7 @@ public record LedgerFile(NamedTable validators, List<Endpoint> contacts) {
     List<Mistake> errors = new ArrayList<>();
     String text = Files.exists(file) ? TextFile.read(file) : "";
     Optional<TomlFields> found =
-        TomlText.parse(text, errors, UnaryOperator.identity())
+        TomlText.parse(text, errors)
             .map(toml -> new TomlFields(toml, "", errors))
             .filter(fields -> fields.has("validators"));
     if (found.isEmpty()) {

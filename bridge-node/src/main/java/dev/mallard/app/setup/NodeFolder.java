@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlTable;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlTable;
 
 /**
  * The folder with the files that a validator's node needs to run: its key, the key's password and
@@ -390,7 +390,7 @@ public final class NodeFolder {
   /** Returns whether the configuration file has a remote chain with this id and this Inbox. */
   public boolean hasRemote(ChainDescriptor remote) throws IOException {
     String inbox = Families.of(remote).traits().notation().address(remote.inbox());
-    return TomlText.parse(TextFile.read(config()), new ArrayList<>(), TomlText::redactQuotes)
+    return TomlText.parse(TextFile.read(config()), new ArrayList<>())
         .map(toml -> toml.get("remote"))
         .stream()
         .flatMap(

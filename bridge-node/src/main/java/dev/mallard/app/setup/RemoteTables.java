@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.tuweni.toml.TomlArray;
-import org.apache.tuweni.toml.TomlTable;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlTable;
 
 /**
  * Adds and removes the remote chains of an existing {@code node.toml}, and keeps all its other
@@ -146,6 +146,6 @@ public final class RemoteTables {
   }
 
   private static Optional<? extends TomlTable> parse(String toml) {
-    return TomlText.parse(toml, new ArrayList<>(), TomlText::redactQuotes);
+    return TomlText.parse(toml, new ArrayList<>());
   }
 }

@@ -68,7 +68,11 @@ final class SavedChainFileTest {
 
   @Test
   void carriageReturnsAndQuotedNumbersAreRead() throws IOException {
-    for (String text : List.of(CHAIN.toToml().replace('\n', '\r'), with("id", "\"1\""))) {
+    for (String text :
+        List.of(
+            CHAIN.toToml().replace('\n', '\r'),
+            CHAIN.toToml().replace("\n", "\r\r\n"),
+            with("id", "\"1\""))) {
       Files.writeString(file(), text);
       assertEquals(CHAIN, ChainFile.read(file()));
     }

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes32;
-import org.apache.tuweni.toml.TomlArray;
+import org.tomlj.TomlArray;
 
 /**
  * The chain file of an Algorand network. It is not trusted: {@link AlgorandChain#connect} verifies

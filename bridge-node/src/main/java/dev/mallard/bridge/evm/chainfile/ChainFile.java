@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.tuweni.toml.TomlArray;
+import org.tomlj.TomlArray;
 
 /**
  * The chain file: the description of Mallard's contracts on one chain, which its administrator

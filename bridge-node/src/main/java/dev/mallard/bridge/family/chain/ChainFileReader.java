@@ -48,7 +48,7 @@ public final class ChainFileReader {
     }
     List<Mistake> errors = new ArrayList<>();
     Optional<TomlFields> fields =
-        TomlText.parse(text, errors, TomlText::redactQuotes)
+        TomlText.parse(text, errors)
             .map(toml -> new TomlFields(toml, "", errors))
             .filter(ChainFileVersion::isReadable);
     Optional<? extends T> read = Optional.empty();
@@ -80,7 +80,7 @@ public final class ChainFileReader {
   public static boolean mayHoldSecret(Path file) throws IOException {
     List<Mistake> ignored = new ArrayList<>();
     return Files.isRegularFile(file)
-        && TomlText.parse(TextFile.read(file), ignored, TomlText::redactQuotes)
+        && TomlText.parse(TextFile.read(file), ignored)
             .map(toml -> new TomlFields(toml, "", ignored))
             .filter(fields -> !rpc(fields).equals(ChainListing.read(fields).publicRpc()))
             .flatMap(ChainFileReader::rpc)
