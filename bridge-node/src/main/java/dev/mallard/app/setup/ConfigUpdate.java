@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tomlj.MutableTomlTable;
 import org.tomlj.TomlArray;
 import org.tomlj.TomlParseResult;
-import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
+import org.tomlj.TomlVersion;
+import org.tomlj.TomlWriteOptions;
 
 /**
  * Carries chosen settings from a newly generated configuration into an existing {@code node.toml},
@@ -128,7 +128,7 @@ public final class ConfigUpdate {
 
   /** Adopts one key of a section, on behalf of a command-line option. */
   public void adopt(String option, String section, String key) throws IOException {
-    set(option, section + ".", key, root -> table(root, section));
+    set(option, section + ".", key, root -> root.get(section));
   }
 
   /** Like {@link #adopt}, but keeps a higher number. */
@@ -141,13 +141,10 @@ public final class ConfigUpdate {
 
   /** Like {@link #adopt}, but adds the section if the file lacks it. */
   public void adoptOptional(String option, String section, String key) throws IOException {
-    if (parse(text).contains(section)) {
-      adopt(option, section, key);
-      return;
+    if (!parse(text).contains(section)) {
+      text += "\n[" + section + "]\n";
     }
-    Object value = Objects.requireNonNull(table(wanted, section).get(key));
-    text += "\n[" + section + "]\n" + key + " = " + format(value) + "\n";
-    changes.add(section + "." + key + " from " + option);
+    adopt(option, section, key);
   }
 
   /** Adopts a remote chain's RPC URL. */
@@ -155,57 +152,35 @@ public final class ConfigUpdate {
     set("--remote-rpc", "remote.", "rpc-urls", root -> remote(root, chain.value()));
   }
 
+  /** Finds a table in a document. It may return null if the document lacks the table. */
   @FunctionalInterface
   private interface Section {
-    TomlTable in(TomlTable root) throws IOException;
+    @Nullable Object in(TomlTable root) throws IOException;
   }
 
   private void set(String option, String prefix, String key, Section section) throws IOException {
-    Object value = Objects.requireNonNull(section.in(wanted).get(key));
-    TomlTable before = section.in(parse(text));
-    List<Object> present = items(before.get(key));
+    TomlParseResult document = parse(text);
+    if (!(section.in(document) instanceof MutableTomlTable table)
+        || !(section.in(wanted) instanceof TomlTable generated)) {
+      throw manualEdit(option, prefix + key);
+    }
+    Object value = Objects.requireNonNull(generated.get(key));
+    List<Object> present = items(table.get(key));
     if (present.containsAll(items(value))) {
       return;
     }
-    // A missing key is inserted before another key of its table.
-    TomlPosition position =
-        before.inputPositionOf(
-            List.of(
-                before.contains(key)
-                    ? key
-                    : before.keySet().stream().sorted().findFirst().orElse(key)));
-    if (position == null || present.size() > 1) {
+    if (present.size() > 1) {
+      // The operator has added fallbacks, which the option must not drop.
       throw manualEdit(option, prefix + key);
     }
-    List<String> lines = new ArrayList<>(text.lines().toList());
-    if (before.contains(key)) {
-      lines.remove(position.line() - 1);
-    }
-    lines.add(position.line() - 1, key + " = " + format(value));
-    String edited = String.join("\n", lines) + "\n";
-    // A line edit goes wrong on dotted keys, inline tables and values that span lines.
-    Optional<TomlParseResult> after = TomlText.parse(edited, new ArrayList<>());
-    if (after.isEmpty() || !items(section.in(after.get()).get(key)).equals(items(value))) {
-      throw manualEdit(option, prefix + key);
-    }
-    text = edited;
+    table.set(key, value);
+    text = document.toToml(TomlWriteOptions.defaults().withVersion(TomlVersion.V1_0_0));
     changes.add(prefix + key + " from " + option);
   }
 
   private IOException manualEdit(String option, String key) {
     return new IOException(
         option + " differs from " + key + " in " + file + ": edit that key, or omit the option");
-  }
-
-  private static String format(Object value) {
-    return switch (value) {
-      case TomlArray array ->
-          array.toList().stream()
-              .map(ConfigUpdate::format)
-              .collect(Collectors.joining(", ", "[", "]"));
-      case String string -> TomlText.quoted(string);
-      default -> value.toString();
-    };
   }
 
   private void requireSameDeployment(String section, TomlTable present, TomlTable generated)
@@ -261,7 +236,7 @@ public final class ConfigUpdate {
     return root.get(name) instanceof TomlTable table ? table : parse("");
   }
 
-  private TomlTable parse(String toml) throws IOException {
+  private TomlParseResult parse(String toml) throws IOException {
     List<Mistake> errors = new ArrayList<>();
     return TomlText.parse(toml, errors)
         .orElseThrow(() -> new IOException(file + ": " + errors.getFirst()));

@@ -20,14 +20,7 @@ final class ConfigUpdateTest {
   @TempDir private Path folder = Path.of("");
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "chain.rpc-urls = [\"a\"]",
-        "chain = { rpc-urls = [\"a\"] }",
-        "[chain]\nrpc-urls = [\n\"a\"\n]",
-        "[chain]\nrpc-urls = [\"a\", \"b\"]"
-      })
+  @ValueSource(strings = {"", "chain = 1", "[chain]\nrpc-urls = [\"a\", \"b\"]"})
   void aValueThatCannotBeReplacedSafelyIsRefused(String text) throws IOException {
     ConfigUpdate update = update(text);
     IOException refusal =
@@ -36,11 +29,24 @@ final class ConfigUpdateTest {
     assertEquals(text, update.text());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "chain.rpc-urls = %s\n",
+        "chain = { rpc-urls = %s }\n",
+        "# Mine.\r\n[chain]\r\n  rpc-urls = %s # Local.\r\n\r\nid = 0x01\r\n"
+      })
+  void onlyTheValueChangesInAnyLayout(String layout) throws IOException {
+    ConfigUpdate update = update(layout.replace("%s", "[\n\"a\"\n]"));
+    update.adopt("--rpc", "chain", "rpc-urls");
+    assertEquals(layout.replace("%s", "[\"http://secret\"]"), update.text());
+  }
+
   @Test
   void aMissingKeyIsAddedToItsTable() throws IOException {
     ConfigUpdate update = update("[chain]\nid = 1\n");
     update.adopt("--rpc", "chain", "rpc-urls");
-    assertEquals("[chain]\nrpc-urls = [\"http://secret\"]\nid = 1\n", update.text());
+    assertEquals("[chain]\nid = 1\nrpc-urls = [\"http://secret\"]\n", update.text());
   }
 
   @Test
@@ -49,7 +55,8 @@ final class ConfigUpdateTest {
     for (int before : List.of(1, 3)) {
       Path file =
           Files.writeString(
-              folder.resolve("node.toml"), "[chain]\nrpc-urls = [\"a\"]\nrpc-quorum = " + before);
+              folder.resolve("node.toml"),
+              "[chain]\nrpc-urls = [\"a\"]\nrpc-quorum = " + before + "\n");
       ConfigUpdate update = new ConfigUpdate(file, generated);
       update.adopt("--rpc", "chain", "rpc-urls");
       update.raise("--rpc", "chain", "rpc-quorum");
@@ -62,7 +69,7 @@ final class ConfigUpdateTest {
     ConfigUpdate update = update("[chain]\nid = 1");
     update.adoptOptional("--port", "net", "port");
     update.adoptOptional("--endpoint", "net", "endpoint");
-    assertEquals("[chain]\nid = 1\n[net]\nendpoint = \"b:2\"\nport = 2\n", update.text());
+    assertEquals("[chain]\nid = 1\n[net]\nport = 2\nendpoint = \"b:2\"\n", update.text());
   }
 
   @Test
