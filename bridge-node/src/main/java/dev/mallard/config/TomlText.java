@@ -22,7 +22,7 @@ public final class TomlText {
       TomlParseOptions.defaults().withVersion(TomlVersion.V1_0_0).withMaxNestingDepth(16);
 
   private static final Pattern LONE_CR = Pattern.compile("\r(?!\n)");
-  private static final Pattern ODD_SPACE = Pattern.compile("[\\p{Z}\\p{Cf}&&[^ ]]");
+  private static final Pattern ODD_SPACE = Pattern.compile("[\\p{Z}\\p{Cf}\\p{Cc}&&[^ \\t]]");
   private static final Pattern CURLY_QUOTE = Pattern.compile("[‘’“”„«»]");
 
   private TomlText() {}

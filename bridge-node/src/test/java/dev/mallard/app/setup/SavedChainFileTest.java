@@ -82,6 +82,7 @@ final class SavedChainFileTest {
   void copyAndPasteArtifactsAreReported() throws IOException {
     assertTrue(refusal("```toml\n" + CHAIN.toToml() + "```\n").contains("Markdown code fence"));
     assertTrue(refusal(with("id", "\u00a01")).contains("U+00A0"));
+    assertTrue(refusal("# \u001b[0m\n" + CHAIN.toToml()).contains("U+001B"));
     assertTrue(refusal(with("rpc", "“http://host”")).contains("typographic quotes"));
   }
 
