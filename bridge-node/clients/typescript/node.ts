@@ -1,3 +1,4 @@
+import { createParser, type EventSourceMessage } from 'eventsource-parser';
 import { MallardError } from './errors.js';
 import { trim } from './input.js';
 import type { Unknown } from './types.js';
@@ -36,24 +37,15 @@ export class NodeApi {
       const { body } = await this.#ask(path, query, 'text/event-stream', either);
       if (!body) return;
       const reader = body.pipeThrough(new TextDecoderStream()).getReader();
-      let text = '';
+      const events: EventSourceMessage[] = [];
+      const parser = createParser({ onEvent: (event) => events.push(event) });
       for (;;) {
         const { done, value } = await reader.read().catch(away);
         if (done) return;
         clearTimeout(timer);
         timer = setTimeout(() => silence.abort(), SILENCE_MILLIS_MAX);
-        const blocks = (text + value.replaceAll('\r', '')).split('\n\n');
-        text = blocks.pop() ?? '';
-        for (const block of blocks) {
-          const field = (name: string) =>
-            block
-              .split('\n')
-              .filter((line) => line.startsWith(`${name}:`))
-              .map((line) => line.slice(name.length + 1).trimStart())
-              .join('\n');
-          const data = field('data');
-          if (data || field('event')) yield { event: field('event') || 'message', data: parse(data) as T };
-        }
+        parser.feed(value);
+        for (const { event = 'message', data } of events.splice(0)) yield { event, data: parse(data) as T };
       }
     } finally {
       clearTimeout(timer);

@@ -37,8 +37,7 @@ final class DocExamples {
       tar -xzf "$1"/bridge-node/target/mallard-client-*.tgz --strip-components=1 -C node_modules/mallard-client
       ln -s "$1"/contracts-abi/node_modules/ethers "$1"/contracts-abi/node_modules/solc node_modules
       ln -s "$1"/contracts-abi/node_modules/@openzeppelin node_modules
-      ln -s "$1"/bridge-node/node_modules/viem node_modules
-      ln -s "$1"/bridge-node/node_modules/@noble node_modules
+      for name in viem @noble eventsource-parser; do ln -s "$1/bridge-node/node_modules/$name" node_modules; done
       cp node_modules/mallard-contracts/example/* .
       """;
 
