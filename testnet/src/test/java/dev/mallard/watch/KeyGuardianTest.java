@@ -1,5 +1,6 @@
 package dev.mallard.watch;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,8 +13,8 @@ import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.KeyGuardian;
@@ -48,7 +49,7 @@ final class KeyGuardianTest {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       ChainFile file = ChainFile.read(network.folder().chainFile(91));
-      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+      BridgeKey key = Accounts.key(0);
       try (ChainClient chain = ChainClient.connect(file)) {
         chain.node().order("evm_setIntervalMining", 1);
         ChainKey shared = new ChainKey(key, List.of(file), temp.resolve("confirmations"));
@@ -77,7 +78,7 @@ final class KeyGuardianTest {
   void aStuckTransactionIsReportedAndThoseInFlightAreNot(@TempDir Path temp) throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30)) {
       ChainFile file = ChainFile.read(network.folder().chainFile(91));
-      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+      BridgeKey key = Accounts.key(0);
       KeyGuardian guardian =
           guardian(new ChainKey(key, List.of(file, file), temp.resolve("confirmations")), 92, temp);
       try (ChainClient chain = ChainClient.connect(file)) {
@@ -92,7 +93,7 @@ final class KeyGuardianTest {
         }
         now = now.plusSeconds(1);
         String problem = assertThrows(IOException.class, guardian::requireReady).getMessage();
-        assertTrue(problem.contains("nonce " + other.nonce().subtract(BigInteger.ONE)), problem);
+        assertContains(problem, "nonce " + other.nonce().subtract(BigInteger.ONE));
         assertEquals(problem, assertThrows(IOException.class, guardian::requireReady).getMessage());
         chain.node().order("evm_mine");
         guardian.requireReady();

@@ -24,7 +24,7 @@ public final class MallardTestnet {
    * startup. It has all subcommands if the first argument names none, or is {@code help} or {@code
    * completion}.
    */
-  static CommandLine commandLineFor(String... arguments) {
+  public static CommandLine commandLineFor(String... arguments) {
     return dev.mallard.app.Mallard.commandLineFor(
         arguments,
         new DemoCommand(),

@@ -1,9 +1,11 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AlgorandTokenBridge.EVM;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.Geth;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -33,12 +35,12 @@ final class AlgorandArrivalGasTest {
           assertEquals(600_000, arrivalGas(running), command);
         }
         run(running, "token arrival-gas 150000 --to " + EVM);
-        TestCli.run(running.connect());
+        mallard(running.connect()).succeeds();
         assertEquals(600_000, arrivalGas(running));
 
         long round = running.algod.client().status().lastRound();
         run(running, "token arrival-gas");
-        TestCli.run(running.connect());
+        mallard(running.connect()).succeeds();
         assertEquals(round, running.algod.client().status().lastRound());
       }
 
@@ -51,7 +53,7 @@ final class AlgorandArrivalGasTest {
         recent.startNodes();
         FutureTask<String> transfer =
             new FutureTask<>(
-                () -> run(recent, "transfer --from 4160 --amount 2 --wait --timeout 100"));
+                () -> run(recent, "transfer --from 4160 --amount 2 --wait --timeout 100").text());
         Thread.startVirtualThread(transfer);
         recent.await(transfer::isDone);
         String output = transfer.get();
@@ -64,8 +66,8 @@ final class AlgorandArrivalGasTest {
     }
   }
 
-  private static String run(AlgorandTokenBridge bridge, String line) {
-    return TestCli.run(bridge.command(line + " --yes --key " + bridge.evm.key));
+  private static Result run(AlgorandTokenBridge bridge, String line) {
+    return mallard(bridge.command(line + " --yes --key " + bridge.evm.key)).succeeds();
   }
 
   private static long arrivalGas(AlgorandTokenBridge bridge) throws IOException {

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,13 +21,14 @@ final class AlgorandConformanceTest extends FamilyConformance {
     }
     AlgorandSetupChain apps = new AlgorandSetupChain(algod, folder, id, account);
     // The fixture has no TokenBridge, which the command adds.
-    TestCli.run(
-        "deploy",
-        "--rpc=" + apps.chain.file().rpc(),
-        "--chain-id=" + id,
-        "--out=" + apps.path,
-        "--key=" + apps.key,
-        "--yes");
+    mallard(
+            "deploy",
+            "--rpc=" + apps.chain.file().rpc(),
+            "--chain-id=" + id,
+            "--out=" + apps.path,
+            "--key=" + apps.key,
+            "--yes")
+        .succeeds();
     return apps.path;
   }
 

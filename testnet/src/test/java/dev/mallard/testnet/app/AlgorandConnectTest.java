@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -27,6 +28,8 @@ import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Choices;
@@ -110,14 +113,12 @@ final class AlgorandConnectTest {
         isEvmFirst
             ? connect("--coin-value=4")
             : connect(algorand.path, evm.path, evm.key, "--coin-value=0.25");
-    String output = TestCli.run(command);
-
-    assertContains(
-        output,
-        CONNECTED,
-        "with its Inbox " + algorand.chain.apps().inbox().id() + " and",
-        "Chain 4160 has no council");
-    assertFalse(output.contains(algod.token()));
+    mallard(command)
+        .succeeds(
+            CONNECTED,
+            "with its Inbox " + algorand.chain.apps().inbox().id() + " and",
+            "Chain 4160 has no council")
+        .omits(algod.token());
     assertComplete(new EvmDeployment(evm.deployed()));
     assertEquals(200_000, algorand.stream(EVM).price());
     assertEquals(
@@ -125,7 +126,7 @@ final class AlgorandConnectTest {
     assertEquals(algorand.view.tokenBridge().address(), evm.deployed().peer(NUMBER));
     assertEquals(evm.file().bridge(), algorand.view.tokenBridge().peer(EVM).orElseThrow());
     List<Long> blocks = blocks();
-    assertContains(TestCli.run(connect()), CONNECTED);
+    mallard(connect()).succeeds(CONNECTED);
     assertEquals(blocks, blocks());
   }
 
@@ -138,13 +139,13 @@ final class AlgorandConnectTest {
     String[] one = connect(evm.path, algorand.path, doesEvmBegin ? evm.key : algorand.key, RATE);
     String[] other = connect(evm.path, algorand.path, doesEvmBegin ? algorand.key : evm.key, RATE);
 
-    assertContains(TestCli.runFailing(one), "has no epoch yet");
+    mallard(one).fails("has no epoch yet");
     if (doesEvmBegin) {
       evm.endEpoch();
     }
-    assertFalse(TestCli.runUnfinished(other).contains(CONNECTED));
-    assertFalse(TestCli.runUnfinished(one).contains(CONNECTED));
-    assertContains(TestCli.run(other), CONNECTED);
+    mallard(other).isUnfinished().omits(CONNECTED);
+    mallard(one).isUnfinished().omits(CONNECTED);
+    mallard(other).succeeds(CONNECTED);
     assertComplete(new EvmDeployment(evm.deployed()));
     assertEquals(BigInteger.ONE, algorand.view.inbox().trustedSet(EVM).orElseThrow().epoch());
   }
@@ -162,9 +163,8 @@ final class AlgorandConnectTest {
       admit(algorand.register(2).address())
     };
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      Future<String> onEvm = thread.submit(() -> TestCli.run(connect(options)));
-      assertContains(
-          TestCli.run(connect(evm.path, algorand.path, algorand.key, options)), CONNECTED);
+      Future<String> onEvm = thread.submit(() -> mallard(connect(options)).succeeds().text());
+      mallard(connect(evm.path, algorand.path, algorand.key, options)).succeeds(CONNECTED);
       assertContains(onEvm.get(), "2 ALGO", CONNECTED);
     }
     assertComplete(new EvmDeployment(evm.deployed()));
@@ -176,9 +176,9 @@ final class AlgorandConnectTest {
     algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 1);
     algorand.register(2);
     String[] onAlgorand = connect(evm.path, algorand.path, algorand.key, RATE);
-    TestCli.runFailing(onAlgorand);
-    TestCli.runUnfinished(connect(RATE));
-    TestCli.runUnfinished(onAlgorand);
+    mallard(onAlgorand).fails();
+    mallard(connect(RATE)).isUnfinished();
+    mallard(onAlgorand).isUnfinished();
     evm.send(
         evm.outbox(),
         evm.outbox().setPrice(NUMBER, BigInteger.TEN.pow(9), evm.outbox().LONE_GAS().send()));
@@ -192,9 +192,9 @@ final class AlgorandConnectTest {
             algorand.path);
     String real = algorand.view.tokenBridge().address().toHex();
     assertRefused(1, (bind + algorand.chain.file().inbox().toHex()).split(" ", -1), real);
-    TestCli.run((bind + real).split(" ", -1));
+    mallard(bind + real).succeeds();
 
-    assertContains(TestCli.run(connect()), "create the wrapped token", CONNECTED);
+    mallard(connect()).succeeds("create the wrapped token", CONNECTED);
   }
 
   @Test
@@ -203,7 +203,7 @@ final class AlgorandConnectTest {
     algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 3);
     algorand.register(2);
     Ed25519Key key = new Ed25519Key(Wallet.testKey(3));
-    String keystore = TokenFixtures.ed25519Keystore(folder, key);
+    String keystore = Accounts.keystore(folder, "own", key);
     algorand.send(
         List.of(
             Transaction.pay(algorand.admin.signer(), algorand.admin.address(), 0)
@@ -211,25 +211,22 @@ final class AlgorandConnectTest {
     String account = "--account=" + algorand.admin.address();
     String[] onAlgorand = connect(evm.path, algorand.path, keystore, RATE, account);
 
-    TestCli.runFailing(onAlgorand);
-    TestCli.runUnfinished(connect(RATE));
-    assertContains(TestCli.runUnfinished(onAlgorand), "for 32 slots");
-    assertContains(TestCli.run(connect(RATE)), CONNECTED);
+    mallard(onAlgorand).fails();
+    mallard(connect(RATE)).isUnfinished();
+    mallard(onAlgorand).isUnfinished("for 32 slots");
+    mallard(connect(RATE)).succeeds(CONNECTED);
 
     String token = TokenFixtures.deploy(folder, evm.client, "Tether");
-    assertContains(
-        TestCli.runUnfinished(
-            "token",
-            "add",
+    mallard(
+            "token add",
             token,
             "--limit=1000",
             "--yes",
             "--key=" + keystore,
             account,
             "--chain=" + evm.path,
-            "--chain=" + algorand.path),
-        "done: create the wrapped token",
-        "Still to do on chain 31441");
+            "--chain=" + algorand.path)
+        .isUnfinished("done: create the wrapped token", "Still to do on chain 31441");
   }
 
   @Test
@@ -240,10 +237,10 @@ final class AlgorandConnectTest {
     assertRefused(
         2, connect(algorand.path, other.path, other.key, "--hand-over"), "has no council");
 
-    assertContains(
-        TestCli.run(connect(algorand.path, other.path, other.key)),
-        CONNECTED,
-        "Warning: contracts of chain 4161: an accepted message may fail after only 20 rounds");
+    mallard(connect(algorand.path, other.path, other.key))
+        .succeeds(
+            CONNECTED,
+            "Warning: contracts of chain 4161: an accepted message may fail after only 20 rounds");
     assertComplete(other.view);
     assertEquals(200_000, other.stream(ALGORAND).price());
   }
@@ -265,15 +262,13 @@ final class AlgorandConnectTest {
         1, connect(RATE, "--leave-out=0x" + "12".repeat(20)), "no validator has registered");
     List<Long> blocks = blocks();
     assertRefused(2, connect(RATE, admit(evm.validator.address())), "--admit 4160=KEY");
-    assertContains(
-        TestCli.run(connect(RATE, "--dry-run", admit(evm.validator.address()))),
-        smallest.toHex(),
-        "excluded");
+    mallard(connect(RATE, "--dry-run", admit(evm.validator.address())))
+        .succeeds(smallest.toHex(), "excluded");
     assertEquals(blocks, blocks());
 
     List<String> options = new ArrayList<>(List.of(RATE, admit(evm.validator.address())));
     members.forEach(member -> options.add(admit(member)));
-    TestCli.run(connect(options.toArray(String[]::new)));
+    mallard(connect(options.toArray(String[]::new))).succeeds();
     assertEquals(
         members,
         Set.copyOf(
@@ -295,9 +290,9 @@ final class AlgorandConnectTest {
     algorand.send(
         List.of(algorand.chain.apps().registry().admit(algorand.admin.signer(), admittedEarlier)));
 
-    String output = TestCli.run(connect(RATE, admit(wanted), admit(evm.validator.address())));
-    assertContains(output, CONNECTED, "exclude " + admittedEarlier.toHex());
-    assertFalse(output.contains(unlisted.toHex()), output);
+    mallard(connect(RATE, admit(wanted), admit(evm.validator.address())))
+        .succeeds(CONNECTED, "exclude " + admittedEarlier.toHex())
+        .omits(unlisted.toHex());
     assertEquals(
         List.of(wanted),
         algorand.view.registry().finalSet().validators().stream()
@@ -328,11 +323,11 @@ final class AlgorandConnectTest {
   void aHandOverLeavesAlgorandsAdministrator() throws Exception {
     evm.deploy(2);
     algorand.register(2);
-    assertContains(
-        TestCli.run(connect(RATE, "--hand-over")),
-        "--hand-over applies only to chain 31441, because chain 4160 has no council",
-        "a single account, " + algorand.admin.address() + ", administers chain 4160",
-        "(unless it is a multisignature account)");
+    mallard(connect(RATE, "--hand-over"))
+        .succeeds(
+            "--hand-over applies only to chain 31441, because chain 4160 has no council",
+            "a single account, " + algorand.admin.address() + ", administers chain 4160",
+            "(unless it is a multisignature account)");
     assertFalse(evm.chainEnd().isAdmin());
     assertEquals(algorand.admin.address(), algorand.chain.reader().globals().admin());
   }
@@ -358,7 +353,7 @@ final class AlgorandConnectTest {
     assertRefused(1, connect(RATE), "contracts 2.0 at a price of 0");
 
     evm.send(evm.outbox(), evm.outbox().setPrice(NUMBER, BigInteger.TEN.pow(9), gas));
-    assertContains(TestCli.run(connect(RATE)), CONNECTED, "in version 2.0");
+    mallard(connect(RATE)).succeeds(CONNECTED, "in version 2.0");
   }
 
   @ParameterizedTest
@@ -429,7 +424,7 @@ final class AlgorandConnectTest {
     }
     AlgorandSetupChain fourteenth = new AlgorandSetupChain(algod, folder, 14, 0);
     fourteenth.register(2);
-    assertContains(TestCli.run(connect(algorand.path, fourteenth.path, algorand.key)), CONNECTED);
+    mallard(connect(algorand.path, fourteenth.path, algorand.key)).succeeds(CONNECTED);
     assertRefused(1, connect(RATE), "already connected to 14 chains");
   }
 
@@ -437,14 +432,15 @@ final class AlgorandConnectTest {
   void aLedgerIsRefused() throws Exception {
     algorand.register(2);
     String ledger = folder.resolve("ledger").toUri().toString();
-    TestCli.run(
-        "ledger",
-        "members",
-        ledger,
-        "--id=9",
-        "--member=" + evm.admin().address() + "@127.0.0.1:1");
+    mallard(
+            "ledger members",
+            ledger,
+            "--id=9",
+            "--member=" + evm.admin().address() + "@127.0.0.1:1")
+        .succeeds();
     Path file =
-        Files.writeString(folder.resolve("9.toml"), TestCli.run("ledger", "describe", ledger));
+        Files.writeString(
+            folder.resolve("9.toml"), mallard("ledger describe", ledger).succeeds().text());
     assertRefused(1, connect(file, algorand.path, algorand.key), "ledger 9 cannot be connected");
   }
 
@@ -454,13 +450,13 @@ final class AlgorandConnectTest {
     BridgeKey validator = algorand.register(2);
     Path onAlgorand = node("algorand", validator, algorand.path, evm.path);
     Path onEvm = node("evm", evm.validator, evm.path, algorand.path);
-    assertContains(check(onAlgorand), "FAIL  stream 4160-31441: the Outbox has not opened it");
+    check(onAlgorand).prints("FAIL  stream 4160-31441: the Outbox has not opened it");
 
-    TestCli.run(connect(RATE));
-    assertContains(
-        check(onAlgorand),
-        "with 100 % of the stake",
-        "account " + BridgeKeyAccount.address(validator.address()) + " has 0 ALGO");
+    mallard(connect(RATE)).succeeds();
+    check(onAlgorand)
+        .prints(
+            "with 100 % of the stake",
+            "account " + BridgeKeyAccount.address(validator.address()) + " has 0 ALGO");
     BridgeApps apps = algorand.chain.apps();
     String[] compared = {
       "ok    contracts of chain 4160: Outbox " + apps.outbox().id() + ",",
@@ -468,18 +464,18 @@ final class AlgorandConnectTest {
       "ok    stream 4160-31441: the Inbox's validator set of epoch 1"
     };
     for (Path config : List.of(onAlgorand, onEvm)) {
-      assertContains(check(config), compared);
+      check(config).prints(compared);
       Files.writeString(config, Files.readString(config).replaceAll("(?m)^chain-files.*$", ""));
-      assertContains(check(config), compared);
+      check(config).prints(compared);
     }
     String right = Files.readString(onEvm);
     for (long wrong : List.of(apps.registry().id(), ALGORAND.value())) {
       Files.writeString(
           onEvm, right.replace("inbox = \"" + apps.inbox().id(), "inbox = \"" + wrong));
-      assertContains(check(onEvm), "FAIL  contracts of chain 4160");
+      check(onEvm).prints("FAIL  contracts of chain 4160");
     }
     Files.writeString(onEvm, right.replace(algod.token(), "wrong"));
-    assertContains(check(onEvm), "WARN  connection to chain 4160: could not compare");
+    check(onEvm).prints("WARN  connection to chain 4160: could not compare");
   }
 
   @Test
@@ -509,7 +505,7 @@ final class AlgorandConnectTest {
       algorand = new AlgorandSetupChain(own, folder, ALGORAND.value(), 0);
       algorand.register(2);
       evm.deploy(2);
-      TestCli.run(connect(RATE));
+      mallard(connect(RATE)).succeeds();
       evm.endEpoch(); // This puts anvil's clock a week ahead.
       Deployment source = new EvmDeployment(evm.deployed());
       NamedTable next = source.registry().validatorSet(BigInteger.TWO).orElseThrow();
@@ -530,20 +526,21 @@ final class AlgorandConnectTest {
     Path home = Files.createDirectory(folder.resolve(name));
     new ValidatorKeys(key).save(home, new SecureRandom());
     List<Integer> ports = FreePorts.pick(2);
-    TestCli.run(
-        "init",
-        "--chain=" + local,
-        "--remote=" + remote,
-        Choices.rpc(local),
-        "--dir=" + home,
-        "--endpoint=127.0.0.1:" + ports.getFirst(),
-        "--api-port=" + ports.getLast());
+    mallard(
+            "init",
+            "--chain=" + local,
+            "--remote=" + remote,
+            Choices.rpc(local),
+            "--dir=" + home,
+            "--endpoint=127.0.0.1:" + ports.getFirst(),
+            "--api-port=" + ports.getLast())
+        .succeeds();
     return home.resolve("node.toml");
   }
 
-  private String check(Path config) throws IOException {
-    String output = TestCli.output("check", "--live", "--config=" + config);
-    assertFalse(output.contains(algod.token()));
+  private Result check(Path config) throws IOException {
+    Result output = mallard("check --live", "--config=" + config);
+    output.omits(algod.token());
     return output;
   }
 
@@ -571,8 +568,7 @@ final class AlgorandConnectTest {
   /** Asserts that a command fails for a reason, and sends nothing to either chain. */
   private void assertRefused(int exitCode, String[] command, String reason) throws IOException {
     List<Long> before = blocks();
-    assertContains(TestCli.output(command), reason);
-    assertEquals(exitCode, TestCli.execute(command));
+    mallard(command).expect(exitCode, reason);
     assertEquals(before, blocks());
   }
 

@@ -1,8 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.TestCli.assertContains;
-import static dev.mallard.testnet.app.TestCli.run;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -44,17 +43,8 @@ final class AlgorandDemoTest {
     String dir = "--dir=" + folder().root();
     Path json = temp.resolve("demo.json");
 
-    String text =
-        run(
-            "demo",
-            "--chains=algorand,evm",
-            "--messages=16",
-            "--halt=5",
-            "--keep",
-            "--json=" + json,
-            dir);
-
-    assertContains(text, "kill -9 node-41001-1 and an algod", "has withdrawn its bond");
+    mallard("demo --chains=algorand,evm --messages=16 --halt=5 --keep", "--json=" + json, dir)
+        .succeeds("kill -9 node-41001-1 and an algod", "has withdrawn its bond");
     JsonNode report = JsonMapper.shared().readTree(json);
     assertHas(
         report,
@@ -65,20 +55,19 @@ final class AlgorandDemoTest {
         "/killed=['node-41001-1','node-31338-0']",
         "/latencyRounds/0/stream='41001-31338'",
         "/latencyRounds/1/stream='31338-41001'");
-    assertHas(
-        JsonReport.of(0, "message", report.at("/table/2/id").asString(), dir), "/state='executed'");
-    assertContains(run("validator", "status", dir), "41001", "31338");
-    assertHas(
-        JsonReport.of(0, "testnet", "burst", "--messages=5", "--both-ways", dir),
-        "/directions/0/stream='41001-31338'",
-        "/directions/1/stream='31338-41001'");
-    assertContains(run("testnet", "stake", "node-41001-2", "40", dir), "has a stake of 40");
-    run("testnet", "kill", "chain-41001-3", dir);
-    assertHas(
-        JsonReport.of(1, "testnet", "status", dir),
-        "/chainNodes/0/state='runs'",
-        "/chainNodes/3/state='down'");
-    run("testnet", "down", dir);
+    mallard("message", report.at("/table/2/id").asString(), dir, "--json")
+        .succeeds()
+        .has("/state='executed'");
+    mallard("validator status", dir).succeeds("41001", "31338");
+    mallard("testnet burst --messages=5", "--both-ways", dir, "--json")
+        .succeeds()
+        .has("/directions/0/stream='41001-31338'", "/directions/1/stream='31338-41001'");
+    mallard("testnet stake node-41001-2 40", dir).succeeds("has a stake of 40");
+    mallard("testnet kill chain-41001-3", dir).succeeds();
+    mallard("testnet status", dir, "--json")
+        .fails()
+        .has("/chainNodes/0/state='runs'", "/chainNodes/3/state='down'");
+    mallard("testnet down", dir).succeeds();
     assertFalse(Files.exists(folder().root()));
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +12,6 @@ import dev.mallard.bridge.algorand.client.AlgorandChain;
 import dev.mallard.bridge.algorand.client.AlgorandChainFile;
 import dev.mallard.bridge.algorand.deploy.AppDeployment;
 import dev.mallard.bridge.algorand.deploy.DeploySettings;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.bridge.family.chain.Fingerprint;
@@ -35,8 +36,8 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -83,11 +84,15 @@ final class AlgorandDeployTest {
 
   @BeforeEach
   void fundANewKey(@TempDir Path folder) throws IOException {
-    keystore = TestCli.account(folder, "admin", ++keys);
-    key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(keys));
+    keystore = Accounts.keystore(folder, "admin", ++keys);
+    key = Accounts.key(keys);
     admin =
         Address.parse(
-            JsonReport.of(0, "key", "show", keystore).at("/accounts/algorand").asString());
+            mallard("key show", keystore, "--json")
+                .succeeds()
+                .json()
+                .at("/accounts/algorand")
+                .asString());
     algod.fund(admin, FUNDS);
     file = folder.resolve("a.toml");
     url = algod.url().toString();
@@ -112,28 +117,24 @@ final class AlgorandDeployTest {
   private void interruptAfter(int groups, String options) throws IOException {
     try (FaultyAlgod proxy = new FaultyAlgod(algod.http(), FaultyAlgod.Fault.LOST, groups + 1)) {
       url = proxy.url();
-      TestCli.runFailing(deploy(options));
+      mallard(deploy(options)).fails();
     }
     url = algod.url().toString();
   }
 
   @Test
   void probeDetectsTheFamilyFromTheUrl() throws IOException {
-    assertContains(TestCli.runFailing("probe", "--rpc", url), "missing or wrong", "algod.token");
-    JsonReport.assertHas(
-        JsonReport.of(0, "probe", "--rpc=" + TokenUrl.with(algod.url(), algod.token())),
-        "/ok=true",
-        "/family='algorand'",
-        "/profile/v42-features/value='true'");
+    mallard("probe", "--rpc", url).fails("missing or wrong", "algod.token");
+    mallard("probe", "--rpc=" + TokenUrl.with(algod.url(), algod.token()), "--json")
+        .succeeds()
+        .has("/ok=true", "/family='algorand'", "/profile/v42-features/value='true'");
   }
 
   @Test
   void aWebRootGetsNoToken(@TempDir Path web) throws IOException {
     Path copy = web.resolve(file.getFileName());
-    assertContains(
-        TestCli.run(deploy("--publish " + web)),
-        "the symbol ALGO",
-        ".toml#" + Fingerprint.of(copy));
+    mallard(deploy("--publish " + web))
+        .succeeds("the symbol ALGO", ".toml#" + Fingerprint.of(copy));
     try (Stream<Path> published = Files.list(web)) {
       assertEquals(List.of(copy), published.toList());
     }
@@ -143,14 +144,19 @@ final class AlgorandDeployTest {
 
   @Test
   void thePlanStatesTheCostAndASecondRunChangesNothing() throws IOException {
-    String plan = TestCli.run(deploy("--dry-run"));
-    assertContains(plan, "a notice of 30 days.", "at least 1 ALGO each", "within 300 rounds.");
-    assertContains(plan, "too young to show its setting", "MaxBlockHistoryLookback");
+    String plan = mallard(deploy("--dry-run")).succeeds().text();
+    assertContains(
+        plan,
+        "a notice of 30 days.",
+        "at least 1 ALGO each",
+        "within 300 rounds.",
+        "too young to show its setting",
+        "MaxBlockHistoryLookback");
     assertFalse(plan.contains("test networks") || Files.exists(file), plan);
     assertEquals(Map.of(), created());
 
     long before = algod.client().account(admin).spendable();
-    String output = TestCli.run(deploy(""));
+    String output = mallard(deploy("")).succeeds().text();
     Account after = algod.client().account(admin);
     assertContains(
         plan,
@@ -161,9 +167,9 @@ final class AlgorandDeployTest {
     String text = Files.readString(file);
     assertFalse((output + text).contains(algod.token()));
 
-    TestCli.run(deploy(""));
-    assertContains(TestCli.runFailing(deploy("--bond-min 2")), "at least 1 ALGO each");
-    assertContains(TestCli.runFailing(deploy("--window-rounds 200")), "within 300 rounds");
+    mallard(deploy("")).succeeds();
+    mallard(deploy("--bond-min 2")).fails("at least 1 ALGO each");
+    mallard(deploy("--window-rounds 200")).fails("within 300 rounds");
     assertEquals(text, Files.readString(file));
     assertEquals(after, algod.client().account(admin));
   }
@@ -171,20 +177,19 @@ final class AlgorandDeployTest {
   @Test
   void optionsReachTheApplications() throws IOException {
     Address guardian = algod.newAccount(0).address();
-    String output =
-        TestCli.run(
+    mallard(
             deploy(
                 "--guardian "
                     + guardian
                     + " --window-rounds 20 --bond-min 2.5 --stake-floor 3 --notice-days 0.5"
-                    + " --growth-days 0 --test-network --epoch-seconds 5 --name One"));
-    assertContains(output, "20 rounds (for test networks only)");
+                    + " --growth-days 0 --test-network --epoch-seconds 5 --name One"))
+        .succeeds("20 rounds (for test networks only)");
     RegistryRules rules =
         new RegistryRules(2_500_000, 100, 5, 604_800, 2_592_000, 604_800, 0, 3_000_000);
     assertEquals(
         new Deployer.Settings(new RsmId(7), guardian, 43_200, 20, rules),
         chain().reader().globals().settings());
-    TestCli.run(deploy(""));
+    mallard(deploy("")).succeeds();
     assertEquals("One", chain().file().name());
   }
 
@@ -194,15 +199,14 @@ final class AlgorandDeployTest {
     long gold = TestAsset.create(algod.client(), issuer, "GOLD").id();
     long tin = TestAsset.create(algod.client(), issuer, "TIN").id();
     String option = " --token " + gold;
-    assertContains(
-        TestCli.runFailing(deploy(option + " --token " + Long.MAX_VALUE)), "is no asset");
+    mallard(deploy(option + " --token " + Long.MAX_VALUE)).fails("is no asset");
     assertEquals(Map.of(), created());
 
     interruptAfter(4, option + option);
-    TestCli.run(deploy(""));
+    mallard(deploy("")).succeeds();
     assertContains(chain().file().toToml(), "tokens = [" + gold + "]");
 
-    assertContains(TestCli.run(deploy("--token " + tin)), "lists more assets now");
+    mallard(deploy("--token " + tin)).succeeds("lists more assets now");
     assertContains(chain().file().toToml(), "tokens = [" + gold + ", " + tin + "]");
   }
 
@@ -216,10 +220,10 @@ final class AlgorandDeployTest {
   void anInterruptedRunCreatesNothingTwice(FaultyAlgod.Fault fault, int group) throws IOException {
     try (FaultyAlgod proxy = new FaultyAlgod(algod.http(), fault, group)) {
       url = proxy.url();
-      assertContains(TestCli.runFailing(deploy("")), "repeat the command to resume");
+      mallard(deploy("")).fails("repeat the command to resume");
       // In the same round, the second run would send the very same transaction.
       algod.makeBlock();
-      TestCli.run(deploy(""));
+      mallard(deploy("")).succeeds();
       assertEquals(4, created().size());
       assertTrue(chain().reader().registryState().isPresent());
     }
@@ -234,7 +238,7 @@ final class AlgorandDeployTest {
         algod.client(),
         other,
         apps.registry().initialize(other, DeploySettings.defaults(new RsmId(7), admin).rules()));
-    TestCli.run(deploy(""));
+    mallard(deploy("")).succeeds();
     assertEquals(apps, chain().apps());
   }
 
@@ -256,10 +260,10 @@ final class AlgorandDeployTest {
     new AlgorandChainFile(settings.chain(), rpc, node.genesisHash(), apps, 0, ChainListing.NONE)
         .write(file);
 
-    assertContains(TestCli.runFailing(deploy("")), "release 0.3.0 left", "with another file");
+    mallard(deploy("")).fails("release 0.3.0 left", "with another file");
     assertEquals(Optional.empty(), BridgeReader.find(node.algod(), outbox));
     file = file.resolveSibling("b.toml");
-    TestCli.run(deploy(""));
+    mallard(deploy("")).succeeds();
     assertEquals(Optional.of(Generation.CURRENT), chain().reader().globals().generation());
   }
 
@@ -273,7 +277,7 @@ final class AlgorandDeployTest {
   @Test
   void otherDeploymentsAreNotAdopted() throws IOException {
     interruptAfter(1, "--notice-days 0");
-    assertContains(TestCli.run(deploy("")), "with other settings");
+    mallard(deploy("")).succeeds("with other settings");
     Deployer.Settings settings = chain().reader().globals().settings();
     assertEquals(Duration.ofDays(30).toSeconds(), settings.noticeSeconds());
 
@@ -286,24 +290,24 @@ final class AlgorandDeployTest {
         Files.readString(file)
             .replaceFirst("inbox-app = \\d+", "inbox-app = " + second.apps().inbox().id());
     Files.writeString(file, mixed);
-    assertContains(TestCli.runFailing(deploy("--name Two")), "not one deployment");
+    mallard(deploy("--name Two")).fails("not one deployment");
     assertEquals(mixed, Files.readString(file));
   }
 
   @Test
   void keySendPaysOnceAndKeepsMinimumBalances() throws IOException {
-    TestCli.run(deploy(""));
+    mallard(deploy("")).succeeds();
     Address to = algod.newAccount(0).address();
     String options = " --chain " + file + " --amount ";
     String send = "key send " + to + options;
-    assertContains(TestCli.runFailing(paying(send + "0.099999")), "at least 0.1 ALGO");
-    assertContains(TestCli.runFailing(paying(send + "17")), "and needs about");
-    assertContains(TestCli.runFailing(paying(send + "1 --rpc " + url + token)), "named twice");
+    mallard(paying(send + "0.099999")).fails("at least 0.1 ALGO");
+    mallard(paying(send + "17")).fails("and needs about");
+    mallard(paying(send + "1 --rpc " + url + token)).fails("named twice");
     Address outbox = Address.ofApplication(chain().apps().outbox().id());
-    assertContains(TestCli.runFailing(paying("key send " + outbox + options + 1)), "would be lost");
+    mallard(paying("key send " + outbox + options + 1)).fails("would be lost");
 
-    JsonNode report = JsonReport.of(0, paying(send + "0.1"));
-    JsonReport.assertHas(
+    JsonNode report = mallard(paying(send + "0.1"), "--json").succeeds().json();
+    assertHas(
         report, "/from='" + admin + "'", "/transfers/0/chain=7", "/transfers/0/amount='100000'");
     assertEquals(
         algod
@@ -315,14 +319,12 @@ final class AlgorandDeployTest {
             .toString(),
         report.at("/transfers/0/transaction").asString());
     try (FaultyAlgod proxy = new FaultyAlgod(algod.http(), FaultyAlgod.Fault.UNANSWERED, 1)) {
-      assertContains(
-          TestCli.runFailing(paying("key send " + to + " --amount 1 --rpc " + proxy.url() + token)),
-          "is unconfirmed",
-          "until round");
+      mallard(paying("key send " + to + " --amount 1 --rpc " + proxy.url() + token))
+          .fails("is unconfirmed", "until round");
     }
     assertEquals(1_100_000, algod.client().account(to).amount());
-    JsonReport.assertHas(
-        JsonReport.of(0, "key", "show", keystore, "--chain=" + file),
-        "/balances/0/spendable='" + algod.client().account(admin).spendable() + "'");
+    mallard("key show", keystore, "--chain=" + file, "--json")
+        .succeeds()
+        .has("/balances/0/spendable='" + algod.client().account(admin).spendable() + "'");
   }
 }

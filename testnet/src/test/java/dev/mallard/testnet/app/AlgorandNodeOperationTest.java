@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +19,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -64,22 +65,23 @@ final class AlgorandNodeOperationTest {
     evm = new SetupChain(temp, 31_452, 0);
     started.add(evm);
     algorand = new AlgorandSetupChain(algod, temp, 4_160, 0);
-    TestCli.run(evm.deployCommand());
+    mallard(evm.deployCommand()).succeeds();
     AlgorandChainFile proxied = algorand.chain.file().withRpc(proxy.url());
     chainFile = temp.resolve("proxied.toml");
     proxied.write(chainFile);
     ValidatorHomes.join(temp.resolve("algorand"), proxied, evm.file());
     config = temp.resolve("algorand").resolve("node.toml");
     NodeConfig onEvm = ValidatorHomes.join(temp.resolve("evm"), evm.file(), algorand.chain.file());
-    TestCli.run(
-        Choices.complete(
-            "connect",
-            evm.path.toString(),
-            algorand.path.toString(),
-            "--key",
-            evm.key,
-            "--coin-value=10000",
-            "--yes"));
+    mallard(
+            Choices.complete(
+                "connect",
+                evm.path.toString(),
+                algorand.path.toString(),
+                "--key",
+                evm.key,
+                "--coin-value=10000",
+                "--yes"))
+        .succeeds();
     started.add(MallardNode.start(onEvm));
     startNode();
     started.add(() -> node.close());
@@ -122,13 +124,9 @@ final class AlgorandNodeOperationTest {
     proxy.oldestBlock = algod.client().status().lastRound();
     algod.advanceTime(Duration.ofMinutes(47));
 
-    String next = transfer("--dry-run");
-    assertContains(next, "is overdue after 47 minutes");
-    assertFalse(next.contains("not checked for overdue"), next);
-    assertContains(
-        TestCli.output("check", "--live", "--config=" + config),
-        "FAIL  algod history",
-        "MaxBlockHistoryLookback");
+    transfer("--dry-run").prints("is overdue after 47 minutes").omits("not checked for overdue");
+    mallard("check --live", "--config=" + config)
+        .prints("FAIL  algod history", "MaxBlockHistoryLookback");
     // The destination's nodes know of no message, so their quotes have only the two chains.
     ChainDescriptor source = Families.read(chainFile);
     ChainDescriptor destination = Families.read(evm.path);
@@ -156,20 +154,21 @@ final class AlgorandNodeOperationTest {
     String archival = ", \"" + algorand.chain.file().rpc() + "\"";
     Files.writeString(config, Files.readString(config).replace(pruning, pruning + archival));
     startNode();
-    await(() -> !transfer("--dry-run").contains("overdue"));
+    await(() -> !transfer("--dry-run").text().contains("overdue"));
     assertEquals(List.of(), api.read("/v1/status").path("overdue").valueStream().toList());
   }
 
-  private String transfer(String option) {
-    return TestCli.run(
-        "transfer",
-        "--chain=" + chainFile,
-        "--chain=" + evm.path,
-        "--from=4160",
-        "--to=31452",
-        "--amount=1",
-        "--key=" + algorand.key,
-        option);
+  private Result transfer(String option) {
+    return mallard(
+            "transfer",
+            "--chain=" + chainFile,
+            "--chain=" + evm.path,
+            "--from=4160",
+            "--to=31452",
+            "--amount=1",
+            "--key=" + algorand.key,
+            option)
+        .succeeds();
   }
 
   private void startNode() throws Exception {

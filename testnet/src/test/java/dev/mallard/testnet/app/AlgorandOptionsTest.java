@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -16,6 +17,7 @@ import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +53,7 @@ final class AlgorandOptionsTest {
   void start() throws IOException {
     algod = StubHttpServer.start("/", this::handle);
     Files.writeString(folder.resolve("token"), TOKEN);
-    TestCli.account(folder, "key", 0);
+    Accounts.keystore(folder, "key", 0);
   }
 
   private String state() {
@@ -105,33 +107,28 @@ final class AlgorandOptionsTest {
   }
 
   private static void assertUsageError(String cause, String... command) {
-    assertContains(TestCli.output(command), cause);
-    assertEquals(2, TestCli.execute(command));
+    mallard(command).expect(2, cause);
   }
 
   @Test
   void probeReportsRetentionAndMissingFeatures() {
-    JsonReport.assertHas(
-        JsonReport.of(0, command("probe")),
-        "/family='algorand'",
-        "/client='algod 5.0.0'",
-        "/profile/blocks-kept/value='1000'");
+    mallard(command("probe"), "--json")
+        .succeeds()
+        .has("/family='algorand'", "/client='algod 5.0.0'", "/profile/blocks-kept/value='1000'");
     simulationFailure = "arguments are too long";
-    assertContains(
-        TestCli.runFailing(command("probe")),
-        "before round 4001",
-        "MaxBlockHistoryLookback",
-        "needs consensus v42",
-        "cannot be bridged");
-    assertContains(TestCli.runFailing(deploy("--chain-id 7")), "Nothing was sent");
+    mallard(command("probe"))
+        .fails(
+            "before round 4001",
+            "MaxBlockHistoryLookback",
+            "needs consensus v42",
+            "cannot be bridged");
+    mallard(deploy("--chain-id 7")).fails("Nothing was sent");
   }
 
   @Test
   void aWrongTokenIsNamedButNotShown() throws IOException {
     Files.writeString(folder.resolve("token"), "hunter2");
-    String output = TestCli.runFailing(command("probe"));
-    assertContains(output, "token is missing or wrong", "algod.token");
-    assertFalse(output.contains("hunter2"), output);
+    mallard(command("probe")).fails("token is missing or wrong", "algod.token").omits("hunter2");
   }
 
   @Test
@@ -144,8 +141,7 @@ final class AlgorandOptionsTest {
           requests.add(request);
           return error;
         })) {
-      assertContains(
-          TestCli.runFailing("probe", "--rpc", node.url()), "could not probe", "no method");
+      mallard("probe", "--rpc", node.url()).fails("could not probe", "no method");
     }
     assertEquals(1, requests.size(), requests::toString);
     assertContains(requests.getFirst(), "eth_chainId");
@@ -199,27 +195,21 @@ final class AlgorandOptionsTest {
   @Test
   void aPlanDoesNotRoundTheBalanceUpToItsCost() {
     balance = 4_430_100;
-    assertContains(
-        TestCli.runFailing(deploy("--chain-id 7")),
-        "it has 4.3301 ALGO.",
-        "has 4.3301 ALGO and needs");
+    mallard(deploy("--chain-id 7")).fails("it has 4.3301 ALGO.", "has 4.3301 ALGO and needs");
   }
 
   @Test
   void theCostOfConnectingIncludesTheSlots() {
     // The streams lock 6.2286 ALGO, and 32 slots 2.6016.
-    assertContains(TestCli.runFailing(deploy("--chain-id 7")), "at least another 8.8302 ALGO");
+    mallard(deploy("--chain-id 7")).fails("at least another 8.8302 ALGO");
   }
 
   @Test
   void anUnfundedAccountGetsThePlanAndNoFile() {
-    assertContains(
-        TestCli.runFailing(deploy("--chain-id 7")),
-        "deploy the Outbox, which locks",
-        "has 0 ALGO and needs about");
+    mallard(deploy("--chain-id 7"))
+        .fails("deploy the Outbox, which locks", "has 0 ALGO and needs about");
     assertFalse(Files.exists(folder.resolve("a.toml")));
-    assertContains(
-        TestCli.run(command("key show ./key.json")), "Algorand  ", "0 ALGO on chain stub-v1");
+    mallard(command("key show ./key.json")).succeeds("Algorand  ", "0 ALGO on chain stub-v1");
   }
 
   @Test
@@ -233,7 +223,7 @@ final class AlgorandOptionsTest {
             new AlgorandChainFile(
                 id, rpc, Bytes32.ZERO.not(), BridgeApps.of(1, 2, 3), 1, ChainListing.NONE))) {
       other.write(folder.resolve("a.toml"));
-      assertContains(TestCli.runFailing(deploy("--chain-id 7")), "name another file");
+      mallard(deploy("--chain-id 7")).fails("name another file");
       assertEquals(other, Families.read(folder.resolve("a.toml")));
     }
   }
@@ -260,7 +250,7 @@ final class AlgorandOptionsTest {
             "1 " + ACCOUNT + " --rpc " + algod.url(),
             "exactly one --rpc")
         .forEach((line, cause) -> assertUsageError(cause, command(send + line)));
-    assertContains(TestCli.runFailing(command(send + "0.05 " + ACCOUNT)), "at least 0.1 ALGO");
-    assertContains(TestCli.runFailing(command(send + "1e20 " + ACCOUNT)), "supply");
+    mallard(command(send + "0.05 " + ACCOUNT)).fails("at least 0.1 ALGO");
+    mallard(command(send + "1e20 " + ACCOUNT)).fails("supply");
   }
 }

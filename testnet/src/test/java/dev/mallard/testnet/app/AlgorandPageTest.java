@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
@@ -39,12 +40,13 @@ final class AlgorandPageTest {
       Ed25519Signer faucet = new Ed25519Signer(FAUCET_SEED);
       algod.fund(faucet.address(), 1_000_000 * AlgorandSetupChain.ALGO);
       bridge.asset.give(faucet, 1_000_000_000);
-      TestCli.run(
-          bridge.command(
-              "token limit GOLD --capacity=10 --per-day=86400 --yes --from="
-                  + bridge.evm.id
-                  + " --key="
-                  + bridge.evm.key));
+      mallard(
+              bridge.command(
+                  "token limit GOLD --capacity=10 --per-day=86400 --yes --from="
+                      + bridge.evm.id
+                      + " --key="
+                      + bridge.evm.key))
+          .succeeds();
       bridge.configs.set(1, withMobileWallets(temp.resolve("evm/node.toml")));
       bridge.startNodes();
       Map<String, String> environment =
@@ -66,7 +68,7 @@ final class AlgorandPageTest {
               bridge.evm.rpc.order("anvil_mine", 1);
               return run.isDone();
             });
-        assertTrue(run.get().contains("# skipped 0"), run.get());
+        assertContains(run.get(), "# skipped 0");
       } finally {
         run.cancel(true);
       }

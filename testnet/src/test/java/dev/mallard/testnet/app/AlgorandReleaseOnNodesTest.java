@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -36,16 +37,18 @@ final class AlgorandReleaseOnNodesTest {
       String key = " --yes --key " + bridge.evm.key;
       long asset = bridge.wrappedAsset(bridge.erc20);
       Address holder = bridge.algorand.admin.address();
-      TestCli.run(bridge.command("token opt-in " + asset + key));
-      TestCli.run(bridge.command("token limit DUCK --from 31461 --capacity 1 --per-day 24" + key));
+      mallard(bridge.command("token opt-in " + asset + key)).succeeds();
+      mallard(bridge.command("token limit DUCK --from 31461 --capacity 1 --per-day 24" + key))
+          .succeeds();
       Path file = temp.resolve("algorand/node.toml");
       Files.writeString(file, Files.readString(file).replace("# release-budget", "release-budget"));
       ConfigResult config = ConfigFile.read(file, Map.of(), Map.of());
       bridge.configs.set(0, assertInstanceOf(ConfigResult.Valid.class, config).config());
       bridge.startNodes();
-      TestCli.run(
-          bridge.command(
-              "transfer --from 31461 --token DUCK --amount 3 --recipient " + holder + key));
+      mallard(
+              bridge.command(
+                  "transfer --from 31461 --token DUCK --amount 3 --recipient " + holder + key))
+          .succeeds();
       bridge.await(
           () -> bridge.nodes.getFirst().statusText().orElse("").contains("delayed payouts: 1"));
       assertEquals(1, bridge.algorand.chain.tokens().payouts().size());

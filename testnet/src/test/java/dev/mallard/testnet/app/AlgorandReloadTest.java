@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -28,7 +29,7 @@ final class AlgorandReloadTest {
       String key = " --yes --key " + bridge.evm.key;
       long asset = bridge.wrappedAsset(bridge.erc20);
       Address holder = bridge.algorand.admin.address();
-      TestCli.run(bridge.command("token opt-in " + asset + key));
+      mallard(bridge.command("token opt-in " + asset + key)).succeeds();
       Path file = temp.resolve("algorand/node.toml");
       NodeConfig direct = bridge.configs.removeFirst();
       NodeConfig retired;
@@ -46,9 +47,10 @@ final class AlgorandReloadTest {
         var _ = started.reload(direct);
       }
 
-      TestCli.run(
-          bridge.command(
-              "transfer --from 31461 --token DUCK --amount 3 --recipient " + holder + key));
+      mallard(
+              bridge.command(
+                  "transfer --from 31461 --token DUCK --amount 3 --recipient " + holder + key))
+          .succeeds();
       BigInteger paid = BigInteger.valueOf(300_000_000);
       bridge.await(
           () -> bridge.algod.client().holding(holder, asset).orElseThrow().amount().equals(paid));

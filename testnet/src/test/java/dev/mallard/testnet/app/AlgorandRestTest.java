@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,7 +78,7 @@ final class AlgorandRestTest {
     evm = new SetupChain(temp, EVM.value(), 0);
     started.add(evm);
     algorand = new AlgorandSetupChain(algod, temp, ALGORAND.value(), 0);
-    TestCli.run(evm.deployCommand());
+    mallard(evm.deployCommand()).succeeds();
     configs.add(ValidatorHomes.join(temp.resolve("algorand"), algorand.chain.file(), evm.file()));
     configs.add(ValidatorHomes.join(temp.resolve("evm"), evm.file(), algorand.chain.file()));
     for (NodeConfig config : configs) {
@@ -86,15 +87,16 @@ final class AlgorandRestTest {
     }
     assertTrue(warnings(IN, "").contains("not-connected"));
     assertEquals(List.of("not-connected"), warnings(OUT, ""));
-    TestCli.run(
-        Choices.complete(
-            "connect",
-            evm.path.toString(),
-            algorand.path.toString(),
-            "--key",
-            evm.key,
-            "--coin-value=10000",
-            "--yes"));
+    mallard(
+            Choices.complete(
+                "connect",
+                evm.path.toString(),
+                algorand.path.toString(),
+                "--key",
+                evm.key,
+                "--coin-value=10000",
+                "--yes"))
+        .succeeds();
     deployGreeter();
     await(() -> nodes.stream().allMatch(NodeApi::isReady));
   }

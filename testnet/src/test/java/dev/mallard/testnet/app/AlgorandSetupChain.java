@@ -4,7 +4,6 @@ import dev.mallard.bridge.algorand.client.AlgorandChain;
 import dev.mallard.bridge.algorand.client.AlgorandChainFile;
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.algorand.port.AlgorandDeployment;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.algod.Algod;
@@ -23,6 +22,7 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,11 +52,7 @@ final class AlgorandSetupChain {
   AlgorandSetupChain(DevAlgod node, Path folder, long id, int account, Generation generation)
       throws IOException {
     Algod algod = node.client();
-    admin =
-        AlgorandWallet.of(
-            algod,
-            algod.genesisHash(),
-            new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account))));
+    admin = AlgorandWallet.of(algod, algod.genesisHash(), new UnrecordedKey(Accounts.key(account)));
     node.fund(admin.address(), 500 * ALGO);
     long round = algod.status().lastRound();
     RegistryRules rules = new RegistryRules(ALGO, PLACES, 10, DAY, 30 * DAY, DAY, 0, 2 * ALGO);
@@ -74,7 +70,7 @@ final class AlgorandSetupChain {
             ChainListing.NONE);
     path = folder.resolve(id + ".toml");
     file.write(path);
-    key = TestCli.account(folder, "admin" + id, account);
+    key = Accounts.keystore(folder, "admin" + id, account);
     chain = AlgorandChain.connect(file);
     view = new AlgorandDeployment(chain);
   }

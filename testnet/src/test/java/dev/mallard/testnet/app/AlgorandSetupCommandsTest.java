@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -92,7 +93,7 @@ final class AlgorandSetupCommandsTest {
   }
 
   static void assertUsageError(String[] command, String message) {
-    assertEquals(2, TestCli.execute(command));
+    mallard(command).expect(2);
     assertContains(CommandResult.mallard((Object[]) command).output(), message);
   }
 
@@ -100,8 +101,9 @@ final class AlgorandSetupCommandsTest {
   void initConfiguresANodeBesideAlgorandWithRemotesOfBothFamilies() throws IOException {
     URI own = URI.create("http://127.0.0.1:2");
     String output =
-        TestCli.run(
-            init("--chain=@a --remote=@evm --remote=@b --rpc-token-file=@token --rpc=" + own));
+        mallard(init("--chain=@a --remote=@evm --remote=@b --rpc-token-file=@token --rpc=" + own))
+            .succeeds()
+            .text();
 
     assertContains(output, BridgeKeyAccount.address(key).toString());
     assertEquals(
@@ -116,24 +118,23 @@ final class AlgorandSetupCommandsTest {
 
   @Test
   void initShowsAMissingRemoteWithTheSameApplicationIdsButNotItsToken() {
-    TestCli.run(init("--chain=@evm --remote=@a --rpc=" + RPC));
+    mallard(init("--chain=@evm --remote=@a --rpc=" + RPC)).succeeds();
 
-    String output = TestCli.run(init("--chain=@evm --remote=@a --remote=@b"));
-
-    assertContains(output, "To serve chain 1003", "token:TOKEN@");
-    assertFalse(output.contains("To serve chain 4160") || output.contains(TOKEN), output);
+    mallard(init("--chain=@evm --remote=@a --remote=@b"))
+        .succeeds("To serve chain 1003", "token:TOKEN@")
+        .omits("To serve chain 4160", TOKEN);
   }
 
   @Test
   void initRefusesAChainFileThatDiffersFromItsCopy() throws IOException {
     String chains = "--chain=@evm --remote=@a";
-    TestCli.run(init(chains + " --rpc=" + RPC));
+    mallard(init(chains + " --rpc=" + RPC)).succeeds();
     BridgeApps redeployed = BridgeApps.of(2001, 2003, 2002);
     Files.delete(folder.resolve("a"));
     new AlgorandChainFile(new RsmId(4160), RPC, Bytes32.ZERO, redeployed, 7, ChainListing.NONE)
         .write(folder.resolve("a"));
 
-    assertContains(TestCli.runFailing(init(chains + " --remote=@b")), "chain-4160.toml differs");
+    mallard(init(chains + " --remote=@b")).fails("chain-4160.toml differs");
     assertFalse(Files.exists(folder.resolve("chain-1003.toml")));
   }
 
@@ -144,7 +145,7 @@ final class AlgorandSetupCommandsTest {
     String two = " --rpc=http://127.0.0.1:2 --rpc=http://127.0.0.1:3";
     for (String rpcs :
         List.of("", two, two + " --rpc-quorum=3", two + " --rpc-quorum=0", two + two)) {
-      assertEquals(2, TestCli.execute(init(chains + rpcs)), rpcs);
+      mallard(init(chains + rpcs)).expect(2);
       assertFalse(Files.exists(folder.resolve("node.toml")));
     }
   }
@@ -161,16 +162,17 @@ final class AlgorandSetupCommandsTest {
       throws IOException {
     List<String> urls =
         IntStream.range(2, 2 + count).mapToObj(port -> "http://127.0.0.1:" + port).toList();
-    TestCli.run(
-        init(
-            "--chain=@"
-                + local
-                + " --remote=@"
-                + remote
-                + " --rpc="
-                + String.join(" --rpc=", urls)
-                + " "
-                + option));
+    mallard(
+            init(
+                "--chain=@"
+                    + local
+                    + " --remote=@"
+                    + remote
+                    + " --rpc="
+                    + String.join(" --rpc=", urls)
+                    + " "
+                    + option))
+        .succeeds();
 
     NodeConfig _ = config();
     TomlTable chain = Toml.parse(folder.resolve("node.toml")).getTableOrEmpty("chain");
@@ -183,21 +185,22 @@ final class AlgorandSetupCommandsTest {
   void initRefusesOtherRpcsThanThoseOfAnExistingFile() throws IOException {
     String chains = "--chain=@evm --remote=@a";
     String rpcs = " --rpc=http://127.0.0.1:2 --rpc=http://127.0.0.1:3 --rpc=http://127.0.0.1:4";
-    TestCli.run(init(chains + rpcs + " --rpc-quorum=1"));
+    mallard(init(chains + rpcs + " --rpc-quorum=1")).succeeds();
     String written = Files.readString(folder.resolve("node.toml"));
 
-    TestCli.run(init(chains));
-    TestCli.run(init(chains + rpcs + " --rpc-quorum=1"));
-    TestCli.runFailing(init(chains + rpcs));
-    TestCli.runFailing(init(chains + " --rpc=http://127.0.0.1:5"));
+    mallard(init(chains)).succeeds();
+    mallard(init(chains + rpcs + " --rpc-quorum=1")).succeeds();
+    mallard(init(chains + rpcs)).fails();
+    mallard(init(chains + " --rpc=http://127.0.0.1:5")).fails();
     assertEquals(written, Files.readString(folder.resolve("node.toml")));
   }
 
   @Test
   void onlyTheFirstRpcGetsTheToken() throws IOException {
-    TestCli.run(
-        init(
-            "--chain=@a --remote=@evm --rpc-token-file=@token --rpc-quorum=2 --rpc=http://127.0.0.1:2 --rpc=http://127.0.0.1:3"));
+    mallard(
+            init(
+                "--chain=@a --remote=@evm --rpc-token-file=@token --rpc-quorum=2 --rpc=http://127.0.0.1:2 --rpc=http://127.0.0.1:3"))
+        .succeeds();
 
     assertEquals(
         List.of(
@@ -216,7 +219,7 @@ final class AlgorandSetupCommandsTest {
 
   @Test
   void operationsThatAlgorandLacksAreUsageErrors() {
-    TestCli.run(init("--chain=@a --remote=@b --rpc=" + RPC));
+    mallard(init("--chain=@a --remote=@b --rpc=" + RPC)).succeeds();
     Map.of(
             "rotate-key --new-key=@bridge-key.json",
             "the new key's node.toml and a new bond",

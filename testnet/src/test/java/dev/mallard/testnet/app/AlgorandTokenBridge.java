@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.Generation;
@@ -95,13 +97,13 @@ final class AlgorandTokenBridge implements AutoCloseable {
       closers.add(evm::close);
       algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 0, generation);
       asset = TestAsset.create(algod.client(), algorand.admin.signer(), "GOLD");
-      TestCli.run(deployOnAlgorand("--token=" + asset.id()));
+      mallard(deployOnAlgorand("--token=" + asset.id())).succeeds();
       erc20 = newErc20("Duck", "DUCK", BigInteger.TEN.pow(24));
-      TestCli.run(evm.deployCommand("--token=" + erc20.toHex(), "--native-symbol=ETH"));
+      mallard(evm.deployCommand("--token=" + erc20.toHex(), "--native-symbol=ETH")).succeeds();
       configs.add(
           ValidatorHomes.join(folder.resolve("algorand"), algorand.chain.file(), evm.file()));
       configs.add(ValidatorHomes.join(folder.resolve("evm"), evm.file(), algorand.chain.file()));
-      TestCli.run(connect(options));
+      mallard(connect(options)).succeeds();
       isReady = true;
     } finally {
       if (!isReady) {

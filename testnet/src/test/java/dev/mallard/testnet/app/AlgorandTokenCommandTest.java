@@ -2,15 +2,14 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AlgorandTokenBridge.ALGORAND;
 import static dev.mallard.testnet.app.AlgorandTokenBridge.EVM;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -22,6 +21,8 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -55,7 +56,7 @@ final class AlgorandTokenCommandTest {
     bridge = new AlgorandTokenBridge(temp);
     tokens = bridge.algorand.chain.tokens();
     admin = " --yes --key " + bridge.evm.key;
-    outsider = " --yes --key " + TestCli.account(temp, "outsider", 5);
+    outsider = " --yes --key " + Accounts.keystore(temp, "outsider", 5);
   }
 
   @AfterAll
@@ -70,22 +71,21 @@ final class AlgorandTokenCommandTest {
         new PeerBox(bridge.evm.file().bridge(), 150_000, 32, 0), tokens.peer(EVM).orElseThrow());
     assertEquals(BigInteger.TEN.pow(3 + 8), capacity(BridgeAddress.ZERO));
     assertEquals(BigInteger.TEN.pow(4 + 8), capacity(bridge.erc20));
-    assertContains(
-        run("token list"),
-        "origin   " + bridge.asset.id() + " on chain 4160",
-        bridge.wrappedErc20(0).toHex(),
-        "symbol \"DUCK\", 8 decimals",
-        "from 31461 to 4160: 10000 DUCK at once",
-        "from 4160 to 31461: 10000 DUCK at once",
-        "from 31461 to 4160: 1000 ALGO at once",
-        "Warning: its clawback address");
+    run("token list")
+        .prints(
+            "origin   " + bridge.asset.id() + " on chain 4160",
+            bridge.wrappedErc20(0).toHex(),
+            "symbol \"DUCK\", 8 decimals",
+            "from 31461 to 4160: 10000 DUCK at once",
+            "from 4160 to 31461: 10000 DUCK at once",
+            "from 31461 to 4160: 1000 ALGO at once",
+            "Warning: its clawback address");
     JsonObject list = json(0, "token list");
     assertEquals(4, list.getJsonArray("tokens").size());
     assertContains(
         list.encode(), "\"asset\":\"" + bridge.wrappedAsset(bridge.erc20) + '"', "\"free\":32");
     List<Long> before = blocks();
-    assertContains(
-        TestCli.run(bridge.connect()), "The chains are connected", "can take the escrow");
+    mallard(bridge.connect()).succeeds("The chains are connected", "can take the escrow");
     assertEquals(before, blocks());
   }
 
@@ -95,10 +95,8 @@ final class AlgorandTokenCommandTest {
     JsonObject refused = json(1, "token add " + asset + " --limit 7" + outsider);
     assertEquals(3, refused.getJsonArray("warnings").size());
     assertContains(refused.encode(), "its administrator " + bridge.algorand.admin.address());
-    assertContains(
-        run("token add " + asset + " --limit " + asset + "=7" + admin),
-        "can freeze the escrow",
-        "The token is registered.");
+    run("token add " + asset + " --limit " + asset + "=7" + admin)
+        .prints("can freeze the escrow", "The token is registered.");
     assertEquals(
         BigInteger.valueOf(7_000_000),
         tokens.route(Origin.ofAsset(ALGORAND, asset), EVM).orElseThrow().capacity());
@@ -123,40 +121,32 @@ final class AlgorandTokenCommandTest {
         issuer.execute(bridge.algorand.chain.apps(), List.of(creation)).getFirst().createdAsset();
 
     assertRefused(1, "token add " + asset, "give --name and --symbol");
-    assertContains(
-        run(
-            "token add "
-                + asset
-                + " --name Lead --symbol PB --limit 5 --accept fast-refill"
-                + admin),
-        "frozen by default",
-        "to 5 PB at once");
+    run("token add " + asset + " --name Lead --symbol PB --limit 5 --accept fast-refill" + admin)
+        .prints("frozen by default", "to 5 PB at once");
 
     new TestAsset(issuer.algod(), issuer.signer(), asset).destroy();
-    assertContains(run("token list"), "PB: ", "its manager has destroyed it");
-    assertContains(
-        run("token limit PB --from 31461 --none" + admin),
-        "releasable at once",
-        "done: remove the limit");
+    run("token list").prints("PB: ", "its manager has destroyed it");
+    run("token limit PB --from 31461 --none" + admin)
+        .prints("releasable at once", "done: remove the limit");
   }
 
   @Test
   void thePlanSaysWhatAWrappedAssetLoses() throws IOException {
     BridgeAddress token = bridge.newErc20("n".repeat(40), "LONGSYMBOL", BigInteger.TEN.pow(33));
     String add = "token add " + token.toHex() + " --symbol LONGSYMBOL" + admin;
-    assertContains(
-        run(add + " --limit 1e13"),
-        "2 decimals instead of 18",
-        "at most 184467440737095516.15 LONGSYMB",
-        "the name is cut",
-        "the symbol is cut from \"LONGSYMBOL\"");
+    run(add + " --limit 1e13")
+        .prints(
+            "2 decimals instead of 18",
+            "at most 184467440737095516.15 LONGSYMB",
+            "the name is cut",
+            "the symbol is cut from \"LONGSYMBOL\"");
     assertEquals(16, tokens.token(new Origin(EVM, token)).orElseThrow().droppedDecimals());
     run("token limit longsymb --to 4160 --none" + admin);
-    assertContains(run(add), "as its administrator chose");
+    run(add).prints("as its administrator chose");
     assertEquals(BigInteger.ZERO, capacity(token));
     run(add + " --limit 1e13");
     assertEquals(BigInteger.TEN.pow(13 + 2), capacity(token));
-    assertFalse(run("token list").contains("has the symbol"));
+    run("token list").omits("has the symbol");
   }
 
   @Test
@@ -179,17 +169,16 @@ final class AlgorandTokenCommandTest {
     assertRefused(2, "token limit DUCK --to 4160 --capacity 1.000000001", "only 8 decimals");
     assertRefused(
         2, "token limit DUCK --to 4160 --capacity 2.31e10", "exceed the maximum rate limit");
-    assertContains(run("token limit DUCK --to 4160 --capacity 2.3e10" + admin), "The limit is set");
-    assertContains(
-        run("token limit DUCK --from 4160 --capacity 1.000000001" + admin), "1.000000001 DUCK");
+    run("token limit DUCK --to 4160 --capacity 2.3e10" + admin).prints("The limit is set");
+    run("token limit DUCK --from 4160 --capacity 1.000000001" + admin).prints("1.000000001 DUCK");
   }
 
   @Test
   void anyAccountPaysOnlyForMissingSlots() throws IOException {
     bridge.algod.fund(
-        BridgeKeyAccount.address(BridgeAddress.fromHex(Wallet.testCredentials(5).getAddress())),
+        BridgeKeyAccount.address(BridgeAddress.fromHex(Accounts.address(5))),
         AlgorandSetupChain.ALGO);
-    assertContains(run("token slots 40" + outsider), "for 8 slots");
+    run("token slots 40" + outsider).prints("for 8 slots");
     run("token slots 40" + outsider);
     assertEquals(40, tokens.peer(EVM).orElseThrow().freeSlots());
     assertRefused(2, "token slots 40 --to " + EVM, "only transfers to a connected Algorand chain");
@@ -203,33 +192,27 @@ final class AlgorandTokenCommandTest {
     assertRefused(1, "token add " + bridge.wrappedErc20(0).toHex(), "is a wrapped token");
     assertRefused(1, "token add " + bridge.erc20.toHex() + " --from 4160", "does not exist");
     assertRefused(2, "token add 5 --from " + EVM, "needs an Algorand origin chain");
-    assertContains(TestCli.output(bridge.deployOnAlgorand("--token=999999")), "is no asset");
-    assertEquals(2, TestCli.execute(bridge.deployOnAlgorand("--token=" + bridge.erc20.toHex())));
-    assertEquals(2, TestCli.execute(bridge.evm.deployCommand("--token=5")));
+    mallard(bridge.deployOnAlgorand("--token=999999")).prints("is no asset");
+    mallard(bridge.deployOnAlgorand("--token=" + bridge.erc20.toHex())).expect(2);
+    mallard(bridge.evm.deployCommand("--token=5")).expect(2);
   }
 
   @Test
   @Order(Order.DEFAULT + 1)
   void aCouncilVerifiesAndWrapsAnAsset() throws Exception {
-    TestCli.run(
-        ("connect " + bridge.evm.path + " " + bridge.algorand.path + " --hand-over" + admin)
-            .split(" ", -1));
+    mallard("connect " + bridge.evm.path + " " + bridge.algorand.path + " --hand-over" + admin)
+        .succeeds();
     long asset = newAsset("TIN");
     String validator = " --yes --key " + bridge.folder.resolve("evm/bridge-key.json");
     String propose =
         "council propose --at 31461 TokenBridge.registerWrapped 4160 "
             + ShortAddresses.ofApplication(asset).toHex();
-    assertContains(
-        TestCli.runFailing(bridge.command(propose + " Tin TIN 18" + validator)),
-        "gives 18 decimals, but asset " + asset,
-        "can take the escrow");
+    mallard(bridge.command(propose + " Tin TIN 18" + validator))
+        .fails("gives 18 decimals, but asset " + asset, "can take the escrow");
     String add = "token add " + asset + " --limit 1000";
-    assertContains(
-        TestCli.runUnfinished(bridge.command(add + admin)), "one of its validators must run");
-    assertContains(
-        TestCli.runUnfinished(bridge.command(add + validator)),
-        "propose to the council",
-        "can take the escrow");
+    mallard(bridge.command(add + admin)).isUnfinished("one of its validators must run");
+    mallard(bridge.command(add + validator))
+        .isUnfinished("propose to the council", "can take the escrow");
     bridge.evm.advanceTime(Duration.ofDays(1));
     assertTrue(json(0, add + admin).getBoolean("hasAllSteps"));
   }
@@ -255,18 +238,18 @@ final class AlgorandTokenCommandTest {
     return tokens.route(new Origin(EVM, token), EVM).orElseThrow().capacity();
   }
 
-  private String run(String line) {
-    return TestCli.run(bridge.command(line));
+  private Result run(String line) {
+    return mallard(bridge.command(line)).succeeds();
   }
 
   private JsonObject json(int exitCode, String line) {
-    return TokenFixtures.json(exitCode, line + " --dir " + bridge.folder);
+    return new JsonObject(
+        mallard(line + " --dir " + bridge.folder, "--json").expect(exitCode).out());
   }
 
   private void assertRefused(int exitCode, String line, String reason) throws IOException {
     List<Long> before = blocks();
-    assertContains(TestCli.output(bridge.command(line + admin)), reason);
-    assertEquals(exitCode, TestCli.execute(bridge.command(line + admin)));
+    mallard(bridge.command(line + admin)).expect(exitCode, reason);
     assertEquals(before, blocks());
   }
 

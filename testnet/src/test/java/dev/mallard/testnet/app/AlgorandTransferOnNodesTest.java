@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,7 +50,7 @@ final class AlgorandTransferOnNodesTest {
       assertEquals(List.of("recipient-incomplete", "sender-incomplete"), codes(exit));
       assertEquals("81300", exit.path("storageDeposit").asString());
 
-      TestCli.assertContains(
+      assertContains(
           transfer(bridge, "--to 4160 --token DUCK --amount 1.500000000000000007"),
           "done: opt in",
           "approve exactly 1.5 DUCK");
@@ -77,14 +79,15 @@ final class AlgorandTransferOnNodesTest {
           ValidatorHomes.join(temp.resolve("one"), first.chain.file(), second.chain.file());
       NodeConfig two =
           ValidatorHomes.join(temp.resolve("two"), second.chain.file(), first.chain.file());
-      TestCli.run(
-          Choices.complete(
-              "connect",
-              first.path.toString(),
-              second.path.toString(),
-              "--yes",
-              "--key",
-              first.key));
+      mallard(
+              Choices.complete(
+                  "connect",
+                  first.path.toString(),
+                  second.path.toString(),
+                  "--yes",
+                  "--key",
+                  first.key))
+          .succeeds();
       long wrapped =
           second.chain.tokens().token(Origin.ofAsset(first.id(), 0)).orElseThrow().asset();
 
@@ -108,7 +111,7 @@ final class AlgorandTransferOnNodesTest {
               algod.makeBlock();
               return output.isDone();
             });
-        TestCli.assertContains(output.get(), "done: opt in", "executed");
+        assertContains(output.get(), "done: opt in", "executed");
       }
       assertEquals(
           BigInteger.valueOf(2_000_000),
@@ -117,7 +120,7 @@ final class AlgorandTransferOnNodesTest {
   }
 
   private static FutureTask<String> start(String... command) {
-    FutureTask<String> output = new FutureTask<>(() -> TestCli.run(command));
+    FutureTask<String> output = new FutureTask<>(() -> mallard(command).succeeds().text());
     Thread.startVirtualThread(output);
     return output;
   }

@@ -2,7 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AlgorandTokenBridge.ALGORAND;
 import static dev.mallard.testnet.app.AlgorandTokenBridge.EVM;
-import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -22,11 +23,10 @@ import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -90,8 +90,8 @@ final class AlgorandTransferRestTest {
       assertFalse(deployment.toString().contains(bridge.algod.token()));
     }
     long added = TestAsset.create(bridge.algod.client(), admin.signer(), "NEW").id();
-    TestCli.run(
-        bridge.command("token add " + added + " --limit 10000 --yes --key " + bridge.evm.key));
+    mallard(bridge.command("token add " + added + " --limit 10000 --yes --key " + bridge.evm.key))
+        .succeeds();
     for (NodeApi node : bridge.nodes) {
       bridge.await(() -> node.read("/v1/deployment").findValuesAsString("symbol").contains("NEW"));
       assertToken(node.read("/v1/deployment"), "NEW", 6, bridge.wrappedErc20(added), added);
@@ -204,12 +204,14 @@ final class AlgorandTransferRestTest {
 
   /** Compares the command's reports with and without a node, and returns the latter. */
   private JsonNode assertCommand(MessageId id, String state, String fromChains) {
-    JsonNode direct = JsonReport.of(0, bridge.command("message " + id));
+    JsonNode direct = mallard(bridge.command("message " + id), "--json").succeeds().json();
     JsonNode reported =
-        JsonReport.of(
-            0,
-            bridge.command(
-                "message " + id + " --config " + bridge.folder.resolve("evm/node.toml")));
+        mallard(
+                bridge.command(
+                    "message " + id + " --config " + bridge.folder.resolve("evm/node.toml")),
+                "--json")
+            .succeeds()
+            .json();
     assertHas(direct, "/state='" + state + "'", fromChains);
     assertHas(reported, "/state='" + state + "'", "/payout=", "/refund=");
     // Only a node keeps a transfer's delay and its history.
@@ -255,9 +257,7 @@ final class AlgorandTransferRestTest {
   }
 
   private AlgorandWallet account(int number) throws IOException {
-    AlgorandWallet wallet =
-        bridge.algorand.chain.wallet(
-            new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(number))));
+    AlgorandWallet wallet = bridge.algorand.chain.wallet(new UnrecordedKey(Accounts.key(number)));
     bridge.algorand.send(List.of(Transaction.pay(admin.signer(), wallet.address(), 60_000_000)));
     return wallet;
   }

@@ -2,7 +2,9 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.chain.algorand.internal.app.TestBridge.ALGO;
 import static dev.mallard.chain.algorand.internal.app.TestBridge.DAY;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -45,6 +47,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -55,7 +58,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -142,14 +144,15 @@ final class AlgorandValidatorCommandsTest {
   private void init(String name, TestKey secret, String local, String remote) throws IOException {
     writeKeystore(name, secret);
     // Status asks the node's API. This port answers, but not as a bridge node.
-    TestCli.run(
-        "init",
-        "--dir=" + folder.resolve(name),
-        "--chain=" + folder.resolve(local),
-        "--remote=" + folder.resolve(remote),
-        Choices.rpc(folder.resolve(local)),
-        "--endpoint=127.0.0.1:7001",
-        "--api-port=" + algod.url().getPort());
+    mallard(
+            "init",
+            "--dir=" + folder.resolve(name),
+            "--chain=" + folder.resolve(local),
+            "--remote=" + folder.resolve(remote),
+            Choices.rpc(folder.resolve(local)),
+            "--endpoint=127.0.0.1:7001",
+            "--api-port=" + algod.url().getPort())
+        .succeeds();
   }
 
   private String config(String name) {
@@ -157,19 +160,16 @@ final class AlgorandValidatorCommandsTest {
   }
 
   private String[] command(String node, String words) {
-    return Stream.concat(
-            Stream.of(("validator " + words).split(" ")),
-            Stream.of(config(node), "--key=" + keystore("owner"), "--yes"))
-        .toArray(String[]::new);
+    return words("validator " + words, config(node), "--key=" + keystore("owner"), "--yes");
   }
 
-  private String run(String words) {
-    return TestCli.run(command("node", words));
+  private Result run(String words) {
+    return mallard(command("node", words)).succeeds();
   }
 
-  private String refused(String words) throws IOException {
+  private Result refused(String words) throws IOException {
     long round = bridge.round();
-    String output = TestCli.runFailing(command("node", words));
+    Result output = mallard(command("node", words)).fails();
     assertEquals(round, bridge.round(), "nothing was sent");
     return output;
   }
@@ -180,20 +180,22 @@ final class AlgorandValidatorCommandsTest {
     assertEquals(round, bridge.round());
   }
 
-  private String status() {
-    return TestCli.run("validator", "status", config("node"));
+  private Result status() {
+    return mallard("validator status", config("node")).succeeds();
   }
 
   private JsonNode json(String subcommand, String node) {
     return JsonMapper.shared()
-        .readTree(TestCli.output("validator", subcommand, "--json", config(node)));
+        .readTree(mallard("validator", subcommand, "--json", config(node)).text());
   }
 
   /** Returns whether the node may stop if it holds no bundles. */
   private boolean mayStop() throws IOException {
     try (StubNodeApi api = new StubNodeApi()) {
       api.hold(json("status", "node").requiredAt("/node/bridgeKey").asString(), 0);
-      return JsonReport.of(0, "validator", "status", config("node"), "--set=api.port=" + api.port())
+      return mallard("validator status", config("node"), "--set=api.port=" + api.port(), "--json")
+          .succeeds()
+          .json()
           .requiredAt("/node/mayStop")
           .asBoolean();
     }
@@ -209,12 +211,12 @@ final class AlgorandValidatorCommandsTest {
 
   /** Asserts that status and the application agree on why the epoch cannot end. */
   private void assertObstacle(String shown, String refusal) {
-    assertContains(status(), "It can't end now: " + shown);
+    status().prints("It can't end now: " + shown);
     bridge.assertRefused(refusal, ending());
   }
 
   private void endEpoch() throws IOException {
-    assertContains(status(), "It can end now.");
+    status().prints("It can end now.");
     bridge.run(ending());
   }
 
@@ -227,23 +229,21 @@ final class AlgorandValidatorCommandsTest {
   void aBondCanGrowAndLeaveBeforeTheFirstEpoch() throws IOException {
     deploy(10, 0);
     assertSendsNothing("join --bond 600 --dry-run");
-    assertContains(
-        run("join --bond 600 --fund 2.5"),
-        "bond 600 ALGO",
-        key.account().address() + ", which has 2.4 ALGO above its minimum balance of 0.1 ALGO",
-        "from the first epoch");
+    run("join --bond 600 --fund 2.5")
+        .prints(
+            "bond 600 ALGO",
+            key.account().address() + ", which has 2.4 ALGO above its minimum balance of 0.1 ALGO",
+            "from the first epoch");
     assertSendsNothing("join --fund 2.5");
     run("join --bond 900.000001");
-    assertContains(
-        TestCli.run("validator", "status", "--chain=" + folder.resolve("algorand.toml")),
-        "joins with 900.000001",
-        owner.toString());
+    mallard("validator status", "--chain=" + folder.resolve("algorand.toml"))
+        .succeeds("joins with 900.000001", owner.toString());
     bridge.run(bridge.registry().admit(bridge.admin(), key.address()));
     run("join --bond 901 --set net.endpoint=127.0.0.1:7002");
     assertEquals(901 * ALGO, bond().stake());
     assertEquals("127.0.0.1:7002", bond().endpoint());
 
-    assertContains(run("leave"), "may be stopped");
+    run("leave").prints("may be stopped");
 
     assertEquals(Optional.empty(), bridge.reader().bond(key.address()));
     assertEquals(997, bridge.balance(owner) / ALGO);
@@ -257,18 +257,18 @@ final class AlgorandValidatorCommandsTest {
     algod.fund(payer.account().address(), 1_000 * ALGO);
     String rpc = TokenUrl.with(algod.url(), algod.token()).toString();
     Path deployed = folder.resolve("deployed.toml");
-    TestCli.run(
-        "deploy",
-        "--chain-id=7",
-        "--rpc=" + rpc,
-        "--out=" + deployed,
-        "--key=" + keystore("owner"),
-        "--yes");
+    mallard(
+            "deploy --chain-id=7",
+            "--rpc=" + rpc,
+            "--out=" + deployed,
+            "--key=" + keystore("owner"),
+            "--yes")
+        .succeeds();
     Path published = Files.copy(deployed, folder.resolve("published.toml"));
     writeKeystore("a", TestKey.of("beside Algorand"));
     writeKeystore("b", TestKey.of("beside anvil"));
     try (SetupChain evm = new SetupChain(folder, 31455, 0)) {
-      TestCli.run(evm.deployCommand());
+      mallard(evm.deployCommand()).succeeds();
       String own = "--chain=" + published + " --remote=" + evm.path + " --key=" + keystore("owner");
       String other =
           "--chain="
@@ -279,31 +279,24 @@ final class AlgorandValidatorCommandsTest {
               + evm.rpcUrl()
               + " --key="
               + evm.key;
-      assertEquals(2, TestCli.execute(setup("a", own)));
-      assertContains(
-          TestCli.runFailing(setup("a", own + " --rpc=" + algod.url())), "Nothing was sent");
+      mallard(setup("a", own)).expect(2);
+      mallard(setup("a", own + " --rpc=" + algod.url())).fails("Nothing was sent");
       try (MeteredAlgod pruning = new MeteredAlgod(algod.http())) {
         pruning.oldestBlock = algod.client().status().lastRound();
-        assertContains(
-            TestCli.runFailing(setup("a", own + " --rpc=" + pruning.url())),
-            "FAIL  algod history",
-            "Nothing was sent");
+        mallard(setup("a", own + " --rpc=" + pruning.url()))
+            .fails("FAIL  algod history", "Nothing was sent");
       }
       // This covers two deliveries, but not the account's minimum balance too.
       String[] tooLittle = setup("a", own + " --rpc=" + rpc);
       Arrays.asList(tooLittle).replaceAll(word -> word.replace("--fund=1", "--fund=0.65"));
-      assertContains(TestCli.runFailing(tooLittle), "give a higher --fund", "Nothing was sent");
-      assertContains(
-          TestCli.run(setup("a", own + " --rpc=" + rpc)),
-          "bond 40 ALGO",
-          "pending registry",
-          "Next: mallard run");
+      mallard(tooLittle).fails("give a higher --fund", "Nothing was sent");
+      mallard(setup("a", own + " --rpc=" + rpc))
+          .succeeds("bond 40 ALGO", "pending registry", "Next: mallard run");
       long round = algod.client().status().lastRound();
-      TestCli.run(setup("a", own));
+      mallard(setup("a", own)).succeeds();
       assertEquals(round, algod.client().status().lastRound());
-      assertContains(TestCli.runFailing(setup("b", other)), "--remote-rpc 7=URL");
-      assertContains(
-          TestCli.run(setup("b", other + " --remote-rpc=7=" + rpc)), "Next: mallard run");
+      mallard(setup("b", other)).fails("--remote-rpc 7=URL");
+      mallard(setup("b", other + " --remote-rpc=7=" + rpc)).succeeds("Next: mallard run");
     }
   }
 
@@ -319,8 +312,7 @@ final class AlgorandValidatorCommandsTest {
     deploy(10, 0);
     try (MeteredAlgod pruning = new MeteredAlgod(algod.http())) {
       pruning.oldestBlock = algod.client().status().lastRound();
-      assertContains(
-          refused("join --set=chain.algod-urls=" + pruning.url()), "MaxBlockHistoryLookback");
+      refused("join --set=chain.algod-urls=" + pruning.url()).prints("MaxBlockHistoryLookback");
     }
     assertEquals(Optional.empty(), bridge.reader().bond(key.address()));
   }
@@ -328,16 +320,15 @@ final class AlgorandValidatorCommandsTest {
   @Test
   void badInputSendsNothing() throws IOException {
     deploy(10, 0);
-    assertContains(
-        refused("join --bond 1.999999"), "1.999999 is below the registry's minimum bond, 2");
+    refused("join --bond 1.999999").prints("1.999999 is below the registry's minimum bond, 2");
     AlgorandSetupCommandsTest.assertUsageError(
         command("node", "join --bond 2.0000001"), "only 6 decimals");
-    assertContains(refused("join --bond 1e30"), "total supply");
-    assertContains(refused("join --bond 1000"), "needs about");
-    assertContains(refused("join --fund 0.05"), "must exceed 0.1 ALGO");
-    assertContains(refused("leave"), "is not a validator");
+    refused("join --bond 1e30").prints("total supply");
+    refused("join --bond 1000").prints("needs about");
+    refused("join --fund 0.05").prints("must exceed 0.1 ALGO");
+    refused("leave").prints("is not a validator");
     bridge.run(bridge.register(bridge.admin(), key, 2 * ALGO));
-    assertContains(refused("join"), bridge.admin().address() + " has registered");
+    refused("join").prints(bridge.admin().address() + " has registered");
   }
 
   @Test
@@ -351,27 +342,26 @@ final class AlgorandValidatorCommandsTest {
     assertObstacle("less than 5 %", "too little has changed");
     bridge.awake(List.of(key));
     endEpoch();
-    assertContains(refused("withdraw"), "has not left");
+    refused("withdraw").prints("has not left");
     run("leave");
-    assertContains(run("join"), "rejoin with", " validates.");
+    run("join").prints("rejoin with", " validates.");
     run("join --bond 60");
-    assertContains(
-        status(), "grows to 60, not before " + Instant.ofEpochSecond(bridge.now() + HOUR));
+    status().prints("grows to 60, not before " + Instant.ofEpochSecond(bridge.now() + HOUR));
 
-    assertContains(run("leave"), "Keep it running");
+    run("leave").prints("Keep it running");
     bridge.passSeconds(HOUR);
     endEpoch();
     assertFalse(mayStop());
 
     assertSendsNothing("leave");
-    assertContains(refused("join"), "left in an earlier epoch");
+    refused("join").prints("left in an earlier epoch");
     remote.deliver(remote.system(SystemPayloads.confirmation(3)));
     assertTrue(mayStop());
     Instant end = Instant.ofEpochSecond(bridge.now() + 7 * DAY);
-    assertContains(refused("withdraw"), "now to end it at " + end);
-    assertContains(run("leave"), "60 ALGO can be withdrawn from " + end);
+    refused("withdraw").prints("now to end it at " + end);
+    run("leave").prints("60 ALGO can be withdrawn from " + end);
     bridge.passSeconds(7 * DAY - 1);
-    assertContains(refused("withdraw"), "ends at " + end);
+    refused("withdraw").prints("ends at " + end);
     bridge.passSeconds(1);
     run("withdraw");
     assertEquals(999, bridge.balance(owner) / ALGO);
@@ -417,13 +407,13 @@ final class AlgorandValidatorCommandsTest {
   void theCapAllowsPartOfABond() throws IOException {
     deploy(10, 10 * DAY);
     startWith(3);
-    assertContains(
-        run("join --bond 45"),
-        "brings the bond to 30 ALGO, of the 45 ALGO",
-        Instant.ofEpochSecond(bridge.now() + 5 * DAY).toString());
+    run("join --bond 45")
+        .prints(
+            "brings the bond to 30 ALGO, of the 45 ALGO",
+            Instant.ofEpochSecond(bridge.now() + 5 * DAY).toString());
     assertSendsNothing("join --bond 45");
     run("leave");
-    assertContains(run("join"), "rejoin with");
+    run("join").prints("rejoin with");
     bridge.passSeconds(5 * DAY);
     run("join --bond 45");
     assertEquals(45 * ALGO, bond().stake());
@@ -436,12 +426,12 @@ final class AlgorandValidatorCommandsTest {
     deploy(1, DAY);
     run("join");
     startWith(1);
-    assertContains(refused("join"), "was not admitted");
+    refused("join").prints("was not admitted");
     run("withdraw");
-    assertContains(refused("join --bond 100"), "must exceed the lowest bond, 100 ALGO");
+    refused("join --bond 100").prints("must exceed the lowest bond, 100 ALGO");
     run("join --bond 200");
     assertEquals(100 * ALGO + 1, bond().stake());
-    assertContains(run("leave"), "below the stake floor of 50 ALGO");
+    run("leave").prints("below the stake floor of 50 ALGO");
   }
 
   @Test
@@ -464,9 +454,9 @@ final class AlgorandValidatorCommandsTest {
                 new SignedStatement(
                     stream, Epoch.FIRST, 1, 9, Hash32.ZERO, Hash32.ZERO, signature)));
 
-    assertContains(status(), "was slashed");
-    assertContains(refused("join"), "was slashed");
-    assertContains(refused("withdraw"), "was slashed");
+    status().prints("was slashed");
+    refused("join").prints("was slashed");
+    refused("withdraw").prints("was slashed");
   }
 
   @Test
@@ -484,25 +474,24 @@ final class AlgorandValidatorCommandsTest {
     assertEquals(payee.toString(), account.path("paidTo").asString());
 
     String[] claim = command("evm", "fees --claim");
-    assertContains(TestCli.runFailing(claim), "cannot receive less than 0.1 ALGO");
+    mallard(claim).fails("cannot receive less than 0.1 ALGO");
     algod.fund(payee, ALGO);
 
-    assertContains(
-        TestCli.run(claim), "Claimed " + AlgorandChain.ALGO.exact(BigInteger.valueOf(due)));
+    mallard(claim).succeeds("Claimed " + AlgorandChain.ALGO.exact(BigInteger.valueOf(due)));
 
     assertEquals(ALGO + due, bridge.balance(payee));
     assertEquals("0", json("fees", "evm").requiredAt("/accounts/0/due").asString());
     // The fees for deliveries outlast the validator's membership.
     long later = earn(remote, earner) * 15 / 16;
     remote.deliver(remote.system(remote.newTable(2, 1)));
-    TestCli.run(
-        "validator",
-        "fees",
-        "--bridge-key=" + earner.address().toHex(),
-        "--chain=" + folder.resolve("algorand.toml"),
-        "--claim",
-        "--key=" + keystore("owner"),
-        "--yes");
+    mallard(
+            "validator fees",
+            "--bridge-key=" + earner.address().toHex(),
+            "--chain=" + folder.resolve("algorand.toml"),
+            "--claim",
+            "--key=" + keystore("owner"),
+            "--yes")
+        .succeeds();
     assertEquals(ALGO + due + later, bridge.balance(payee));
   }
 

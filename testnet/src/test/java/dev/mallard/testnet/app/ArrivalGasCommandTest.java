@@ -1,9 +1,12 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.signer.TestSafe;
 import java.io.IOException;
@@ -31,7 +34,7 @@ final class ArrivalGasCommandTest {
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
     chains = new HolderChains(folder, 0);
-    admin = TestCli.account(folder, "admin", ADMIN);
+    admin = Accounts.keystore(folder, "admin", ADMIN);
   }
 
   @AfterAll
@@ -48,10 +51,10 @@ final class ArrivalGasCommandTest {
   @MethodSource("released")
   void setsTheGasOnReleasedContractsOnce(ContractsVersion version) throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, version, version, HolderBridge.GWEI)) {
-      asAdmin(bridge, "token arrival-gas 600000 --to 72").expect(0);
+      asAdmin(bridge, "token arrival-gas 600000 --to 72").succeeds();
       BigInteger nonce = chains.a.nonce(ADMIN);
-      asAdmin(bridge, "token arrival-gas 600000 --to 72").expect(0);
-      asAdmin(bridge, "token arrival-gas").expect(0);
+      asAdmin(bridge, "token arrival-gas 600000 --to 72").succeeds();
+      asAdmin(bridge, "token arrival-gas").succeeds();
 
       assertEquals(nonce, chains.a.nonce(ADMIN));
       assertEquals(List.of(600_000, 150_000), gas(bridge));
@@ -67,14 +70,14 @@ final class ArrivalGasCommandTest {
       }
       asAdmin(bridge, "route arrival-gas 300000").expect(2, "--to");
       String command = "token arrival-gas 600000 --to 72";
-      bridge.run(command).expect(1);
-      asAdmin(bridge, command + " --dry-run").expect(0);
+      bridge.run(command).fails();
+      asAdmin(bridge, command + " --dry-run").succeeds();
       assertEquals(List.of(150_000, 150_000), gas(bridge));
 
       TestSafe safe = TestSafe.create(chains.a.client);
       chains.a.asAdmin(bridge.a.bridge(), bridge.a.bridge().setAdmin(safe.address));
       String export = command + " --yes --export " + batches + " --account " + safe.address;
-      assertEquals(75, TestCli.execute(bridge.readOnlyCommand(export.split(" ", -1))));
+      mallard(bridge.readOnlyCommand(export.split(" ", -1))).isUnfinished();
       try (Stream<Path> written = Files.list(batches)) {
         safe.execute(written.findFirst().orElseThrow());
       }
@@ -82,7 +85,7 @@ final class ArrivalGasCommandTest {
     }
   }
 
-  private static HolderChains.Result asAdmin(HolderBridge bridge, String line) {
+  private static Result asAdmin(HolderBridge bridge, String line) {
     return chains.runWithKey(admin, line, bridge.files("--chain"));
   }
 

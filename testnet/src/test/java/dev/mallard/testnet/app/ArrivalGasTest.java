@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.CouncilClient;
@@ -72,11 +72,11 @@ final class ArrivalGasTest {
     }
 
     String run(String command) {
-      return TestCli.run(line(command + " --yes --key " + a.key));
+      return mallard(line(command + " --yes --key " + a.key)).succeeds().text();
     }
 
     String onPair(String command, String options) {
-      return TestCli.run((command + " " + a.path + " " + b.path + " " + options).split(" ", -1));
+      return mallard(command + " " + a.path + " " + b.path + " " + options).succeeds().text();
     }
 
     String[] connect() {
@@ -132,7 +132,7 @@ final class ArrivalGasTest {
       chain.deploy(2);
       FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
-    TestCli.run(bridge.connect());
+    mallard(bridge.connect()).succeeds();
     return bridge;
   }
 
@@ -174,7 +174,7 @@ final class ArrivalGasTest {
     assertEquals(List.of(600_000, 160_000), recent.gas());
 
     List<BigInteger> nonces = recent.nonces();
-    TestCli.run(recent.connect());
+    mallard(recent.connect()).succeeds();
     recent.run("token add native --from 82");
     recent.run("token arrival-gas");
     assertEquals(nonces, recent.nonces());
@@ -190,11 +190,9 @@ final class ArrivalGasTest {
     Set<Path> executed = new HashSet<>();
     // The first round links, and the second opens.
     for (int round = 0; round < 2; round++) {
-      TestCli.runUnfinished(recent.line(deploy + " --yes --key " + recent.a.key));
-      assertEquals(
-          75,
-          TestCli.execute(
-              recent.line(deploy + " --yes --export " + batches + " --account " + safe.address)));
+      mallard(recent.line(deploy + " --yes --key " + recent.a.key)).isUnfinished();
+      mallard(recent.line(deploy + " --yes --export " + batches + " --account " + safe.address))
+          .isUnfinished();
       try (Stream<Path> written = Files.list(batches)) {
         for (Path batch : written.filter(executed::add).toList()) {
           safe.execute(batch);
@@ -214,22 +212,22 @@ final class ArrivalGasTest {
   @Test
   @Order(4)
   void aCouncilAndAnIssuerRaiseTheGasBeforeTheFork() throws Exception {
-    assertContains(TestCli.output(running.line("route status")), "mallard route arrival-gas");
+    mallard(running.line("route status")).prints("mallard route arrival-gas");
     assertContains(running.run("route arrival-gas 210000 --to 82"), "727520");
     running.run("route arrival-gas");
     assertEquals(List.of(727_520, 200_000), running.routeGas());
-    assertFalse(TestCli.output(running.line("route status")).contains("mallard route arrival-gas"));
+    mallard(running.line("route status")).omits("mallard route arrival-gas");
 
     SetupChain a = running.a;
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
-    assertContains(TestCli.runUnfinished(running.connect()), "mallard token arrival-gas");
+    mallard(running.connect()).isUnfinished("mallard token arrival-gas");
     a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
     Path password = Files.writeString(folder.resolve("validator.password"), "open sesame");
     Path key =
         Files.writeString(
             folder.resolve("validator.json"),
             BridgeKeystore.encrypt(a.validator, password, 1 << 4, new SecureRandom()));
-    TestCli.runUnfinished(running.line("token arrival-gas --yes --key " + key));
+    mallard(running.line("token arrival-gas --yes --key " + key)).isUnfinished();
     assertEquals(List.of(150_000, 150_000), running.gas());
     anvil.advanceTime(Duration.ofDays(1));
     running.run("token arrival-gas");

@@ -2,6 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.app.AuditedBridge.REFUND_TO;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TWO;
 import static java.math.BigInteger.ZERO;
@@ -18,14 +20,11 @@ import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.fixture.RawAmounts;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -83,11 +82,10 @@ final class AuditCommandTest {
   void findsItsChainsAsOtherCommandsDo(@TempDir Path folder) throws IOException {
     String first = Files.copy(a.path, folder.resolve("a.toml")).toString();
     String second = Files.copy(b.path, folder.resolve("b.toml")).toString();
-    TestCli.assertContains(
-        TestCli.run("audit", "--dir", folder.toString()), a.file().id().toString());
-    TestCli.run("audit", "--chain", first, "--chain", second);
-    assertEquals(2, TestCli.execute("audit", first));
-    assertEquals(2, TestCli.execute("audit", first, second, "--chain", first));
+    mallard("audit", "--dir", folder.toString()).succeeds(a.file().id().toString());
+    mallard("audit", "--chain", first, "--chain", second).succeeds();
+    mallard("audit", first).expect(2);
+    mallard("audit", first, second, "--chain", first).expect(2);
   }
 
   @Test
@@ -202,7 +200,8 @@ final class AuditCommandTest {
                       : null));
       Path file = temp.resolve("a.toml");
       Files.writeString(file, a.file().withRpc(URI.create(proxy.url())).toToml());
-      String json = TestCli.run("audit", file.toString(), b.path.toString(), "--json");
+      String json =
+          mallard("audit", file.toString(), b.path.toString(), "--json").succeeds().text();
       assertEquals(Map.of("transfers", "600"), inFlight(token(new JsonObject(json))));
       assertTrue(lag.get() < 0, "the audit waited for the lagging RPC");
 
@@ -210,7 +209,7 @@ final class AuditCommandTest {
         String topic = EventEncoder.encode(lost);
         JsonObject none = JsonObject.of("result", List.of());
         proxy.setRules(List.of(call -> call.json().encode().contains(topic) ? none : null));
-        assertEquals(69, TestCli.execute("audit", file.toString(), b.path.toString()));
+        mallard("audit", file.toString(), b.path.toString()).expect(69);
       }
     }
   }
@@ -271,10 +270,10 @@ final class AuditCommandTest {
       old.limitPayouts(old.b);
       old.transfer(old.a, 5_000, HOLDER);
       old.relay(old.a);
-      String output = TestCli.run(old.auditCommand());
-      assertTrue(
-          output.contains("in version 1.0, the administrator can take locked tokens"), output);
-      TestCli.assertContains(output, "can be bypassed with these older contracts");
+      mallard(old.auditCommand())
+          .succeeds(
+              "in version 1.0, the administrator can take locked tokens",
+              "can be bypassed with these older contracts");
       old.a.send(old.a.inbox(), old.a.inbox().setPaused(old.b.id, true));
       assertEquals(
           List.of(Kind.PAUSE, Kind.WEAKNESS),
@@ -292,10 +291,10 @@ final class AuditCommandTest {
   void givesNoVerdictIfAChainCannotBeRead(@TempDir Path temp) throws IOException {
     String first = a.path.toString();
     Path file = temp.resolve("b.toml");
-    assertEquals(69, TestCli.execute("audit", first, file.toString()));
+    mallard("audit", first, file.toString()).expect(69);
     Files.writeString(file, b.file().withRpc(a.file().rpc()).toToml());
-    assertEquals(69, TestCli.execute("audit", first, file.toString()));
-    assertEquals(2, TestCli.execute("audit", first, first));
+    mallard("audit", first, file.toString()).expect(69);
+    mallard("audit", first, first).expect(2);
   }
 
   @Test
@@ -312,7 +311,7 @@ final class AuditCommandTest {
       proposeLimit(tokenAt(1)) + " (15 \"000 ?X)\" at once, then 0.02 \"000 ?X)\" a second)",
       proposeLimit(tokenAt(2)) + " (1500 smallest units at once"
     };
-    TestCli.assertContains(governance(a).toString(), expected);
+    assertContains(governance(a).toString(), expected);
     assertAuditPrints(0, expected);
   }
 
@@ -373,9 +372,9 @@ final class AuditCommandTest {
     StubContract.install(a.rpc, tokenAt(1)).answer("decimals", TWO);
     String expected = proposeLimit(tokenAt(1)) + " (15 ";
     try (WatchedChain source = WatchedChains.of(a.file(), a.file().rpc())) {
-      TestCli.assertContains(WatchedChains.poll(source).toString(), expected);
+      assertContains(WatchedChains.poll(source).toString(), expected);
       a.rpc.order("anvil_setCode", tokenAt(1).toHex(), "0x5f5ffd"); // Reverts.
-      TestCli.assertContains(WatchedChains.poll(source).toString(), expected);
+      assertContains(WatchedChains.poll(source).toString(), expected);
     }
   }
 
@@ -397,7 +396,7 @@ final class AuditCommandTest {
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
         WatchedChain source = WatchedChains.of(a.file().with(listing), URI.create(proxy.url()))) {
       proxy.setRules(List.of(onTokenName(reads::incrementAndGet)));
-      TestCli.assertContains(WatchedChains.poll(source).toString(), calls);
+      assertContains(WatchedChains.poll(source).toString(), calls);
       assertTrue(reads.get() > 0 && reads.get() <= 8, reads::toString);
 
       reads.set(0);
@@ -406,8 +405,8 @@ final class AuditCommandTest {
       proxy.setRules(List.of(onTokenName(reads::incrementAndGet), onTokenName(release::join)));
       try {
         String text = WatchedChains.poll(source).toString();
-        TestCli.assertContains(text, calls);
-        TestCli.assertContains(text, " ALP at once");
+        assertContains(text, calls);
+        assertContains(text, " ALP at once");
         assertEquals(1, reads.get());
       } finally {
         release.complete(true);
@@ -479,16 +478,7 @@ final class AuditCommandTest {
   }
 
   private void assertAuditPrints(int exitCode, String... parts) {
-    StringWriter out = new StringWriter();
-    int code =
-        MallardTestnet.commandLineFor(bridge.auditCommand())
-            .setOut(new PrintWriter(out))
-            .execute(bridge.auditCommand());
-    assertEquals(exitCode, code, out::toString);
-    RawAmounts.assertNone(out.toString(), bridge.auditCommand());
-    for (String part : parts) {
-      assertTrue(out.toString().contains(part), () -> part + " is not in\n" + out);
-    }
+    assertContains(mallard(bridge.auditCommand()).expect(exitCode).out(), parts);
   }
 
   /** Returns the audit report's item for chain A's native token. */

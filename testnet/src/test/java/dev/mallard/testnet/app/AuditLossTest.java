@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.bridge.evm.transfer.TransferPayout;
@@ -64,7 +64,7 @@ final class AuditLossTest {
     bridge.relay(b);
     forgeAndRewind(b, 700);
     assertAuditPrints(1, "--acknowledge-shortfall 31451:native:700@31452");
-    TestCli.run(bridge.auditCommand("--acknowledge-shortfall", "31451:native:700@31452"));
+    mallard(bridge.auditCommand("--acknowledge-shortfall", "31451:native:700@31452")).succeeds();
     assertAcknowledged(700);
 
     bridge.transfer(b, 4_300, HOLDER);
@@ -111,13 +111,12 @@ final class AuditLossTest {
           () -> watcher.alert("mismatch").orElse("").contains("a further"));
     }
     String[] audit = bridge.auditCommand("--acknowledge-shortfall=31451:native:700");
-    assertEquals(1, TestCli.execute(audit));
-    TestCli.assertContains(TestCli.output(audit), "a further", "shortfall 31451:native:701");
+    mallard(audit).fails("a further", "shortfall 31451:native:701");
   }
 
   @Test
   void warnsWhileAForgeryCouldTakeAWholeEscrow() throws Exception {
-    assertFalse(TestCli.run(bridge.auditCommand()).contains("whole escrow"));
+    mallard(bridge.auditCommand()).succeeds().omits("whole escrow");
     bridge.transfer(a, 7_202, HOLDER);
     assertAuditPrints(
         0,
@@ -130,9 +129,10 @@ final class AuditLossTest {
     assertAuditPrints(0, "within an hour; the rate limit on chain 31452");
 
     bridge.transfer(a, 200_000, HOLDER);
-    String output = TestCli.run(bridge.auditCommand());
-    assertFalse(output.contains("whole escrow"), output);
-    TestCli.assertContains(output, "could take 0.000000000000000001 C31451 of the escrow at once");
+    mallard(bridge.auditCommand())
+        .succeeds()
+        .omits("whole escrow")
+        .prints("could take 0.000000000000000001 C31451 of the escrow at once");
     JsonObject loss = bridge.audit().getJsonArray("forgeryLosses").getJsonObject(0);
     assertEquals("7202", loss.getString("withinHour"));
     assertEquals("172802", loss.getString("withinDay"));
@@ -150,10 +150,7 @@ final class AuditLossTest {
             "0:native:1",
             "7:native:1",
             "31451:native:2")) {
-      assertEquals(
-          2,
-          TestCli.execute(bridge.auditCommand(option + "31451:native:1", option + value)),
-          value);
+      mallard(bridge.auditCommand(option + "31451:native:1", option + value)).expect(2);
     }
   }
 
@@ -209,7 +206,7 @@ final class AuditLossTest {
     List<Inbox.Entry> forged =
         List.of(bridge.forged(from, before.component1().longValueExact() + 1, amount));
     bridge.deliver(from, forged);
-    assertFalse(TestCli.output(bridge.auditCommand()).contains("--acknowledge-shortfall"));
+    mallard(bridge.auditCommand()).omits("--acknowledge-shortfall");
     rewind(from, before, forged);
   }
 
@@ -229,17 +226,13 @@ final class AuditLossTest {
   }
 
   private void assertAcknowledged(long amount) {
-    String output =
-        TestCli.run(bridge.auditCommand("--acknowledge-shortfall=31451:native:" + amount));
-    TestCli.assertContains(
-        output,
-        "Warning: C31451 of chain 31451: a shortfall of",
-        "beyond the acknowledged shortfall");
-    assertFalse(output.contains("fully backed"), output);
+    mallard(bridge.auditCommand("--acknowledge-shortfall=31451:native:" + amount))
+        .succeeds(
+            "Warning: C31451 of chain 31451: a shortfall of", "beyond the acknowledged shortfall")
+        .omits("fully backed");
   }
 
   private void assertAuditPrints(int exitCode, String... parts) {
-    assertEquals(exitCode, TestCli.execute(bridge.auditCommand()));
-    TestCli.assertContains(TestCli.output(bridge.auditCommand()), parts);
+    mallard(bridge.auditCommand()).expect(exitCode, parts);
   }
 }

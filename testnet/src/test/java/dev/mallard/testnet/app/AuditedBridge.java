@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
@@ -14,6 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonObject;
@@ -36,7 +39,7 @@ final class AuditedBridge implements AutoCloseable {
   static final String NATIVE = BridgeAddress.ZERO.toHex();
 
   /** The account that holds the wrapped tokens on chain B. It is also chain B's administrator. */
-  static final String HOLDER = Wallet.testCredentials(1).getAddress();
+  static final String HOLDER = Accounts.address(1);
 
   static final String REFUND_TO = "0x00000000000000000000000000000000000000f1";
   private static final long GAS = 8_000_000;
@@ -94,7 +97,7 @@ final class AuditedBridge implements AutoCloseable {
       List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
       connect.addAll(List.of(a.path.toString(), b.path.toString()));
       connect.addAll(options);
-      TestCli.runTurn(Choices.complete(connect.toArray(String[]::new)));
+      mallard(Choices.complete(connect.toArray(String[]::new))).endsTurn();
     }
   }
 
@@ -357,7 +360,7 @@ final class AuditedBridge implements AutoCloseable {
 
   /** Runs {@code mallard audit --json} and returns the report, whatever the exit code. */
   JsonObject audit() {
-    return new JsonObject(TestCli.output(auditCommand("--json")));
+    return new JsonObject(mallard(auditCommand("--json")).text());
   }
 
   @Override

@@ -1,9 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.TestCli.assertContains;
-import static dev.mallard.testnet.app.TestCli.run;
-import static dev.mallard.testnet.app.TestCli.runFailing;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +14,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.testnet.app.DialectProxy.SentTransaction;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.chain.QbftNodeKey;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
@@ -72,7 +72,7 @@ final class BesuNetworkTest {
   @Test
   void theDemoPassesAndTheBridgeFollowsTheVotes() throws IOException {
     Path json = temp.resolve("demo.json");
-    run("demo", "--chains=besu,evm", "--halt=5", "--keep", "--json=" + json, dir());
+    mallard("demo --chains=besu,evm --halt=5 --keep", "--json=" + json, dir()).succeeds();
 
     assertHas(
         JsonMapper.shared().readTree(json),
@@ -80,15 +80,15 @@ final class BesuNetworkTest {
         "/transfers/duplicated=0",
         "/caughtUp=['node-51001-0','node-31338-0']");
     assertValidators(1, 2, 3, 4);
-    assertHas(
-        JsonReport.of(0, "audit", chainFile(CHAIN), chainFile(31_338)),
-        "/chains/0/validatorSource/source='qbft_headers'");
+    mallard("audit", chainFile(CHAIN), chainFile(31_338), "--json")
+        .succeeds()
+        .has("/chains/0/validatorSource/source='qbft_headers'");
 
-    assertContains(runFailing("testnet", "stake", "node-51001-1", "2", dir()), "a stake of 1");
-    run("testnet", "stake", "node-51001-1", "0", dir());
-    assertContains(runFailing("testnet", "stake", "node-51001-2", "0", dir()), "at least 3");
+    mallard("testnet stake node-51001-1 2", dir()).fails("a stake of 1");
+    mallard("testnet stake node-51001-1 0", dir()).succeeds();
+    mallard("testnet stake node-51001-2 0", dir()).fails("at least 3");
     assertValidators(2, 3, 4);
-    run("testnet", "stake", "node-51001-1", "1", dir());
+    mallard("testnet stake node-51001-1 1", dir()).succeeds();
     assertValidators(1, 2, 3, 4);
   }
 
@@ -107,7 +107,7 @@ final class BesuNetworkTest {
 
   @Test
   void commandsAndNodesPayTheMinimumPriceBehindANonValidator() throws IOException {
-    run("testnet", "up", "--chains=besu,evm", "--stakes=1,1,1,1/1", dir());
+    mallard("testnet up --chains=besu,evm --stakes=1,1,1,1/1", dir()).succeeds();
     LocalNetwork network = LocalNetwork.view(folder());
     URI nonValidator = addNodeWithoutWeb3(network);
     List<SentTransaction> offers = new CopyOnWriteArrayList<>();
@@ -118,15 +118,16 @@ final class BesuNetworkTest {
       recorder.setRules(List.of(call -> call.sends(offers::add) ? call.forward() : null));
 
       Path file = temp.resolve("second.toml");
-      String key = "--key=" + TestCli.account(temp, "admin", 10);
-      run("deploy", "--stake=chain", "--rpc=" + recorder.url(), "--out=" + file, key, "--yes");
+      String key = "--key=" + Accounts.keystore(temp, "admin", 10);
+      mallard("deploy --stake=chain", "--rpc=" + recorder.url(), "--out=" + file, key, "--yes")
+          .succeeds();
       assertEquals(ChainProfile.INSTANT, ChainFile.read(file).profile(), "no GoQuorum size limit");
       assertAllPayTheMinimum(offers);
 
       moveBridgeNodes(network, recorder.url());
       offers.clear();
-      run("transfer", "--amount=0.001", "--from=31338", "--wait", dir());
-      run("transfer", "--amount=0.001", "--from=" + CHAIN, "--wait", dir());
+      mallard("transfer --amount=0.001 --from=31338", "--wait", dir()).succeeds();
+      mallard("transfer --amount=0.001", "--from=" + CHAIN, "--wait", dir()).succeeds();
       assertAllPayTheMinimum(offers);
       assertTrue(chain.receipt(cheap).isEmpty(), "the validators ignore a cheaper transaction");
     }

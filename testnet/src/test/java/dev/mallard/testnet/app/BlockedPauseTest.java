@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,8 +22,8 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.DialectProxy.SentTransaction;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.signer.StandInWallet;
 import io.vertx.core.json.JsonObject;
@@ -65,8 +66,8 @@ import org.web3j.crypto.TransactionDecoder;
 final class BlockedPauseTest {
   private static final long GWEI = 1_000_000_000;
   private static final BigInteger REMOTE = BigInteger.valueOf(92);
-  private static final String ACCOUNT = Wallet.testCredentials(0).getAddress();
-  private static final BridgeKey KEY = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+  private static final String ACCOUNT = Accounts.address(0);
+  private static final BridgeKey KEY = Accounts.key(0);
 
   /** The stuck transactions by nonce, each as the condition for replacing it. */
   private final Map<Long, Predicate<SentTransaction>> stuck = new ConcurrentHashMap<>();
@@ -181,8 +182,7 @@ final class BlockedPauseTest {
     try (ChainClient walletsNode = ChainClient.connect(file);
         StandInWallet wallet =
             new StandInWallet(isFrame, Wallet.testCredentials(0), List.of(walletsNode))) {
-      String printed = TestCli.run(("pause --yes --chain " + toml + wallet.options()).split(" "));
-      assertContains(printed, "outbidding", "is paused");
+      mallard("pause --yes --chain " + toml + wallet.options()).succeeds("outbidding", "is paused");
     }
     assertPaused(Part.TOKEN_BRIDGE);
   }
@@ -198,9 +198,8 @@ final class BlockedPauseTest {
     Path toml = Files.writeString(folder.resolve("a.toml"), file.toToml());
     String options =
         (" --chain " + toml + " --chain " + network.folder().chainFile(92))
-            + (" --key " + TestCli.account(folder, "guardian", 0));
-    String printed = TestCli.output(("recover run --from 92 --yes" + options).split(" "));
-    assertContains(printed, "takes nonce " + first, "done: pause");
+            + (" --key " + Accounts.keystore(folder, "guardian", 0));
+    mallard("recover run --from 92 --yes" + options).prints("takes nonce " + first, "done: pause");
     assertPaused(Part.TOKEN_BRIDGE);
   }
 

@@ -15,6 +15,7 @@ import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -32,10 +33,8 @@ final class BridgePayoutQuoteTest {
   private static final long A = 7_471;
   private static final long B = 7_472;
   private static final BigInteger DOLLAR = TEN.pow(6);
-  private static final BridgeAddress HOLDER =
-      BridgeAddress.fromHex(Wallet.testCredentials(0).getAddress());
-  private static final BridgeAddress BLOCKED =
-      BridgeAddress.fromHex(Wallet.testCredentials(1).getAddress());
+  private static final BridgeAddress HOLDER = BridgeAddress.fromHex(Accounts.address(0));
+  private static final BridgeAddress BLOCKED = BridgeAddress.fromHex(Accounts.address(1));
 
   private static ChainNetwork network;
   private static IssuerTokens.Token usdc;

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -19,16 +20,16 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.forgery.ForgedDelivery;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,13 +86,15 @@ final class CarelessUsersTest {
   private void setUpTheBridge() throws Exception {
     network = new ChainNetwork(folder);
     admin = folder.resolve("admin.json").toString();
-    user = TestCli.account(folder, "user", 1);
+    user = Accounts.keystore(folder, "user", 1);
     network.deploy(A, B);
     honest = network.join(A, B);
     forger = network.join(B, A);
     ChainNetwork.Node thirdParty = network.init(B, A, url(B));
-    TestCli.run(
-        thirdParty.command("validator", "join", "--bond=200", "--fund=1", "--key", user, "--yes"));
+    mallard(
+            thirdParty.command(
+                "validator", "join", "--bond=200", "--fund=1", "--key", user, "--yes"))
+        .succeeds();
 
     String connect = "connect " + network.file(A) + " " + network.file(B);
     List<String> choices =
@@ -220,7 +223,7 @@ final class CarelessUsersTest {
   }
 
   private String lastHash() {
-    return new HolderChains.Result(0, output).find("transaction (0x\\w+)");
+    return Result.find(output, "transaction (0x\\w+)");
   }
 
   private List<String> refusals(String quote) throws IOException {
@@ -244,15 +247,11 @@ final class CarelessUsersTest {
     return execute(key, line + " --chain=" + network.file(A) + " --chain=" + network.file(B));
   }
 
-  /** Runs a command whose words are separated by spaces. A reading command has no key. */
   private int execute(String key, String line) {
-    Stream<String> signing = key == null ? Stream.empty() : Stream.of("--key", key, "--yes");
-    String[] words = Stream.concat(Stream.of(line.split(" ", -1)), signing).toArray(String[]::new);
-    StringWriter out = new StringWriter();
-    int code = TestCli.execute(out, words);
-    output = out.toString();
-    LOG.info("{}: exit {}\n{}", line, code, output);
-    return code;
+    Result result = mallard(line, key == null ? List.of() : List.of("--key", key, "--yes"));
+    output = result.text();
+    LOG.info("{}", result);
+    return result.code();
   }
 
   private EvmDeployment deployment(long chain) throws IOException {
@@ -281,10 +280,10 @@ final class CarelessUsersTest {
   }
 
   private static BridgeAddress holder() {
-    return BridgeAddress.fromHex(HolderChains.address(1));
+    return BridgeAddress.fromHex(Accounts.address(1));
   }
 
   private static BigInteger units(int tokens) {
-    return HolderChains.tokens(tokens);
+    return Accounts.tokens(tokens);
   }
 }

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.app.cli.ChainArguments;
@@ -14,6 +14,8 @@ import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.chain.TextFile;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Cli;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import java.io.IOException;
 import java.net.URI;
@@ -84,9 +86,9 @@ final class ChainArgumentsTest {
     }
     assertEquals(List.of("/node.toml"), requests);
     assertEquals(List.of(stored), stored());
-    assertEquals(fragment(url) + "\n", TestCli.run("fingerprint", stored.toString()));
+    assertEquals(fragment(url) + "\n", mallard("fingerprint", stored.toString()).succeeds().text());
     assertEquals(1L, resolve("pause --at ALPHA").findOption("--at").<Long>getValue());
-    assertContains(TestCli.output("fingerprint", url), "not a URL");
+    mallard("fingerprint", url).prints("not a URL");
   }
 
   @Test
@@ -102,9 +104,7 @@ final class ChainArgumentsTest {
   void aSubstitutedFileIsRefusedBeforeAnyRpc() throws IOException {
     String url = publish("/a", chain(1, "Alpha"));
     String substitute = publish("/a", chain(1, "Other"));
-    String output = refused(url);
-    assertContains(output, "does not match the fingerprint");
-    assertFalse(output.contains(fragment(substitute)), output);
+    refused(url).prints("does not match the fingerprint").omits(fragment(substitute));
     assertEquals(List.of("/a"), requests);
     assertEquals(List.of(), stored());
   }
@@ -127,7 +127,7 @@ final class ChainArgumentsTest {
     String url = publish("/a", chain(1, "Other"));
     for (String name : List.of("chain-1.toml", "mine.toml", "chain-1.rpc")) {
       Path present = Files.writeString(folder.resolve(name), chain(1, "Alpha"));
-      assertContains(refused(url), present.toString(), "repeat the command");
+      refused(url).prints(present.toString(), "repeat the command");
       assertEquals(List.of(present), stored());
       assertEquals(chain(1, "Alpha"), Files.readString(present));
       Files.delete(present);
@@ -143,9 +143,9 @@ final class ChainArgumentsTest {
     ListedApplications published = ChainFile.read(copy).applications();
     new ListingFile(copy).write(published.withGasPool(BridgeAddress.fromHex(route)));
     assertEquals(List.of(copy), resolve("pause --chain " + url).findOption("--chain").getValue());
-    assertContains(refused(publish("/b", chain(1, "Beta"))), "differs from");
+    refused(publish("/b", chain(1, "Beta"))).prints("differs from");
     new ListingFile(copy).write(ListedApplications.NONE);
-    assertContains(refused(url), "differs from");
+    refused(url).prints("differs from");
   }
 
   @Test
@@ -179,11 +179,11 @@ final class ChainArgumentsTest {
   @Test
   void unusableResponsesLeaveNoFile() throws IOException {
     String url = publish("/a", chain(1, "Alpha") + "rpc-token-file = \"token\"\n");
-    assertContains(refused(url), server.url() + "/a: ", "rpc-token-file");
-    assertContains(refused(url.replace("/a#", "/absent#")), "HTTP status 404");
-    assertContains(refused(publish("/a", "#".repeat(TextFile.BYTES_MAX + 1))), "longer than");
+    refused(url).prints(server.url() + "/a: ", "rpc-token-file");
+    refused(url.replace("/a#", "/absent#")).prints("HTTP status 404");
+    refused(publish("/a", "#".repeat(TextFile.BYTES_MAX + 1))).prints("longer than");
     redirects.put("/loop", "/loop");
-    assertContains(refused(url.replace("/a#", "/loop#")), "more than 3 redirects");
+    refused(url.replace("/a#", "/loop#")).prints("more than 3 redirects");
     assertEquals(List.of(), stored());
   }
 
@@ -194,13 +194,11 @@ final class ChainArgumentsTest {
     redirects.putAll(Map.of("/plain", server.url() + "/a", "/moved", "/a"));
     try (TlsProxy proxy = new TlsProxy(ca, "localhost", URI.create(server.url()))) {
       String base = "https://" + proxy.authority("127.0.0.1");
-      assertContains(refused(base + "/a" + pin), "--rpc-ca-file");
+      refused(base + "/a" + pin).prints("--rpc-ca-file");
       String trust = pin + " --rpc-ca-file=" + ca.file();
-      assertContains(refused(base + "/plain" + trust), "from HTTPS to plain HTTP");
-      assertContains(
-          TestCli.output(words("pause --chain " + base + "/moved" + trust)),
-          "is stored as",
-          "without --chain");
+      refused(base + "/plain" + trust).prints("from HTTPS to plain HTTP");
+      mallard(words("pause --chain " + base + "/moved" + trust))
+          .prints("is stored as", "without --chain");
     }
   }
 
@@ -208,13 +206,12 @@ final class ChainArgumentsTest {
   void aLedgerFileMayBeAUrl(@TempDir Path other) throws IOException {
     String ledger = other.resolve("ledger").toUri().toString();
     String endpoint = "127.0.0.1:" + server.port();
-    TestCli.run(
-        "ledger", "members", ledger, "--id=9", "--member=0x" + "11".repeat(20) + "@" + endpoint);
-    String url = publish("/l", TestCli.run("ledger", "describe", ledger));
+    mallard("ledger members", ledger, "--id=9", "--member=0x" + "11".repeat(20) + "@" + endpoint)
+        .succeeds();
+    String url = publish("/l", mallard("ledger describe", ledger).succeeds().text());
     String init = "ledger init " + ledger + " --id 1 --endpoint " + endpoint;
-    assertContains(
-        TestCli.output(words(init + " --rpc-ca-file=none.pem --remote " + url)),
-        "none.pem does not exist");
+    mallard(words(init + " --rpc-ca-file=none.pem --remote " + url))
+        .prints("none.pem does not exist");
     assertEquals(
         List.of(folder.resolve("chain-9.toml").toString(), "2@" + endpoint),
         resolve(init + " --remote " + url + " --remote 2@" + endpoint)
@@ -245,13 +242,13 @@ final class ChainArgumentsTest {
   void aNameCannotImitateAnotherChainsId() throws IOException {
     Files.writeString(folder.resolve("a.toml"), chain(1, "Alpha"));
     Files.writeString(folder.resolve("b.toml"), chain(2, "Chain 1"));
-    assertContains(TestCli.output("pause", "--at=chain 1", "--dir=" + folder), "several chains");
+    mallard("pause", "--at=chain 1", "--dir=" + folder).prints("several chains");
   }
 
   @Test
   void aCommandThatRewritesItsFileTakesNoUrl() {
     String url = server.url() + "/a#" + "0".repeat(64);
-    assertContains(TestCli.output("gateway", "deploy", url), "give the path of the original");
+    mallard("gateway deploy", url).prints("give the path of the original");
     assertEquals(List.of(), requests);
   }
 
@@ -291,12 +288,11 @@ final class ChainArgumentsTest {
   }
 
   private String[] words(String line) {
-    return Stream.concat(Stream.of(line.split(" ", -1)), Stream.of("--dir=" + folder))
-        .toArray(String[]::new);
+    return Cli.words(line, "--dir=" + folder);
   }
 
-  private String refused(String source) {
-    return TestCli.runFailing(words("pause --chain " + source));
+  private Result refused(String source) {
+    return mallard(words("pause --chain " + source)).fails();
   }
 
   private String usageError(String line) {

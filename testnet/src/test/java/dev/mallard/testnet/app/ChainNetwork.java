@@ -2,8 +2,9 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.node.NodeCommand;
 import dev.mallard.app.setup.NodeFolder;
@@ -18,6 +19,8 @@ import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -43,9 +46,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -67,7 +67,7 @@ final class ChainNetwork implements AutoCloseable {
 
   ChainNetwork(Path folder) throws IOException {
     this.folder = folder;
-    this.key = TestCli.account(folder, "admin", 0);
+    this.key = Accounts.keystore(folder, "admin", 0);
     var _ = miner.scheduleWithFixedDelay(this::mine, 0, 500, TimeUnit.MILLISECONDS);
   }
 
@@ -176,9 +176,7 @@ final class ChainNetwork implements AutoCloseable {
   }
 
   void connect(long one, long other, String... options) {
-    Stream<Object> command = Stream.of("connect", file(one), file(other));
-    asAdmin(
-        (Object[]) Choices.complete(words(Stream.concat(command, Stream.of(options)).toArray())));
+    asAdmin(Choices.complete(words("connect", file(one), file(other), options)));
   }
 
   Path file(long chain) {
@@ -199,31 +197,19 @@ final class ChainNetwork implements AutoCloseable {
     return proxies.getLast();
   }
 
-  String asAdmin(Object... arguments) {
-    return TestCli.run(
-        words(Stream.concat(Stream.of(arguments), Stream.of("--key", key, "--yes")).toArray()));
+  Result asAdmin(String line, Object... more) {
+    return asAdmin(words(line, more));
   }
 
-  static String[] words(Object... arguments) {
-    return Stream.of(arguments).map(Object::toString).toArray(String[]::new);
+  Result asAdmin(Object[] words, Object... more) {
+    return mallard(words, more, "--key", key, "--yes").succeeds();
   }
 
   /** Sends native tokens, and returns the message's id. */
   String transfer(long from, long to, int amount) {
-    String output =
-        asAdmin(
-            "transfer",
-            "--chain",
-            file(from),
-            "--chain",
-            file(to),
-            "--from",
-            from,
-            "--amount",
-            amount);
-    Matcher id = Pattern.compile("sent ([0-9-]+)").matcher(output);
-    assertTrue(id.find(), output);
-    return id.group(1);
+    return asAdmin(
+            "transfer --chain", file(from), "--chain", file(to), "--from", from, "--amount", amount)
+        .find("sent ([0-9-]+)");
   }
 
   /** Returns the gas that all transactions to a chain's Inbox with a log have used. */
@@ -258,15 +244,16 @@ final class ChainNetwork implements AutoCloseable {
     nodes.add(node);
     BridgeKey _ =
         new NodeFolder(node.home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 4);
-    TestCli.run(
-        "init",
-        "--dir=" + node.home,
-        "--chain=" + file(chain),
-        "--remote=" + file(remote),
-        "--rpc=" + rpc,
-        "--endpoint=127.0.0.1:" + ports.getFirst(),
-        "--listen-host=127.0.0.1",
-        "--api-port=" + node.apiPort);
+    mallard(
+            "init",
+            "--dir=" + node.home,
+            "--chain=" + file(chain),
+            "--remote=" + file(remote),
+            "--rpc=" + rpc,
+            "--endpoint=127.0.0.1:" + ports.getFirst(),
+            "--listen-host=127.0.0.1",
+            "--api-port=" + node.apiPort)
+        .succeeds();
     return node;
   }
 
@@ -326,7 +313,7 @@ final class ChainNetwork implements AutoCloseable {
     }
 
     String[] command(Object... arguments) {
-      return words(Stream.concat(Stream.of(arguments), Stream.of("--config", config())).toArray());
+      return words(arguments, "--config", config());
     }
 
     void start() throws Exception {

@@ -3,8 +3,9 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,6 +22,7 @@ import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -72,7 +74,7 @@ final class ClaimCommandTest extends HolderTestBase {
    */
   private String cancelledTransfer(int amount) throws Exception {
     String id = v2.transfer("--amount " + amount);
-    v2.deliver(id).expect(0);
+    v2.deliver(id).succeeds();
     cancelLast(v2.b);
     return id;
   }
@@ -82,47 +84,47 @@ final class ClaimCommandTest extends HolderTestBase {
     pause(v2.b, v2.a, true);
     String first = cancelledTransfer(1);
     String second = cancelledTransfer(2);
-    v2.deliver(v2.run("claim " + first).expect(0, "no open claim").find(NEXT)).expect(0);
+    v2.deliver(v2.run("claim " + first).succeeds("no open claim").find(NEXT)).succeeds();
 
-    v2.run("claim --dry-run").expect(0, "refund " + first, "refund " + second);
+    v2.run("claim --dry-run").succeeds("refund " + first, "refund " + second);
     assertEquals(tokens(3), escrow());
-    v2.run("claim " + second).expect(0, second + " is refunded to " + address(HOLDER));
+    v2.run("claim " + second).succeeds(second + " is refunded to " + address(HOLDER));
     assertEquals(tokens(1), escrow());
     // A paused Inbox does not block claims.
     chains.a.asAdmin(v2.a.inbox(), v2.a.inbox().setPaused(chains.b.id, true));
-    v2.run("claim").expect(0, first + " is refunded");
+    v2.run("claim").succeeds(first + " is refunded");
     assertEquals(BigInteger.ZERO, escrow());
-    v2.run("claim").expect(0, "no open claim");
+    v2.run("claim").succeeds("no open claim");
   }
 
   /** Anyone can make such a transfer, and name the payer as its refund address. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void paysForACostlyRefundOnlyIfItsTransferIsNamed(boolean isCancelled) throws Exception {
-    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.deliver(v2.transfer("--amount 1")).succeeds();
     String token = v2.b.wrapped(v2.a, NATIVE);
     pause(v2.a, v2.b, isCancelled);
     String id = v2.transfer("--from 72 --amount 1 --deadline 3600 --token " + token);
     if (isCancelled) {
-      v2.deliver(id).expect(0);
+      v2.deliver(id).succeeds();
       cancelLast(v2.a);
     } else {
       chains.a.advanceTime(Duration.ofDays(1));
-      v2.deliver(id).expect(0, "expired");
+      v2.deliver(id).succeeds("expired");
     }
     // This code expands the memory to 1,408 KiB, which costs about 4,100,000 gas.
     chains.b.rpc.order("anvil_setCode", token, "0x6001621600005260206000f3");
-    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
+    v2.deliver(v2.a.lastMessageId(v2.b)).succeeds();
 
     String remedy = "needs more than 3000000 gas: to pay for that, run `mallard claim " + id;
-    double usual = cost(v2.run("claim").expect(0, "warning: did not ", remedy));
+    double usual = cost(v2.run("claim").succeeds("warning: did not ", remedy));
     if (!isCancelled) {
-      assertTrue(cost(v2.run("retry --dry-run " + id).expect(0)) > 1.3 * usual);
+      assertTrue(cost(v2.run("retry --dry-run " + id).succeeds()) > 1.3 * usual);
     }
-    assertTrue(cost(v2.run("claim " + id).expect(0, id + " is refunded")) > 1.3 * usual);
+    assertTrue(cost(v2.run("claim " + id).succeeds(id + " is refunded")) > 1.3 * usual);
   }
 
-  private static double cost(HolderChains.Result result) {
+  private static double cost(Result result) {
     return Double.parseDouble(result.find("pays about ([.0-9]+)"));
   }
 
@@ -141,32 +143,27 @@ final class ClaimCommandTest extends HolderTestBase {
     String third = " --chain " + file;
     pause(v2.b, v2.a, true);
     String id = v2.transfer("--from 71 --to 72 --amount 1" + third);
-    v2.deliver(id + third).expect(0, "executed");
-    TestCli.assertContains(TestCli.run(v2.readOnlyCommand("message", id)), id + ": delayed");
+    v2.deliver(id + third).succeeds("executed");
+    mallard(v2.readOnlyCommand("message", id)).succeeds(id + ": delayed");
     cancelLast(v2.b);
-    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
-    v2.run("claim" + third).expect(1, id + " is refunded", "chain 9 was not checked");
-    v2.run("release" + third).expect(1, "chain 9: algod at ");
-    v2.run("retry " + id + third).expect(0, "nothing to retry");
+    v2.deliver(v2.b.lastMessageId(v2.a)).succeeds();
+    v2.run("claim" + third).fails(id + " is refunded", "chain 9 was not checked");
+    v2.run("release" + third).fails("chain 9: algod at ");
+    v2.run("retry " + id + third).succeeds("nothing to retry");
     for (String command : List.of("audit", "price")) {
-      TestCli.assertContains(
-          TestCli.output(v2.readOnlyCommand((command + third).split(" "))),
-          "there are 3 chains: name two files");
+      mallard(v2.readOnlyCommand((command + third).split(" ")))
+          .prints("there are 3 chains: name two files");
     }
-    TestCli.assertContains(
-        TestCli.runFailing(v2.readOnlyCommand(("token list" + third).split(" "))), "algod at ");
-    TestCli.assertContains(
-        TestCli.run(v2.readOnlyCommand(("recover status" + third).split(" "))),
-        "it skips that chain");
-    TestCli.assertContains(
-        TestCli.run(v2.readOnlyCommand(("message " + id + third).split(" "))),
-        id + ": failed",
-        "payout: cancelled");
+    mallard(v2.readOnlyCommand(("token list" + third).split(" "))).fails("algod at ");
+    mallard(v2.readOnlyCommand(("recover status" + third).split(" ")))
+        .succeeds("it skips that chain");
+    mallard(v2.readOnlyCommand(("message " + id + third).split(" ")))
+        .succeeds(id + ": failed", "payout: cancelled");
   }
 
   private void leaveAReadyPayoutOnB() throws Exception {
     pause(v2.b, v2.a, true);
-    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.deliver(v2.transfer("--amount 1")).succeeds();
     pause(v2.b, v2.a, false);
     chains.b.advanceTime(Duration.ofDays(7));
   }
@@ -176,8 +173,7 @@ final class ClaimCommandTest extends HolderTestBase {
     leaveAReadyPayoutOnB();
 
     claimWithRuleForA(DialectRules.http(call -> call.is("eth_getLogs"), 403, "no"))
-        .expect(
-            1,
+        .fails(
             "release payout 1",
             "not all claims on chain 71 were checked",
             "not all payouts on chain 71 were checked");
@@ -190,7 +186,7 @@ final class ClaimCommandTest extends HolderTestBase {
     leaveAReadyPayoutOnB();
 
     claimWithRpcOfA(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
-        .expect(1, "chain 71 was not checked", "release payout 1");
+        .fails("chain 71 was not checked", "release payout 1");
 
     assertEquals(tokens(1), wrappedBalance(v2));
   }
@@ -198,43 +194,44 @@ final class ClaimCommandTest extends HolderTestBase {
   @Test
   void saysThatOtherAccountsPayoutsWereNotSearched() throws Exception {
     pause(v2.b, v2.a, true);
-    v2.deliver(v2.transfer("--amount 1 --recipient " + address(OTHER))).expect(0);
+    v2.deliver(v2.transfer("--amount 1 --recipient " + address(OTHER))).succeeds();
 
-    v2.run("claim").expect(0, "no open claim", "Payouts to other accounts");
+    v2.run("claim").succeeds("no open claim", "Payouts to other accounts");
   }
 
   @Test
   void sendsACancellationThatTheRateLimitDeferred() throws Exception {
     pause(v2.b, v2.a, true);
     String id = v2.transfer("--amount 1");
-    v2.deliver(id).expect(0);
+    v2.deliver(id).succeeds();
     useUpGovernanceRate();
     cancelLast(v2.b);
-    v2.run("claim " + id).expect(1, "too many cancellations");
-    TestCli.run(v2.readOnlyCommand("audit")); // The audit passes: it counts the pending refund.
+    v2.run("claim " + id).fails("too many cancellations");
+    mallard(v2.readOnlyCommand("audit"))
+        .succeeds(); // The audit passes: it counts the pending refund.
 
     chains.b.advanceTime(Duration.ofHours(2));
-    claimWhileSentLogsFail().expect(1, "not all deferred cancellations on chain 72 were checked");
-    v2.run("claim").expect(0, "report the cancelled payout of " + id);
-    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
-    v2.run("claim " + id).expect(0, id + " is refunded");
+    claimWhileSentLogsFail().fails("not all deferred cancellations on chain 72 were checked");
+    v2.run("claim").succeeds("report the cancelled payout of " + id);
+    v2.deliver(v2.b.lastMessageId(v2.a)).succeeds();
+    v2.run("claim " + id).succeeds(id + " is refunded");
   }
 
   /** Runs {@code claim} while chain A's RPC rejects queries for the Outbox's {@code Sent} logs. */
-  private HolderChains.Result claimWhileSentLogsFail() throws Exception {
+  private Result claimWhileSentLogsFail() throws Exception {
     String topic = EventEncoder.encode(Outbox.SENT_EVENT);
     return claimWithRuleForA(
         DialectRules.http(call -> call.params().encode().contains(topic), 403, "no"));
   }
 
-  private HolderChains.Result claimWithRuleForA(DialectProxy.Rule rule) throws Exception {
+  private Result claimWithRuleForA(DialectProxy.Rule rule) throws Exception {
     try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
       proxy.setRules(List.of(rule));
       return claimWithRpcOfA(URI.create(proxy.url()));
     }
   }
 
-  private HolderChains.Result claimWithRpcOfA(URI rpc) throws Exception {
+  private Result claimWithRpcOfA(URI rpc) throws Exception {
     List<String> files = new ArrayList<>();
     for (String argument : v2.readOnlyCommand()) {
       files.add(argument.endsWith(".toml") ? chainFileWithRpcOfA(rpc, argument) : argument);
@@ -279,16 +276,16 @@ final class ClaimCommandTest extends HolderTestBase {
 
   @Test
   void wrappedTokensReturnDuringAProlongedPause() throws Exception {
-    v2.deliver(v2.transfer("--amount 2")).expect(0);
+    v2.deliver(v2.transfer("--amount 2")).succeeds();
     String returnTransfer =
         "transfer --from " + chains.b.id + " --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE);
     pause(v2.b, v2.a, true);
-    v2.run(returnTransfer).expect(1, "Sending from chain");
+    v2.run(returnTransfer).fails("Sending from chain");
 
     chains.b.advanceTime(Duration.ofDays(6));
     chains.b.asAdmin(v2.b.bridge(), v2.b.bridge().prolongPause(chains.a.id));
     chains.b.advanceTime(Duration.ofDays(2));
-    v2.run(returnTransfer).expect(0);
+    v2.run(returnTransfer).succeeds();
     assertEquals(tokens(1), wrappedBalance(v2));
   }
 
@@ -296,11 +293,11 @@ final class ClaimCommandTest extends HolderTestBase {
   void provesAnOldEntryInSteps() throws Exception {
     pause(v2.b, v2.a, true);
     String id = cancelledTransfer(1);
-    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
+    v2.deliver(v2.b.lastMessageId(v2.a)).succeeds();
     sendMany(1_030);
     BigInteger nonce = chains.a.nonce(HOLDER);
 
-    v2.run("claim " + id).expect(0, "in up to 3 transactions", "is refunded");
+    v2.run("claim " + id).succeeds("in up to 3 transactions", "is refunded");
 
     assertEquals(nonce.add(BigInteger.valueOf(4)), chains.a.nonce(HOLDER));
     assertEquals(BigInteger.ZERO, escrow());
@@ -349,26 +346,26 @@ final class ClaimCommandTest extends HolderTestBase {
   void recoversACancelledRefundInTwoSteps() throws Exception {
     String id = v2.transfer("--amount 1 --deadline 3600");
     chains.b.advanceTime(Duration.ofHours(3));
-    String responseId = v2.deliver(id).expect(0, "expired").find(NEXT);
+    String responseId = v2.deliver(id).succeeds("expired").find(NEXT);
     pause(v2.a, v2.b, true);
-    v2.deliver(responseId).expect(0);
+    v2.deliver(responseId).succeeds();
     cancelLast(v2.a);
     pause(v2.a, v2.b, false);
 
     v2.deliver(
             v2.run("claim " + id)
-                .expect(0, "confirm the cancelled refund", "opens on chain 72")
+                .succeeds("confirm the cancelled refund", "opens on chain 72")
                 .find(NEXT))
-        .expect(0);
-    String resentId = v2.run("claim " + id).expect(0, "confirm a refund to chain 71").find(NEXT);
+        .succeeds();
+    String resentId = v2.run("claim " + id).succeeds("confirm a refund to chain 71").find(NEXT);
     assertEquals(tokens(1), escrow());
     BigInteger before = chains.a.client.balance(v2.a.bridge().getContractAddress());
-    v2.deliver(resentId).expect(0);
+    v2.deliver(resentId).succeeds();
 
     assertEquals(BigInteger.ZERO, escrow());
     assertEquals(
         before.subtract(tokens(1)), chains.a.client.balance(v2.a.bridge().getContractAddress()));
-    v2.run("claim " + id).expect(0, "no open claim");
+    v2.run("claim " + id).succeeds("no open claim");
   }
 
   @Test
@@ -376,13 +373,13 @@ final class ClaimCommandTest extends HolderTestBase {
     String id = v2.transfer("--amount 1");
     pause(v2.b, v2.a, true);
     v2.node.bundleFilter = bundle -> Optional.of(forged(bundle, sent -> sent));
-    v2.deliver(id).expect(0);
+    v2.deliver(id).succeeds();
     v2.node.bundleFilter = Optional::of;
     cancelLast(v2.b);
-    v2.deliver(v2.b.lastMessageId(v2.a)).expect(0);
+    v2.deliver(v2.b.lastMessageId(v2.a)).succeeds();
     BigInteger nonce = chains.a.nonce(HOLDER);
 
-    v2.run("claim").expect(0, "its payout was forged");
+    v2.run("claim").succeeds("its payout was forged");
 
     assertEquals(nonce, chains.a.nonce(HOLDER));
     assertEquals(tokens(1), escrow());
@@ -407,16 +404,16 @@ final class ClaimCommandTest extends HolderTestBase {
           return payload;
         };
     v2.node.bundleFilter = bundle -> Optional.of(forged(bundle, change));
-    v2.deliver(id).expect(0);
+    v2.deliver(id).succeeds();
     v2.node.bundleFilter = Optional::of;
     pause(v2.b, v2.a, false);
     BigInteger nonce = chains.b.nonce(HOLDER);
 
-    v2.run("claim " + id).expect(0, "no open claim", "is ignored");
-    v2.run("release " + id).expect(1, "No payout is waiting for " + id, "is ignored");
+    v2.run("claim " + id).succeeds("no open claim", "is ignored");
+    v2.run("release " + id).fails("No payout is waiting for " + id, "is ignored");
 
     assertEquals(nonce, chains.b.nonce(HOLDER));
-    v2.run("release --list").expect(0, "Payout 1 on chain 72", "  ready", "may be forged");
+    v2.run("release --list").succeeds("Payout 1 on chain 72", "  ready", "may be forged");
   }
 
   /**
@@ -448,24 +445,24 @@ final class ClaimCommandTest extends HolderTestBase {
         limited, limited.setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     bridge.transfer("--amount 2");
     String others = bridge.transfer("--amount 3 --recipient " + address(OTHER));
-    bridge.deliver(others).expect(0);
-    bridge.run("claim").expect(0, "Payout 1 on chain 72 cannot be released");
-    bridge.run("claim " + others).expect(0, "cannot be released");
-    bridge.run("release " + others).expect(1);
+    bridge.deliver(others).succeeds();
+    bridge.run("claim").succeeds("Payout 1 on chain 72 cannot be released");
+    bridge.run("claim " + others).succeeds("cannot be released");
+    bridge.run("release " + others).fails();
 
     chains.b.advanceTime(Duration.ofDays(7));
-    bridge.run("claim").expect(0, "release payout 1");
+    bridge.run("claim").succeeds("release payout 1");
     assertEquals(tokens(2), wrappedBalance(bridge));
     assertEquals(BigInteger.ZERO, chains.b.balance(token, OTHER));
-    bridge.run("claim " + others).expect(0, "release payout 2");
+    bridge.run("claim " + others).succeeds("release payout 2");
     assertEquals(tokens(3), chains.b.balance(token, OTHER));
   }
 
   @Test
   void invalidIdGetsAClearErrorMessage() throws Exception {
-    v2.run("claim 71-72-9").expect(1, "has not been sent");
-    v2.run("claim 71-73-1").expect(1, "give the file of chain 73");
+    v2.run("claim 71-72-9").fails("has not been sent");
+    v2.run("claim 71-73-1").fails("give the file of chain 73");
     pause(v2.a, v2.b, true);
-    v2.run("claim " + v2.a.lastMessageId(v2.b)).expect(1, "is not a token transfer");
+    v2.run("claim " + v2.a.lastMessageId(v2.b)).fails("is not a token transfer");
   }
 }

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -161,47 +161,43 @@ final class CommandTreeTest {
 
   @Test
   void everyEnumErrorListsEachValueOnce() {
-    assertContains(TestCli.output("deploy", "--admission=x"), "is not one of: open, council\n");
+    mallard("deploy --admission=x").prints("is not one of: open, council\n");
     Argument.all()
         .filter(one -> one.spec().isOption() && one.spec().converters().length == 0)
         .filter(one -> one.spec().auxiliaryTypes()[0].isEnum())
-        .forEach(one ->
-            assertContains(TestCli.output((one + "=x").split(" ", -1)), "'x' is not one of: "));
+        .forEach(one -> mallard(one + "=x").prints("'x' is not one of: "));
   }
 
   @Test
   void connectingALedgerToAChainAcceptsAPrivateCa() {
-    String output =
-        TestCli.output("ledger", "connect", "file:/none", "none.toml", "--rpc-ca-file=none.pem");
-    TestCli.assertContains(output, "--rpc-ca-file: ", "none.pem does not exist");
+    mallard("ledger connect file:/none none.toml --rpc-ca-file=none.pem")
+        .prints("--rpc-ca-file: ", "none.pem does not exist");
   }
 
   @Test
   void helpCommandWorksForNestedSubcommands() {
-    assertEquals(TestCli.run("--help"), TestCli.run("help"));
+    assertEquals(mallard("--help").succeeds().text(), mallard("help").succeeds().text());
     assertEquals(
-        TestCli.run("validator", "join", "--help"), TestCli.run("help", "validator", "join"));
-    assertEquals(TestCli.run("run", "--help"), TestCli.run("help", "node"));
-    assertEquals(2, TestCli.execute("help", "validator", "jion"));
-    assertContains(
-        TestCli.output("help", "validator", "jion"),
-        "has no command 'jion'",
-        "See mallard validator --help");
+        mallard("validator join --help").succeeds().text(),
+        mallard("help validator join").succeeds().text());
+    assertEquals(mallard("run --help").succeeds().text(), mallard("help node").succeeds().text());
+    mallard("help validator jion")
+        .expect(2, "has no command 'jion'", "See mallard validator --help");
   }
 
   @Test
   void anErrorInAnOptionGroupHasOnePrefix() {
-    TestCli.assertContains(TestCli.output("sim"), "mallard: Missing required argument");
+    mallard("sim").prints("mallard: Missing required argument");
   }
 
   @Test
   void subcommandPrintsTheVersion() {
-    assertContains(TestCli.run("key", "new", "--version"), TestCli.run("--version"), "mallard ");
+    mallard("key new --version").succeeds(mallard("--version").succeeds().text(), "mallard ");
   }
 
   @Test
   void bashCompletesCommandsAndOptions(@TempDir Path folder) throws Exception {
-    Files.writeString(folder.resolve("completion"), TestCli.run("completion"));
+    Files.writeString(folder.resolve("completion"), mallard("completion").succeeds().text());
     String script =
         """
         source ./completion
@@ -236,8 +232,8 @@ final class CommandTreeTest {
             "key show KEY",
             "pause --key KEY")) {
       String[] arguments = line.replace("KEY", key).split(" ", -1);
-      assertEquals(2, TestCli.execute(arguments), line);
-      assertFalse(TestCli.output(arguments).contains("4c4c"), line);
+      mallard(arguments).expect(2);
+      assertFalse(mallard(arguments).text().contains("4c4c"), line);
     }
   }
 
@@ -245,7 +241,7 @@ final class CommandTreeTest {
   void aSubcommandThatPrintsThroughItsParentSendsNoEscapeCode(@TempDir Path folder)
       throws IOException {
     String password = "--password-file=" + Files.writeString(folder.resolve("secret"), "sesame");
-    assertContains(TestCli.run("key", "new", folder + "/a\033[2J.json", password), "a?[2J.json");
+    mallard("key new", folder + "/a\033[2J.json", password).succeeds("a?[2J.json");
   }
 
   @Test
@@ -257,8 +253,7 @@ final class CommandTreeTest {
             "--api-port 7001", "conflicts with the port of --endpoint",
             "--listen-host a\"b", "not a host name or IP address",
             "--listen-host 10.0.0.1:7001", "without brackets and port")
-        .forEach((option, cause) ->
-            assertContains(TestCli.output((init + option).split(" ", -1)), cause));
+        .forEach((option, cause) -> mallard(init + option).prints(cause));
     assertFalse(Files.exists(folder.resolve("node.toml")));
   }
 
@@ -266,24 +261,19 @@ final class CommandTreeTest {
   void aLedgerReportsAndRefusesBadInput(@TempDir Path folder) {
     String ledger = folder.resolve("ledger").toUri().toString();
     String member = "--member=0x" + "11".repeat(20) + "@a:1";
-    assertContains(
-        TestCli.output("ledger", "members", ledger, "--id=9", member, member + "0"), "twice");
-    assertContains(
-        TestCli.output("ledger", "members", "file:log", "--id=9", member), "the absolute path");
+    mallard("ledger members", ledger, "--id=9", member, member + "0").prints("twice");
+    mallard("ledger members file:log --id=9", member).prints("the absolute path");
     Path other = folder.resolve("other");
-    assertEquals(2, TestCli.execute("ledger", "members", "file://data" + other, "--id=9", member));
+    mallard("ledger members", "file://data" + other, "--id=9", member).expect(2);
     assertFalse(Files.exists(other));
-    assertContains(
-        TestCli.output("ledger", "status", "http://127.0.0.1:99999/a/"),
-        "an etcd member's address");
-    assertContains(TestCli.run("ledger", "members", ledger, "--id=9", member), "has 1 member in");
-    assertContains(TestCli.run("ledger", "status", ledger), "1 node in");
-    assertHas(
-        JsonReport.of(0, "ledger", "status", ledger),
-        "/ok=true",
-        "/chains/0/chain=9",
-        "/chains/0/nodes=1");
-    JsonNode partlyUnreachable = JsonReport.of(1, "mirror", "status", ledger, ledger + "2");
+    mallard("ledger status http://127.0.0.1:99999/a/").prints("an etcd member's address");
+    mallard("ledger members", ledger, "--id=9", member).succeeds("has 1 member in");
+    mallard("ledger status", ledger).succeeds("1 node in");
+    mallard("ledger status", ledger, "--json")
+        .succeeds()
+        .has("/ok=true", "/chains/0/chain=9", "/chains/0/nodes=1");
+    JsonNode partlyUnreachable =
+        mallard("mirror status", ledger, ledger + "2", "--json").fails().json();
     assertHas(partlyUnreachable, "/ok=false", "/chains/0/chain=9");
     assertEquals(1, partlyUnreachable.path("errors").size());
   }

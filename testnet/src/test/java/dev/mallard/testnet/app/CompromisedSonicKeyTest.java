@@ -2,7 +2,9 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.StakeStubs.redirect;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
@@ -20,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +53,7 @@ final class CompromisedSonicKeyTest {
     sfc.answer("getValidatorID", new Address(validator()), ONE);
     sfc.answer(
         "getValidator", new Uint256(1), ZERO, StakeStubs.coins(60), Numeric.toBigInt(validator()));
-    TestCli.run(chain.deployCommand("--stake=chain"));
+    mallard(chain.deployCommand("--stake=chain")).succeeds();
     other.deploy(2);
     node = Home.create(folder).configure(chain.file(), other.file());
   }
@@ -68,14 +69,14 @@ final class CompromisedSonicKeyTest {
     assertFalse(DeploymentCheck.run(chain.deployed()).toString().contains(WEAKNESS));
     String snapshot = chain.rpc.ask("evm_snapshot");
     redirect(chain, validator());
-    assertContains(TestCli.runFailing(join()), EXCLUDED);
+    mallard(join()).fails(EXCLUDED);
     String authorization = authorize();
-    assertContains(TestCli.runFailing(join(authorization)), EXCLUDED);
+    mallard(join(authorization)).fails(EXCLUDED);
 
     chain.rpc.order("evm_revert", snapshot);
-    TestCli.run(join(authorization));
+    mallard(join(authorization)).succeeds();
     redirect(chain, validator());
-    assertContains(TestCli.runFailing(join()), EXCLUDED);
+    mallard(join()).fails(EXCLUDED);
   }
 
   @Test
@@ -95,14 +96,13 @@ final class CompromisedSonicKeyTest {
       assertContains(DeploymentCheck.run(chain.deployed()).toString(), WEAKNESS);
     }
 
-    TestCli.run(chain.deployCommand("--stake=chain"));
-    TestCli.run(join(authorize()));
+    mallard(chain.deployCommand("--stake=chain")).succeeds();
+    mallard(join(authorize())).succeeds();
     String a = chain.path.toString();
     String b = other.path.toString();
-    assertContains(
-        TestCli.run(Choices.complete("connect", a, b, "--key", chain.key, "--yes")), WEAKNESS);
-    assertContains(TestCli.run("audit", a, b), WEAKNESS);
-    assertContains(TestCli.output("check", "--live", "--config=" + node.config()), WEAKNESS);
+    mallard(Choices.complete("connect", a, b, "--key", chain.key, "--yes")).succeeds(WEAKNESS);
+    mallard("audit", a, b).succeeds(WEAKNESS);
+    mallard("check --live", "--config=" + node.config()).prints(WEAKNESS);
   }
 
   private String validator() throws IOException {
@@ -111,21 +111,18 @@ final class CompromisedSonicKeyTest {
 
   private String authorize() throws IOException {
     Path file = folder.resolve("authorization.json");
-    TestCli.run(
-        "validator",
-        "authorize",
-        chain.path.toString(),
-        "--owner=" + validator(),
-        "--key=" + chain.key,
-        "--out=" + file);
+    mallard(
+            "validator authorize",
+            chain.path.toString(),
+            "--owner=" + validator(),
+            "--key=" + chain.key,
+            "--out=" + file)
+        .succeeds();
     return "--authorization=" + file;
   }
 
   private String[] join(String... options) {
-    return Stream.concat(
-            Stream.of(
-                "validator", "join", "--config=" + node.config(), "--key=" + chain.key, "--yes"),
-            Stream.of(options))
-        .toArray(String[]::new);
+    return words(
+        "validator join", "--config=" + node.config(), "--key=" + chain.key, "--yes", options);
   }
 }

@@ -1,5 +1,8 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +19,7 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.node.provider.Ledgers;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Choices;
@@ -30,7 +34,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,9 +91,9 @@ final class ConnectCommandTest {
       throws Exception {
     a.deploy(versionA);
     b.deploy(versionB);
-    assertEquals(1, TestCli.execute(connect(a)), "the other chain has no epoch yet");
-    String output = TestCli.runUnfinished(connect(b, "--hand-over"));
-    assertTrue(output.contains("Chain 31432 waits for chain 31431"), output);
+    mallard(connect(a)).fails(); // The other chain has no epoch yet.
+    String output = mallard(connect(b, "--hand-over")).isUnfinished().text();
+    assertContains(output, "Chain 31432 waits for chain 31431");
     assertEquals(ZERO_ADDRESS, b.bridge().peers(a.id).send(), "no deposit is possible yet");
     assertTrue(b.chainEnd().isAdmin(), "the administrator can still finish");
 
@@ -98,10 +101,10 @@ final class ConnectCommandTest {
     for (int run = 3; run <= runs; run++) {
       assertFalse(output.contains(CONNECTED), output);
       String[] turn = connect(run % 2 == 1 ? a : b);
-      output = run < runs ? TestCli.runUnfinished(turn) : TestCli.run(turn);
+      output = run < runs ? mallard(turn).isUnfinished().text() : mallard(turn).succeeds().text();
     }
 
-    assertTrue(output.contains(CONNECTED), output);
+    assertContains(output, CONNECTED);
     for (List<SetupChain> pair : List.of(List.of(a, b), List.of(b, a))) {
       SetupChain from = pair.getFirst();
       SetupChain to = pair.getLast();
@@ -151,27 +154,27 @@ final class ConnectCommandTest {
   void aDryRunShowsTheWarningsAndTheGatewayLinkOfTheRealRun() throws Exception {
     a.beginVersion20(4);
     a.deploy(2);
-    TestCli.run("gateway", "deploy", a.path.toString(), "--key", a.key, "--yes");
+    mallard("gateway deploy", a.path.toString(), "--key", a.key, "--yes").succeeds();
     b.deploy(2);
     String[] expected = {
       "Warning: contracts of chain 31431: in version 2.0, ",
       "link the gateway permanently with " + Eip55.checksummed(b.file().gateway().orElseThrow())
     };
-    String early = TestCli.run(connect(a, "--dry-run"));
-    TestCli.assertContains(early, expected);
-    TestCli.assertContains(early, "set a rate limit for each token in both directions");
+    mallard(connect(a, "--dry-run"))
+        .succeeds(expected)
+        .prints("set a rate limit for each token in both directions");
 
     activate(a);
     activate(b);
     long block = a.client.latestBlock();
-    String plan = TestCli.run(connect(a, "--dry-run"));
-    TestCli.assertContains(plan, expected);
+    String plan = mallard(connect(a, "--dry-run")).succeeds().text();
+    assertContains(plan, expected);
     assertFalse(plan.contains("on chain 31432, link"), "only its administrator links that gateway");
     assertEquals(block, a.client.latestBlock());
 
-    TestCli.runUnfinished(connect(a));
-    TestCli.runUnfinished(connect(b));
-    TestCli.assertContains(TestCli.runUnfinished(connect(a)), expected);
+    mallard(connect(a)).isUnfinished();
+    mallard(connect(b)).isUnfinished();
+    mallard(connect(a)).isUnfinished(expected);
   }
 
   @ParameterizedTest
@@ -182,7 +185,7 @@ final class ConnectCommandTest {
     b.deploy(version);
     // A validator of the other chain is as much a third party here as any other account.
     new Registration(b.file().registry(), b.admin(), a.validator.address())
-        .planJoin(a.validator, a.endpoint(), HolderChains.tokens(200))
+        .planJoin(a.validator, a.endpoint(), Accounts.tokens(200))
         .execute();
     String thirdParty = a.validator.address().toHex();
     String expected = b.validator.address().toHex();
@@ -197,13 +200,13 @@ final class ConnectCommandTest {
             " --admit 31431=" + thirdParty,
             " --admit " + expected + " --admit " + thirdParty,
             " --admit 7=" + expected)) {
-      assertEquals(2, TestCli.execute((line + admitted).split(" ", -1)), admitted);
+      mallard(line + admitted).expect(2);
     }
     line += " --admit " + expected + " --admit 31431=" + thirdParty;
-    TestCli.runFailing((line + " --admit 31432=0x" + "12".repeat(20)).split(" ", -1));
+    mallard(line + " --admit 31432=0x" + "12".repeat(20)).fails();
     assertEquals(block, b.client.latestBlock());
 
-    TestCli.runUnfinished(line.split(" ", -1));
+    mallard(line).isUnfinished();
     assertEquals(
         List.of(b.validator.address()),
         new EvmDeployment(b.deployed())
@@ -221,12 +224,11 @@ final class ConnectCommandTest {
     String line = "connect " + a.path + " " + b.path + " --coin-value 1 --limit 1000 --yes --key ";
 
     long block = a.client.latestBlock();
-    TestCli.assertContains(
-        TestCli.runFailing((line + a.key).split(" ", -1)), "--accept shortened-delay");
+    mallard(line + a.key).fails("--accept shortened-delay");
     assertEquals(block, a.client.latestBlock());
 
-    TestCli.runUnfinished((line + b.key).split(" ", -1));
-    TestCli.runUnfinished((line + a.key + " --accept shortened-delay").split(" ", -1));
+    mallard(line + b.key).isUnfinished();
+    mallard(line + a.key + " --accept shortened-delay").isUnfinished();
     assertTrue(a.client.latestBlock() > block);
   }
 
@@ -234,7 +236,7 @@ final class ConnectCommandTest {
   void rejectsADeploymentOtherThanTheOneThatWasOpened() throws Exception {
     a.deploy(2);
     b.deploy(2);
-    assertEquals(1, TestCli.execute(connect(a)));
+    mallard(connect(a)).fails();
     String opened = b.file().inbox().toHex();
     b.reset();
     b.deploy(2);
@@ -250,8 +252,8 @@ final class ConnectCommandTest {
     activate(b);
     b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
 
-    TestCli.runUnfinished(connect(a));
-    assertTrue(TestCli.run(connect(b)).contains(CONNECTED));
+    mallard(connect(a)).isUnfinished();
+    mallard(connect(b)).succeeds(CONNECTED);
     assertEquals(ZERO_ADDRESS, a.outbox().outboxAt(b.id).send());
     assertHas(Severity.WARNING, "a forgery cannot be slashed yet");
   }
@@ -268,8 +270,7 @@ final class ConnectCommandTest {
 
     b.send(b.inbox(), b.inbox().addSource(a.id, a.registry().tableUpdate(BigInteger.ONE).send()));
     b.advanceTime(Duration.ofDays(31));
-    String output = TestCli.runUnfinished(connect(a));
-    assertTrue(output.contains("epoch 1 has expired"), output);
+    mallard(connect(a)).isUnfinished("epoch 1 has expired");
     assertEquals(ZERO_ADDRESS, a.bridge().peers(b.id).send());
   }
 
@@ -291,7 +292,7 @@ final class ConnectCommandTest {
   @Test
   void acceptsASetWhoseTrustingPeriodTheInboxShortened() throws Exception {
     openBoth();
-    TestCli.runUnfinished(connect(b));
+    mallard(connect(b)).isUnfinished();
     a.endEpoch(); // This puts chain A's clock a week ahead of chain B's.
     a.deliverFirst(b);
 
@@ -317,14 +318,13 @@ final class ConnectCommandTest {
     activate(a);
     activate(b);
     long block = a.client.latestBlock();
-    String plan = TestCli.run(connect(a, "--dry-run"));
-    assertTrue(plan.contains("open the stream") && plan.contains("set the price"), plan);
+    mallard(connect(a, "--dry-run")).succeeds("open the stream", "set the price");
     assertEquals(block, a.client.latestBlock());
     Path config = node();
     assertChecked(config, "FAIL  stream 31431-31432: the Inbox has no validator set");
 
     for (SetupChain turn : List.of(a, b, a, b)) {
-      TestCli.runTurn(connect(turn));
+      mallard(connect(turn)).endsTurn();
     }
     assertChecked(config, "ok    stream 31431-31432: the Inbox's validator set of epoch 1");
     assertChecked(config, "WARN  contracts of chain 31431: a remote validator set is replaced");
@@ -350,7 +350,7 @@ final class ConnectCommandTest {
     activate(a);
     activate(b);
     for (SetupChain turn : List.of(a, b, a)) {
-      TestCli.runTurn(connect(turn));
+      mallard(connect(turn)).endsTurn();
     }
     String beforeTheEntry = a.rpc.ask("evm_snapshot");
     a.endEpoch();
@@ -371,7 +371,7 @@ final class ConnectCommandTest {
   void chainsThatUseDifferentDigestsAreAnError() throws Exception {
     a.deploy(2);
     b.deploy(2);
-    assertEquals(1, TestCli.execute(connect(a)));
+    mallard(connect(a)).fails();
     activate(b);
     b.send(b.outbox(), b.outbox().open(a.id, ZERO_ADDRESS, a.file().inbox().toHex()));
 
@@ -383,12 +383,12 @@ final class ConnectCommandTest {
   void aLedgerTrustsTheSetWithWhichTheStreamBegins() throws Exception {
     a.deploy(2);
     String ledger = folder.resolve("ledger").toUri().toString();
-    TestCli.run(
-        "ledger", "members", ledger, "--id=9", "--member=" + a.admin().address() + "@127.0.0.1:1");
+    mallard("ledger members", ledger, "--id=9", "--member=" + a.admin().address() + "@127.0.0.1:1")
+        .succeeds();
     Path file =
-        Files.writeString(folder.resolve("9.toml"), TestCli.run("ledger", "describe", ledger));
-    TestCli.assertContains(
-        TestCli.run(
+        Files.writeString(
+            folder.resolve("9.toml"), mallard("ledger describe", ledger).succeeds().text());
+    mallard(
             "connect",
             a.path.toString(),
             file.toString(),
@@ -396,14 +396,14 @@ final class ConnectCommandTest {
             "--admit=" + a.validator.address().toHex(),
             "--key",
             a.key,
-            "--yes"),
-        "warning: --coin-value has no effect for a ledger");
+            "--yes")
+        .succeeds("warning: --coin-value has no effect for a ledger");
     BigInteger id = BigInteger.valueOf(9);
     assertEquals(ZERO_ADDRESS, a.outbox().outboxAt(id).send());
     assertEquals(new RsmId(9).asAddress().toHex(), a.outbox().inboxAt(id).send());
 
     a.endEpoch();
-    TestCli.run("ledger", "connect", ledger, a.path.toString());
+    mallard("ledger connect", ledger, a.path.toString()).succeeds();
     try (LedgerDesk desk =
         new LedgerDesk(new RsmId(9), Ledgers.open(URI.create(ledger)), InstantSource.system())) {
       assertEquals(1, desk.link(a.file().id()).believed().epoch().number());
@@ -412,11 +412,8 @@ final class ConnectCommandTest {
 
   private String[] connect(SetupChain admin, String... options) {
     return Choices.complete(
-        Stream.concat(
-                Stream.of(
-                    "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes"),
-                Stream.of(options))
-            .toArray(String[]::new));
+        words(
+            "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes", options));
   }
 
   private static void activate(SetupChain chain) throws IOException {
@@ -431,8 +428,8 @@ final class ConnectCommandTest {
     String text = Files.readString(b.path);
     Files.writeString(b.path, text.replace(right, wrong));
     long block = a.client.latestBlock();
-    String output = TestCli.output(connect(a));
-    assertTrue(output.contains(reason), output);
+    String output = mallard(connect(a)).text();
+    assertContains(output, reason);
     assertEquals(block, a.client.latestBlock(), output);
     Files.writeString(b.path, text);
   }
@@ -454,19 +451,19 @@ final class ConnectCommandTest {
     Path home = Files.createDirectory(folder.resolve("node"));
     ValidatorKeys.generate(new SecureRandom()).save(home, new SecureRandom());
     List<Integer> ports = FreePorts.pick(2);
-    TestCli.run(
-        "init",
-        "--chain=" + a.path,
-        "--remote=" + b.path,
-        Choices.rpc(a.path),
-        "--endpoint=127.0.0.1:" + ports.getFirst(),
-        "--api-port=" + ports.getLast(),
-        "--dir=" + home);
+    mallard(
+            "init",
+            "--chain=" + a.path,
+            "--remote=" + b.path,
+            Choices.rpc(a.path),
+            "--endpoint=127.0.0.1:" + ports.getFirst(),
+            "--api-port=" + ports.getLast(),
+            "--dir=" + home)
+        .succeeds();
     return home.resolve("node.toml");
   }
 
   private static void assertChecked(Path config, String line) {
-    String output = TestCli.output("check", "--live", "--config=" + config);
-    assertTrue(output.contains(line), output);
+    mallard("check --live", "--config=" + config).prints(line);
   }
 }

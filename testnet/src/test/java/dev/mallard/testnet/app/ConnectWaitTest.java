@@ -1,5 +1,8 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,20 +45,23 @@ final class ConnectWaitTest {
       }
 
       Future<String> first =
-          thread.submit(() -> TestCli.run(connect(a, b, a, "--timeout=180", "--hand-over")));
+          thread.submit(
+              () -> mallard(connect(a, b, a, "--timeout=180", "--hand-over")).succeeds().text());
       String second =
-          versionA == 2 ? runThroughErrors(a, b) : TestCli.run(connect(a, b, b, "--timeout=180"));
+          versionA == 2
+              ? runThroughErrors(a, b)
+              : mallard(connect(a, b, b, "--timeout=180")).succeeds().text();
 
       for (String output : List.of(first.get(), second)) {
 
-        TestCli.assertContains(
+        assertContains(
             output,
             "validators on chain 31441",
             "validators on chain 31442",
             "The chains are connected");
         assertFalse(output.contains("Still to do") || output.contains("is not linked yet"), output);
       }
-      TestCli.assertContains(first.get(), "Permanent: this account gives up its role");
+      assertContains(first.get(), "Permanent: this account gives up its role");
       assertFalse(a.chainEnd().isAdmin());
       assertEquals(
           List.of(),
@@ -87,9 +93,7 @@ final class ConnectWaitTest {
   }
 
   private static void assertFailsAtOnce(String[] command, String reason) {
-    String output = TestCli.runFailing(command);
-    TestCli.assertContains(output, reason);
-    assertFalse(output.contains("Retrying") || output.contains("timed out"), output);
+    mallard(command).fails(reason).omits("Retrying", "timed out");
   }
 
   /** Runs chain B's administrator with an RPC that fails between two batches, and within one. */
@@ -115,17 +119,19 @@ final class ConnectWaitTest {
       Files.writeString(
           file, Files.readString(b.path).replace(b.file().rpc().toString(), proxy.url()));
       String output =
-          TestCli.run(
-              Choices.complete(
-                  "connect",
-                  a.path.toString(),
-                  file.toString(),
-                  "--key",
-                  b.key,
-                  "--yes",
-                  "--wait",
-                  "--timeout=180"));
-      TestCli.assertContains(
+          mallard(
+                  Choices.complete(
+                      "connect",
+                      a.path.toString(),
+                      file.toString(),
+                      "--key",
+                      b.key,
+                      "--yes",
+                      "--wait",
+                      "--timeout=180"))
+              .succeeds()
+              .text();
+      assertContains(
           output, "Retrying after an error", "done: limit returns", "done: limit arrivals");
       assertTrue(refusals.get() < 0 && errors.get() < 0, "both faults occurred");
       return output;
@@ -134,30 +140,25 @@ final class ConnectWaitTest {
 
   private static void previewAndTimeOut(SetupChain a, SetupChain b) throws Exception {
     long block = a.client.latestBlock();
-    assertEquals(2, TestCli.execute(connect(a, b, a, "--timeout=0")));
-    assertEquals(2, TestCli.execute(connect(a, b, a, "--timeout=604801")));
-    TestCli.assertContains(
-        TestCli.run(connect(a, b, a, "--dry-run", "--hand-over")),
-        "validators on chain 31442",
-        "--hand-over permanently");
+    mallard(connect(a, b, a, "--timeout=0")).expect(2);
+    mallard(connect(a, b, a, "--timeout=604801")).expect(2);
+    mallard(connect(a, b, a, "--dry-run", "--hand-over"))
+        .succeeds("validators on chain 31442", "--hand-over permanently");
     assertEquals(block, a.client.latestBlock());
-    TestCli.assertContains(
-        TestCli.runFailing(connect(a, b, a, "--timeout=1", "--hand-over")),
-        "timed out after 1 s while waiting for the administrator of chain 31442");
+    mallard(connect(a, b, a, "--timeout=1", "--hand-over"))
+        .fails("timed out after 1 s while waiting for the administrator of chain 31442");
   }
 
   private static String[] connect(SetupChain a, SetupChain b, SetupChain admin, String... options) {
     return Choices.complete(
-        Stream.concat(
-                Stream.of(
-                    "connect",
-                    a.path.toString(),
-                    b.path.toString(),
-                    "--key",
-                    admin.key,
-                    "--yes",
-                    "--wait"),
-                Stream.of(options))
-            .toArray(String[]::new));
+        words(
+            "connect",
+            a.path.toString(),
+            b.path.toString(),
+            "--key",
+            admin.key,
+            "--yes",
+            "--wait",
+            options));
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,7 +27,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -114,7 +115,8 @@ final class ContractCodeTest {
 
   @Test
   void bothCommandsListEveryContract() {
-    JsonNode code = json(TestCli.run(bridge.auditCommand("--json"))).at("/chains/1/code");
+    JsonNode code =
+        json(mallard(bridge.auditCommand("--json")).succeeds().text()).at("/chains/1/code");
     assertEquals(
         List.of(
             "Outbox",
@@ -127,7 +129,7 @@ final class ContractCodeTest {
             "GatewayInstaller"),
         code.findValuesAsString("contract"));
     assertEquals(Set.of("released"), Set.copyOf(code.findValuesAsString("status")));
-    JsonNode report = json(TestCli.run(sources("--json")));
+    JsonNode report = json(mallard(sources("--json")).succeeds().text());
     assertEquals(code, report.get("code"));
     assertEquals(code.size(), report.findValues("constructorArguments").size());
   }
@@ -145,9 +147,10 @@ final class ContractCodeTest {
     for (String address : changed) {
       appendByte(address);
     }
-    JsonNode mismatches = json(TestCli.runFailing(bridge.auditCommand("--json"))).get("mismatches");
+    JsonNode mismatches =
+        json(mallard(bridge.auditCommand("--json")).fails().text()).get("mismatches");
     assertContains(mismatches.toString(), changed.toArray(String[]::new));
-    assertContains(TestCli.runFailing(sources()), "does not have the code of a Mallard release");
+    mallard(sources()).fails("does not have the code of a Mallard release");
   }
 
   @ParameterizedTest
@@ -155,28 +158,28 @@ final class ContractCodeTest {
   void aTokenBridgeThatWouldCreateOtherTokensIsAMismatch(String variable) throws IOException {
     setImmutable("TokenBridge", chain.file().bridge().toHex(), variable, "1");
 
-    assertContains(TestCli.runFailing(sources()), "the TokenBridge at", "does not have the code");
+    mallard(sources()).fails("the TokenBridge at", "does not have the code");
   }
 
   @Test
   void anInboxWithAnotherSigningDomainIsAMismatch() throws IOException {
     setImmutable("Inbox", chain.file().inbox().toHex(), "domain", "1");
 
-    assertContains(TestCli.runFailing(bridge.auditCommand()), "MISMATCH: the Inbox at");
+    mallard(bridge.auditCommand()).fails("MISMATCH: the Inbox at");
   }
 
   @Test
   void aTokenWithAnotherMinterIsAMismatch() throws Exception {
     setImmutable("BridgedToken", bridge.token(chain), "bridge", "1");
 
-    assertContains(TestCli.runFailing(bridge.auditCommand()), "MISMATCH: the BridgedToken at");
+    mallard(bridge.auditCommand()).fails("MISMATCH: the BridgedToken at");
   }
 
   @Test
   void aCouncilWithoutItsDelayIsAWarning() throws Exception {
     setImmutable("Council", chain.inbox().admin().send(), "delaySeconds", "0");
 
-    assertContains(TestCli.run(bridge.auditCommand()), "Warning: the Council at");
+    mallard(bridge.auditCommand()).succeeds("Warning: the Council at");
     assertHandOverIsRefused();
   }
 
@@ -184,16 +187,15 @@ final class ContractCodeTest {
   void anUnknownCouncilOrGatewayIsAWarning() throws Exception {
     appendByte(chain.inbox().admin().send());
     Files.writeString(chain.path, chain.file().withGateway(chain.file().inbox()).toToml());
-    assertContains(
-        TestCli.run(bridge.auditCommand()), "Warning: the Council at", "Warning: the Gateway at");
+    mallard(bridge.auditCommand()).succeeds("Warning: the Council at", "Warning: the Gateway at");
   }
 
   @Test
   void aContractThatOnlyRespondsLikeACouncilIsNotTrustedAsOne() throws Exception {
-    assertContains(TestCli.run(bridge.auditCommand()), "(council)");
+    mallard(bridge.auditCommand()).succeeds("(council)");
     appendByte(chain.inbox().admin().send());
 
-    assertFalse(TestCli.run(bridge.auditCommand()).contains("(council)"));
+    mallard(bridge.auditCommand()).succeeds().omits("(council)");
     assertHandOverIsRefused();
   }
 
@@ -211,8 +213,8 @@ final class ContractCodeTest {
     setImmutable(
         "StakeRegistry", chain.file().registry().toHex(), "stakeModule", StakeStubs.STUB.toHex());
 
-    assertContains(TestCli.run(bridge.auditCommand()), "Warning: the stake adapter at");
-    assertContains(TestCli.run(sources()), "the stake adapter at");
+    mallard(bridge.auditCommand()).succeeds("Warning: the stake adapter at");
+    mallard(sources()).succeeds("the stake adapter at");
   }
 
   @Test
@@ -230,9 +232,9 @@ final class ContractCodeTest {
             call.is("eth_call") && call.params().encode().contains(selector)
                 ? JsonObject.of("result", later)
                 : call.forward())) {
-      assertEquals(ExitCode.UNAVAILABLE, TestCli.execute(bridge.auditCommand()));
-      assertContains(TestCli.output(bridge.auditCommand()), "UNVERIFIED: the StakeRegistry at");
-      assertEquals(ExitCode.UNAVAILABLE, TestCli.execute(sources()));
+      mallard(bridge.auditCommand())
+          .expect(ExitCode.UNAVAILABLE, "UNVERIFIED: the StakeRegistry at");
+      mallard(sources()).expect(ExitCode.UNAVAILABLE);
     }
   }
 
@@ -265,7 +267,7 @@ final class ContractCodeTest {
             call.is("eth_getTransactionBy")
                 ? new JsonObject().putNull("result")
                 : call.forward())) {
-      assertEquals(ExitCode.UNAVAILABLE, TestCli.execute(sources()));
+      mallard(sources()).expect(ExitCode.UNAVAILABLE);
     }
     Path inbox = out.resolve(chain.id + "/Inbox-" + chain.file().inbox().toHex());
     assertTrue(Files.exists(inbox.resolve("standard-input.json")));
@@ -274,11 +276,8 @@ final class ContractCodeTest {
 
   @Test
   void badArgumentsAreExplained() {
-    assertContains(
-        TestCli.runFailing(sources("--contract=" + AuditedBridge.HOLDER)),
-        "is not a release's Migrator");
-    assertContains(
-        TestCli.output("sources", chain.path.toString(), "--out=" + chain.path), "is not a folder");
+    mallard(sources("--contract=" + AuditedBridge.HOLDER)).fails("is not a release's Migrator");
+    mallard("sources", chain.path.toString(), "--out=" + chain.path).prints("is not a folder");
   }
 
   private DialectProxy proxy(DialectProxy.Rule rule) throws IOException {
@@ -289,9 +288,7 @@ final class ContractCodeTest {
   }
 
   private String[] sources(String... options) {
-    return Stream.concat(
-            Stream.of("sources", chain.path.toString(), "--out=" + out), Stream.of(options))
-        .toArray(String[]::new);
+    return words("sources", chain.path.toString(), "--out=" + out, options);
   }
 
   private static JsonNode json(String text) {

@@ -4,7 +4,9 @@ import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_0;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,7 +19,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.testnet.app.HolderBridge.Side;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -76,39 +78,39 @@ final class ContractsUpgradeTest {
   void version20IsServedAndFlagged() throws Exception {
     String id =
         old.run("transfer --amount 1")
-            .expect(0, VERSION_2_0_WARNING, "mallard migrate")
+            .succeeds(VERSION_2_0_WARNING, "mallard migrate")
             .find("sent (\\S+)");
-    old.deliver(id).expect(0, "executed");
-    assertFalse(current.run("transfer --amount 1").expect(0).text().contains("has version"));
+    old.deliver(id).succeeds("executed");
+    current.run("transfer --amount 1").succeeds().omits("has version");
 
-    String audit = TestCli.run(old.readOnlyCommand("audit"));
+    Result audit = mallard(old.readOnlyCommand("audit")).succeeds();
     String check =
         DeploymentCheck.run(new DeployedChain(ChainFile.read(old.a.file()), chains.a.client))
             .toString();
     assertFalse(VERSION_2_0.weaknesses().isEmpty());
     for (String weakness : VERSION_2_0.weaknesses()) {
-      TestCli.assertContains(audit, weakness);
-      TestCli.assertContains(check, "in version 2.0, " + weakness);
+      audit.prints(weakness);
+      assertContains(check, "in version 2.0, " + weakness);
     }
-    TestCli.run(old.readOnlyCommand("recover", "status"));
+    mallard(old.readOnlyCommand("recover", "status")).succeeds();
   }
 
   @Test
   void version21IsServedAndFlaggedAndItsHoldersMigrate() throws Exception {
     Result sent = v21.run("transfer --amount 10");
     sent.expect(0, "has version 2.1 contracts: forgers can bypass a rate limit", "mallard migrate");
-    v21.deliver(sent.find("sent (\\S+)")).expect(0, "executed");
-    String audit = TestCli.run(v21.readOnlyCommand("audit"));
+    v21.deliver(sent.find("sent (\\S+)")).succeeds("executed");
+    Result audit = mallard(v21.readOnlyCommand("audit")).succeeds();
     for (String weakness : VERSION_2_1.weaknesses()) {
-      TestCli.assertContains(audit, "in version 2.1, " + weakness);
+      audit.prints("in version 2.1, " + weakness);
     }
-    TestCli.assertContains(audit, "mallard migrate");
-    assertFalse(TestCli.run(current.readOnlyCommand("audit")).contains("mallard migrate"));
+    audit.prints("mallard migrate");
+    mallard(current.readOnlyCommand("audit")).succeeds().omits("mallard migrate");
 
-    migrate(v21, old).expect(1, "the successor has older contracts than the old bridge");
-    migrate(v21, current).expect(0);
-    v21.deliver(v21.b.lastMessageId(v21.a)).expect(0, "executed");
-    current.deliver(current.a.lastMessageId(current.b)).expect(0, "executed");
+    migrate(v21, old).fails("the successor has older contracts than the old bridge");
+    migrate(v21, current).succeeds();
+    v21.deliver(v21.b.lastMessageId(v21.a)).succeeds("executed");
+    current.deliver(current.a.lastMessageId(current.b)).succeeds("executed");
     BigInteger fee = chains.a.client.balance(current.a.outbox().getContractAddress());
     assertEquals(tokens(10).subtract(fee), wrapped(current.b, current.a));
     assertEquals(BigInteger.ZERO, wrapped(v21.b, v21.a));
@@ -124,13 +126,13 @@ final class ContractsUpgradeTest {
   void aVersion20AnnouncementNeverLapses() throws Exception {
     announce(old.a, old.b);
     chains.a.advanceTime(Duration.ofDays(45));
-    String audit = TestCli.output(old.readOnlyCommand("audit"));
+    String audit = mallard(old.readOnlyCommand("audit")).text();
     assertTrue(audit.contains("at any time since") && !audit.contains("lapsed at"), audit);
   }
 
   @Test
   void holdersMigrateThroughTheMigratorOfRelease020() throws Exception {
-    old.deliver(old.transfer("--amount 10")).expect(0);
+    old.deliver(old.transfer("--amount 10")).succeeds();
     String migrator =
         chains.a.client.deploy(
             Wallet.open(chains.a.client, OTHER),
@@ -141,9 +143,9 @@ final class ContractsUpgradeTest {
     List<String> files = new ArrayList<>(old.files("--chain"));
     files.addAll(current.files("--successor"));
 
-    Result migrated = chains.run("migrate --migrator " + migrator, files).expect(0);
-    old.deliver(old.b.lastMessageId(old.a)).expect(0, "executed");
-    current.deliver(current.a.lastMessageId(current.b)).expect(0, "executed");
+    Result migrated = chains.run("migrate --migrator " + migrator, files).succeeds();
+    old.deliver(old.b.lastMessageId(old.a)).succeeds("executed");
+    current.deliver(current.a.lastMessageId(current.b)).succeeds("executed");
 
     assertFalse(migrated.text().contains(VERSION_2_0_WARNING), migrated.text());
     BigInteger fee = chains.a.client.balance(current.a.outbox().getContractAddress());
@@ -153,9 +155,9 @@ final class ContractsUpgradeTest {
 
   @Test
   void migrateRefusesASuccessorWithOlderContracts() throws Exception {
-    current.deliver(current.transfer("--amount 10")).expect(0);
+    current.deliver(current.transfer("--amount 10")).succeeds();
     for (HolderBridge older : List.of(old, v21)) {
-      migrate(current, older).expect(1, "the successor has older contracts than the old bridge");
+      migrate(current, older).fails("the successor has older contracts than the old bridge");
     }
     assertEquals(tokens(10), wrapped(current.b, current.a));
   }
@@ -168,9 +170,7 @@ final class ContractsUpgradeTest {
     for (List<Side> direction : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
       Side origin = direction.getFirst();
       Side other = direction.getLast();
-      mixed
-          .deliver(mixed.transfer("--amount 10 --from " + origin.chain().id))
-          .expect(0, "executed");
+      mixed.deliver(mixed.transfer("--amount 10 --from " + origin.chain().id)).succeeds("executed");
       assertEquals(tokens(10), wrapped(other, origin));
 
       String late =
@@ -179,33 +179,32 @@ final class ContractsUpgradeTest {
       chains.a.advanceTime(Duration.ofHours(4));
       chains.b.advanceTime(Duration.ofHours(4));
       deadline += Duration.ofHours(4).toSeconds();
-      mixed.deliver(late).expect(0, "expired");
-      mixed.deliver(origin.lastMessageId(other)).expect(0);
+      mixed.deliver(late).succeeds("expired");
+      mixed.deliver(origin.lastMessageId(other)).succeeds();
       assertEquals(tokens(10), wrapped(other, origin));
     }
-    TestCli.run(mixed.readOnlyCommand("audit"));
+    mallard(mixed.readOnlyCommand("audit")).succeeds();
   }
 
   @Test
   void anAnnouncementBetweenVersionsRefusesAllDepositsButNoReturn() throws Exception {
-    mixed.deliver(mixed.transfer("--amount 1 --from 71")).expect(0, "executed");
+    mixed.deliver(mixed.transfer("--amount 1 --from 71")).succeeds("executed");
     announce(mixed.b, mixed.a);
-    mixed.deliver(mixed.b.lastMessageId(mixed.a)).expect(0, "no message or transfer is affected");
-    TestCli.assertContains(
-        TestCli.run(mixed.readOnlyCommand("message", mixed.b.lastMessageId(mixed.a))),
-        "no message or transfer is affected");
-    TestCli.run(mixed.readOnlyCommand("audit"));
-    TestCli.run(mixed.readOnlyCommand("recover", "status"));
-    mixed.run("transfer --amount 1 --from 72").expect(1, "accepts no deposits");
-    mixed.run("transfer --amount 1 --from 71").expect(1, "chain 72 has announced");
+    mixed.deliver(mixed.b.lastMessageId(mixed.a)).succeeds("no message or transfer is affected");
+    mallard(mixed.readOnlyCommand("message", mixed.b.lastMessageId(mixed.a)))
+        .succeeds("no message or transfer is affected");
+    mallard(mixed.readOnlyCommand("audit")).succeeds();
+    mallard(mixed.readOnlyCommand("recover", "status")).succeeds();
+    mixed.run("transfer --amount 1 --from 72").fails("accepts no deposits");
+    mixed.run("transfer --amount 1 --from 71").fails("chain 72 has announced");
 
     chains.b.asAdmin(mixed.b.outbox(), mixed.b.outbox().withdrawReplacement(chains.a.id));
     announce(mixed.a, mixed.b);
-    mixed.run("transfer --amount 1 --from 71").expect(1, "accepts no deposits");
-    mixed.run("transfer --amount 1 --from 72").expect(1, "chain 71 has announced");
+    mixed.run("transfer --amount 1 --from 71").fails("accepts no deposits");
+    mixed.run("transfer --amount 1 --from 72").fails("chain 71 has announced");
     mixed
         .deliver(mixed.transfer(returnOptions(mixed.b, mixed.a) + " --amount 1"))
-        .expect(0, "executed");
+        .succeeds("executed");
   }
 
   private static void announce(Side on, Side other) throws IOException {

@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +15,7 @@ import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -51,12 +52,12 @@ final class CouncilBesideNodeTest {
   @BeforeEach
   void start() {
     folder = new NetworkFolder(temp.resolve("net"));
-    TestCli.run("testnet", "up", "--stakes=1/1", "--dir=" + folder.root());
+    mallard("testnet up --stakes=1/1", "--dir=" + folder.root()).succeeds();
   }
 
   @AfterEach
   void stop() {
-    TestCli.run("testnet", "down", "--dir=" + folder.root());
+    mallard("testnet down", "--dir=" + folder.root()).succeeds();
   }
 
   @Test
@@ -120,7 +121,7 @@ final class CouncilBesideNodeTest {
           }
           return nonce.equals(lost.get()) ? JsonObject.of("result", Hash.sha3(raw)) : null;
         }));
-    assertContains(council(command), "another program used nonce");
+    council(command).prints("another program used nonce");
   }
 
   /** The command does not see the node's pooled delivery, and replaces it. */
@@ -141,15 +142,14 @@ final class CouncilBesideNodeTest {
           }
           return response;
         }));
-    String printed = council(command);
-    assertFalse(printed.contains("another program"), printed);
+    council(command).omits("another program");
   }
 
   private void transfer() {
-    TestCli.run("transfer", "--amount=1", "--dir=" + folder.root());
+    mallard("transfer --amount=1", "--dir=" + folder.root()).succeeds();
   }
 
-  private String council(String command) {
-    return TestCli.run(("council " + command + options).split(" "));
+  private Result council(String command) {
+    return mallard("council " + command + options).succeeds();
   }
 }

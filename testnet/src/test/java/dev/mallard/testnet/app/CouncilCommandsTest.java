@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,56 +27,51 @@ final class CouncilCommandsTest {
   void twoThirdsApproveAProposalAndALaterApprovalExecutesIt() throws IOException {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30, 30, 30, 30)) {
       network.sendHeartbeats();
-      assertTrue(council(network, 0, "show").contains("There are no proposals"));
-      String badAddress = runFailing(network, 0, "propose", "Inbox.setGuardian", "0xaa");
-      assertTrue(badAddress.contains("'0xaa' is not an address"), badAddress);
-      String unknown = runFailing(network, 0, "propose", "Inbox.steal", GUARDIAN);
-      assertTrue(unknown.contains("Inbox.renewTable"), unknown);
+      council(network, 0, "show").prints("There are no proposals");
+      runFailing(network, 0, "propose", "Inbox.setGuardian", "0xaa")
+          .prints("'0xaa' is not an address");
+      runFailing(network, 0, "propose", "Inbox.steal", GUARDIAN).prints("Inbox.renewTable");
       runFailing(network, 0, "propose", "Inbox.setGuardian", GUARDIAN);
       council(network, 0, "propose", "Inbox.setGuardian", GUARDIAN, UNVERIFIED);
       runFailing(network, 1, "approve", "1");
       council(network, 1, "approve", "1", UNVERIFIED);
-      assertTrue(council(network, 0, "show").contains("too few approvals"));
-      assertTrue(council(network, 0, "show", "1").contains("  25 %"));
-      assertHas(
-          JsonReport.of(0, arguments(network, 0, "show")),
-          "/proposals/0/state='open'",
-          "/proposals/0/approvedPercent=50.0");
-      assertHas(
-          JsonReport.of(0, arguments(network, 0, "show", "1")),
-          "/number=1",
-          "/approvers/1/percent=25.0");
-      assertTrue(runFailing(network, 0, "approve", "9").contains("there is no proposal 9"));
+      council(network, 0, "show").prints("too few approvals");
+      council(network, 0, "show", "1").prints("  25 %");
+      mallard(arguments(network, 0, "show"), "--json")
+          .succeeds()
+          .has("/proposals/0/state='open'", "/proposals/0/approvedPercent=50.0");
+      mallard(arguments(network, 0, "show", "1"), "--json")
+          .succeeds()
+          .has("/number=1", "/approvers/1/percent=25.0");
+      runFailing(network, 0, "approve", "9").prints("there is no proposal 9");
       council(network, 2, "approve", "1", UNVERIFIED);
-      assertTrue(council(network, 0, "show").contains("waits until"));
-      String repeated = council(network, 2, "approve", "1", UNVERIFIED);
-      assertTrue(repeated.contains("Nothing was sent: this key has already approved"), repeated);
-      assertTrue(repeated.contains("State of proposal 1: waits until"), repeated);
-      String absent = council(network, 3, "approve", "1", "--not");
-      assertTrue(absent.contains("Nothing was sent: this key has no approval"), absent);
-      assertTrue(absent.contains("to withdraw on chain ") && absent.contains("--at"), absent);
+      council(network, 0, "show").prints("waits until");
+      council(network, 2, "approve", "1", UNVERIFIED)
+          .prints(
+              "Nothing was sent: this key has already approved",
+              "State of proposal 1: waits until");
+      council(network, 3, "approve", "1", "--not")
+          .prints("Nothing was sent: this key has no approval", "to withdraw on chain ", "--at");
       network.advanceTime(0, Duration.ofSeconds(11));
-      String ready = council(network, 0, "show");
-      assertTrue(ready.contains("Inbox.setGuardian " + GUARDIAN) && ready.contains("ready"), ready);
-      assertTrue(
-          council(network, 3, "approve", "1", UNVERIFIED).contains("execute Inbox.setGuardian"));
-      assertTrue(council(network, 0, "show").contains("done"));
-      assertTrue(runFailing(network, 3, "approve", "1").contains("was already executed"));
-      String early = council(network, 3, "propose", "Inbox.renewTable", "92");
-      assertTrue(early.contains("would fail now: no replacement of the validator set"), early);
-      assertTrue(council(network, 0, "show").contains("Inbox.renewTable 92"));
-      assertTrue(council(network, 0, "approve", "2").contains("approve Inbox.renewTable 92"));
+      council(network, 0, "show").prints("Inbox.setGuardian " + GUARDIAN, "ready");
+      council(network, 3, "approve", "1", UNVERIFIED).prints("execute Inbox.setGuardian");
+      council(network, 0, "show").prints("done");
+      runFailing(network, 3, "approve", "1").prints("was already executed");
+      council(network, 3, "propose", "Inbox.renewTable", "92")
+          .prints("would fail now: no replacement of the validator set");
+      council(network, 0, "show").prints("Inbox.renewTable 92");
+      council(network, 0, "approve", "2").prints("approve Inbox.renewTable 92");
     }
   }
 
-  private static String council(NodelessNetwork network, int validator, String... subcommand) {
-    return TestCli.run(arguments(network, validator, subcommand));
+  private static Result council(NodelessNetwork network, int validator, String... subcommand) {
+    return mallard(arguments(network, validator, subcommand)).succeeds();
   }
 
-  private static String runFailing(NodelessNetwork network, int validator, String... subcommand) {
+  private static Result runFailing(NodelessNetwork network, int validator, String... subcommand) {
     String[] arguments = arguments(network, validator, subcommand);
-    assertNotEquals(0, TestCli.execute(arguments));
-    return TestCli.output(arguments);
+    assertNotEquals(0, mallard(arguments).code());
+    return mallard(arguments);
   }
 
   private static String[] arguments(NodelessNetwork network, int validator, String... subcommand) {

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,21 +75,20 @@ final class CouncilNoncesTest {
   void aNonceThatWasUsedSinceThePlanIsSkipped() throws IOException {
     BigInteger id = propose();
     takeNonces("eth_estimateGas", 1, /* isFinal= */ true);
-    String printed = TestCli.run(command("approve --not " + id));
-    assertFalse(printed.contains("another program"), printed);
+    mallard(command("approve --not " + id)).succeeds().omits("another program");
     assertFalse(callView(council.agrees(id, account)));
   }
 
   @Test
   void aVoteAndAnExecutionAreSentAgainBeforeFinality() throws IOException {
     BigInteger id = propose();
-    TestCli.run(command("approve --not " + id));
+    mallard(command("approve --not " + id)).succeeds();
     takeNonces("eth_sendRawTransaction", 2, /* isFinal= */ false);
-    assertContains(TestCli.run(command("approve " + id)), "another program used nonce");
+    mallard(command("approve " + id)).succeeds("another program used nonce");
     assertTrue(callView(council.agrees(id, account)));
     network.advanceTime(0, Duration.ofSeconds(11));
     takeNonces("eth_sendRawTransaction", 1, /* isFinal= */ false);
-    TestCli.run(command("approve " + id));
+    mallard(command("approve " + id)).succeeds();
     assertTrue(callView(council.proposal(id)).isMade);
   }
 
@@ -97,7 +96,7 @@ final class CouncilNoncesTest {
   void aProposalThatLosesItsNonceIsMadeOnce() throws IOException {
     BigInteger id = callView(council.count()).add(BigInteger.ONE);
     takeNonces("eth_sendRawTransaction", 2, /* isFinal= */ true);
-    assertContains(TestCli.run(command(PROPOSE)), "as proposal " + id);
+    mallard(command(PROPOSE)).succeeds("as proposal " + id);
     assertEquals(id, callView(council.count()));
   }
 
@@ -105,7 +104,7 @@ final class CouncilNoncesTest {
   void aCommandFailsAfterEightLostNonces() throws IOException {
     BigInteger id = propose();
     takeNonces("eth_sendRawTransaction", 8, /* isFinal= */ true);
-    assertContains(TestCli.runFailing(command("approve --not " + id)), "another program");
+    mallard(command("approve --not " + id)).fails("another program");
     assertTrue(callView(council.agrees(id, account)));
   }
 
@@ -124,7 +123,7 @@ final class CouncilNoncesTest {
               ? call.request("eth_call", call.params().getValue(0), before)
               : null;
         }));
-    TestCli.run(command(action.equals("propose") ? PROPOSE : action + id));
+    mallard(command(action.equals("propose") ? PROPOSE : action + id)).succeeds();
     assertTrue(staleReads.get() > 5, "the command has not read the new state");
   }
 
@@ -143,7 +142,7 @@ final class CouncilNoncesTest {
           }
           return response;
         }));
-    assertContains(TestCli.runFailing(command(PROPOSE)), "unconfirmed");
+    mallard(command(PROPOSE)).fails("unconfirmed");
     boolean _ = Thread.interrupted();
     AtomicBoolean isSent = new AtomicBoolean();
     proxy.setRules(
@@ -153,12 +152,12 @@ final class CouncilNoncesTest {
               ? new JsonObject().putNull("result")
               : null;
         }));
-    TestCli.run(command(PROPOSE));
+    mallard(command(PROPOSE)).succeeds();
     assertEquals(id, callView(council.count()));
   }
 
   private BigInteger propose() throws IOException {
-    TestCli.run(command(PROPOSE));
+    mallard(command(PROPOSE)).succeeds();
     return callView(council.count());
   }
 

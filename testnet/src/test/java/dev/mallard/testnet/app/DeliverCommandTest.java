@@ -3,10 +3,10 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,7 +25,8 @@ import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.c3b.stream.EncodedEntries;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -57,13 +58,13 @@ final class DeliverCommandTest extends HolderTestBase {
     String id = bridge.transfer("--amount 2");
     bridge.transfer("--amount 4");
 
-    bridge.deliver(id + " --dry-run").expect(0, "messages 1 to 3 from chain 71 in 2 transactions");
+    bridge.deliver(id + " --dry-run").succeeds("messages 1 to 3 from chain 71 in 2 transactions");
     assertEquals(0, bridge.b.delivered(bridge.a));
-    Result done = bridge.deliver(id).expect(0, "message 71-72-3 is delivered: executed");
+    Result done = bridge.deliver(id).succeeds("message 71-72-3 is delivered: executed");
 
     assertEquals(tokens(3), wrappedBalance(bridge));
     assertEquals(bridge.b.lastMessageId(bridge.a), done.find("mallard deliver (\\S+)"));
-    bridge.run("deliver " + id).expect(0, "was already delivered");
+    bridge.run("deliver " + id).succeeds("was already delivered");
     assertEquals(BigInteger.TWO, chains.b.nonce(HOLDER));
   }
 
@@ -87,7 +88,7 @@ final class DeliverCommandTest extends HolderTestBase {
 
     chains
         .run("deliver 71-72-20 --node " + v2.node.url(), List.of("--chain", v2.b.file().toString()))
-        .expect(0);
+        .succeeds();
 
     assertEquals(20, v2.b.delivered(v2.a));
     assertTrue(chains.b.nonce(HOLDER).intValue() > 1);
@@ -100,10 +101,10 @@ final class DeliverCommandTest extends HolderTestBase {
     String offline = " --node http://127.0.0.1:" + FreePorts.pick(1).getFirst();
     String useless = "deliver " + id + offline + " --node " + v1.node.url();
 
-    v2.run(useless).expect(1, "does not respond", "serves bundles that the Inbox refuses");
+    v2.run(useless).fails("does not respond", "serves bundles that the Inbox refuses");
     assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
 
-    v2.run(useless + " --node " + v2.node.url()).expect(0);
+    v2.run(useless + " --node " + v2.node.url()).succeeds();
     assertEquals(tokens(1), wrappedBalance(v2));
   }
 
@@ -115,7 +116,7 @@ final class DeliverCommandTest extends HolderTestBase {
             Optional.of(
                 new CertifiedBundle(
                     bundle.header(), new EncodedEntries(Bytes.of(1, 2)), bundle.proof()));
-    v2.deliver(id).expect(1, "does not begin with message " + id);
+    v2.deliver(id).fails("does not begin with message " + id);
   }
 
   @Test
@@ -123,7 +124,7 @@ final class DeliverCommandTest extends HolderTestBase {
     String id = v2.transfer("--amount 1");
     chains.b.rpc.order("anvil_setChainId", 73);
     try {
-      v2.deliver(id).expect(1, "serves chain 73");
+      v2.deliver(id).fails("serves chain 73");
     } finally {
       chains.b.rpc.order("anvil_setChainId", 72);
     }
@@ -150,7 +151,7 @@ final class DeliverCommandTest extends HolderTestBase {
             if (requests.incrementAndGet() == 2) {
               // Request 1 only plans the delivery. Request 2 precedes the transaction, so
               // another account delivers the message now and wins the race.
-              v2.deliver(id).expect(0);
+              v2.deliver(id).succeeds();
             }
             return node.bundles(stream, from);
           }
@@ -168,29 +169,29 @@ final class DeliverCommandTest extends HolderTestBase {
   void saysWhyItCannotDeliverAndSendsNothing() throws Exception {
     v2.transfer("--amount 1");
     String id = v2.transfer("--amount 1");
-    v2.deliver("71-72-3").expect(1, "has not been sent");
-    v2.deliver("71-73-1").expect(1, "give the file of chain 73");
+    v2.deliver("71-72-3").fails("has not been sent");
+    v2.deliver("71-73-1").fails("give the file of chain 73");
     v2.deliver("seven").expect(2, "is not a valid message ID");
-    v2.run("deliver " + id).expect(1, "--node URL");
+    v2.run("deliver " + id).fails("--node URL");
     v2.run("deliver " + id + " --node localhost").expect(2, "expected a URL like");
 
     v2.node.bundleFilter = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
-    v2.deliver(id).expect(1, "has no certificate for message " + id + " yet");
+    v2.deliver(id).fails("has no certificate for message " + id + " yet");
     v2.node.quacked = 2;
-    v2.deliver(id).expect(1, "has pruned message " + id);
+    v2.deliver(id).fails("has pruned message " + id);
 
     chains.b.asAdmin(v2.b.inbox(), v2.b.inbox().setPaused(chains.a.id, true));
-    v2.deliver(id).expect(1, "is paused for chain 71");
+    v2.deliver(id).fails("is paused for chain 71");
     chains.b.advanceTime(Duration.ofDays(31));
-    v2.deliver(id).expect(1, "the validator set of chain 71 expired on chain 72");
+    v2.deliver(id).fails("the validator set of chain 71 expired on chain 72");
     assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
   }
 
   @Test
   void aTransferWarnsOnceOfVersion1() {
-    String old = v1.run("transfer --amount 1 --dry-run").expect(0).text();
+    String old = v1.run("transfer --amount 1 --dry-run").succeeds().text();
     assertEquals(1, old.lines().filter(line -> line.contains("version 1 contracts")).count(), old);
-    assertFalse(v2.run("transfer --amount 1 --dry-run").expect(0).text().contains("version 1"));
+    v2.run("transfer --amount 1 --dry-run").succeeds().omits("version 1");
   }
 
   @ParameterizedTest
@@ -200,7 +201,7 @@ final class DeliverCommandTest extends HolderTestBase {
     HolderBridge bridge = version(major);
     chains.a.advanceTime(Duration.ofDays(31));
     String refusal = "The validator set of chain 72 expired on chain 71";
-    bridge.run("transfer --amount 1").expect(1, refusal, "Deposit nothing");
+    bridge.run("transfer --amount 1").fails(refusal, "Deposit nothing");
 
     String offline =
         Files.readString(bridge.b.file())
@@ -212,14 +213,14 @@ final class DeliverCommandTest extends HolderTestBase {
         .run(
             "transfer --amount 1",
             List.of("--chain", bridge.a.file().toString(), "--chain", file.toString()))
-        .expect(1, refusal);
+        .fails(refusal);
     assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
   }
 
   /** Each chain has the other's second set, but chain A has no confirmation of its own. */
   @Test
   void depositsAreRefusedOnceTheLastConfirmedOwnSetHasExpired() throws Exception {
-    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.deliver(v2.transfer("--amount 1")).succeeds();
     List<HolderBridge.Side> sides = List.of(v2.a, v2.b);
     for (HolderBridge.Side side : sides) {
       side.chain().advanceTime(Duration.ofDays(20));
@@ -228,19 +229,18 @@ final class DeliverCommandTest extends HolderTestBase {
     }
     String setOfA = v2.a.lastMessageId(v2.b);
     String setOfB = v2.b.lastMessageId(v2.a);
-    v2.deliver(setOfA).expect(0);
-    v2.deliver(setOfB).expect(0);
-    v2.run("transfer --amount 1 --dry-run").expect(0);
+    v2.deliver(setOfA).succeeds();
+    v2.deliver(setOfB).succeeds();
+    v2.run("transfer --amount 1 --dry-run").succeeds();
     for (HolderBridge.Side side : sides) {
       side.chain().advanceTime(Duration.ofDays(11));
     }
 
     BigInteger nonce = chains.a.nonce(HOLDER);
-    v2.run("transfer --amount 1")
-        .expect(1, "set of chain 71 that chain 72 has confirmed expired at ");
+    v2.run("transfer --amount 1").fails("set of chain 71 that chain 72 has confirmed expired at ");
     assertEquals(nonce, chains.a.nonce(HOLDER));
     BigInteger zero = BigInteger.ZERO;
-    String holder = HolderChains.address(HOLDER);
+    String holder = Accounts.address(HOLDER);
     var deposit =
         v2.a
             .bridge()
@@ -249,25 +249,25 @@ final class DeliverCommandTest extends HolderTestBase {
     IOException refusal =
         assertThrows(
             IOException.class,
-            () -> chains.a.send(HOLDER, v2.a.bridge(), HolderChains.tokens(1), deposit));
-    TestCli.assertContains(String.valueOf(refusal.getMessage()), "until it confirms a later one");
+            () -> chains.a.send(HOLDER, v2.a.bridge(), Accounts.tokens(1), deposit));
+    assertContains(String.valueOf(refusal.getMessage()), "until it confirms a later one");
 
     String exit = "transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE);
-    assertFalse(v2.run(exit).expect(0, "sent 72-71-").text().contains("expired"));
+    v2.run(exit).succeeds("sent 72-71-").omits("expired");
   }
 
   @Test
   void announcedReplacementStopsDepositsButNotReturns() throws Exception {
-    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.deliver(v2.transfer("--amount 1")).succeeds();
     chains.b.asAdmin(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
     v2.run("transfer --amount 1")
-        .expect(1, "administrator of chain 72 has announced", "accepts no deposits");
+        .fails("administrator of chain 72 has announced", "accepts no deposits");
 
     chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
     v2.run("transfer --amount 1")
-        .expect(1, "administrator of chain 71 has announced", "accepts no deposits");
+        .fails("administrator of chain 71 has announced", "accepts no deposits");
     v2.run("transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE))
-        .expect(0, "administrator of chain 71 has announced", "sent 72-71-");
+        .succeeds("administrator of chain 71 has announced", "sent 72-71-");
     assertEquals(BigInteger.ZERO, wrappedBalance(v2));
   }
 }

@@ -2,13 +2,14 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
@@ -28,8 +29,8 @@ final class DeliverWithoutValidatorsTest {
   void holderDeliversBundlesFetchedFromASourceNode(@TempDir Path temp) throws IOException {
     String dir = temp.resolve("net").toString();
     try {
-      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
-      TestCli.run("transfer", "--amount", "1", "--wait", "--dir", dir);
+      mallard("testnet up --stakes 1/1", "--dir", dir).succeeds();
+      mallard("transfer --amount 1 --wait", "--dir", dir).succeeds();
       LocalNetwork network = LocalNetwork.view(new NetworkFolder(Path.of(dir)));
       StreamId stream = StreamId.parse("31337-31338");
       NodeApi source = network.api(network.state().sides().getFirst().nodes().getFirst());
@@ -40,23 +41,21 @@ final class DeliverWithoutValidatorsTest {
 
       network.killNode(1, 0);
       assertFalse(destination.isLive());
-      String sent = TestCli.run("transfer", "--amount", "2", "--dir", dir);
+      String sent = mallard("transfer --amount 2", "--dir", dir).succeeds().text();
       String id = sent.substring(sent.lastIndexOf(' ') + 1).strip();
       waitForProcess(
           "a dry run to find message " + id + " deliverable",
           Duration.ofMinutes(2),
           EXPENSIVE_POLL_INTERVAL,
           () ->
-              TestCli.execute("deliver", id, "--node", source.url(), "--dry-run", "--dir", dir)
+              mallard("deliver", id, "--node", source.url(), "--dry-run", "--dir", dir).code()
                   == 0);
-      String delivered = TestCli.run("deliver", id, "--dir", dir);
-
-      assertTrue(delivered.contains("message " + id + " is delivered: executed"), delivered);
+      mallard("deliver", id, "--dir", dir).succeeds("message " + id + " is delivered: executed");
       try (TokenBridgeClient client = TokenBridgeClient.open(network.state())) {
-        assertEquals(HolderChains.tokens(3), client.supplies().getFirst().wrapped());
+        assertEquals(Accounts.tokens(3), client.supplies().getFirst().wrapped());
       }
     } finally {
-      TestCli.run("testnet", "down", "--dir", dir);
+      mallard("testnet down", "--dir", dir).succeeds();
     }
   }
 }

@@ -2,14 +2,13 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -33,24 +31,11 @@ final class DemoTest {
 
   @TempDir private Path temp = Path.of("");
 
-  private static String run(int expected, String... args) {
-    StringWriter text = new StringWriter();
-    assertEquals(expected, execute(text, args), text::toString);
-    return text.toString();
-  }
-
-  private static int execute(StringWriter text, String... args) {
-    CommandLine command = MallardTestnet.commandLineFor(args);
-    command.setOut(new PrintWriter(text));
-    command.setErr(new PrintWriter(text));
-    return command.execute(args);
-  }
-
   @AfterEach
   void stopRemainingNetworks() throws IOException {
     try (var folders = Files.newDirectoryStream(temp)) {
       for (Path folder : folders) {
-        run(0, "testnet", "down", "--dir", folder.toString());
+        mallard("testnet down", "--dir", folder.toString()).succeeds();
       }
     }
   }
@@ -59,33 +44,15 @@ final class DemoTest {
   @Tag("alone")
   @Tag("daily")
   void aRouteCarriesATokenAroundThreeChainsAndAForgeryTakesNothing() {
-    TestCli.assertContains(
-        run(
-            0,
-            "demo",
-            "--routes",
-            "--stakes",
-            "1/3,1/1",
-            "--dir",
-            temp.resolve("routes").toString()),
-        "the holder began without gas on",
-        "the forgers have taken nothing");
+    mallard("demo --routes --stakes 1/3,1/1", "--dir", temp.resolve("routes").toString())
+        .succeeds("the holder began without gas on", "the forgers have taken nothing");
   }
 
   @Test
   @Tag("alone")
   void aWatcherBoundsTheLossFromAForgery() {
-    TestCli.assertContains(
-        run(
-            0,
-            "demo",
-            "--forgery",
-            "--stakes",
-            "1,1/3,1",
-            "--dir",
-            temp.resolve("forgery").toString()),
-        "1 of 2 validators",
-        "5 ETHA of at most 10");
+    mallard("demo --forgery --stakes 1,1/3,1", "--dir", temp.resolve("forgery").toString())
+        .succeeds("1 of 2 validators", "5 ETHA of at most 10");
   }
 
   @Test
@@ -97,19 +64,13 @@ final class DemoTest {
   void transfersCompleteWhileNodesAreKilled() throws IOException {
     Path dir = temp.resolve("demo");
     Path json = temp.resolve("demo.json");
-    run(
-        0,
-        "demo",
-        "--stakes",
-        "3,1,1,1/1,1,1,1",
-        "--transfers",
-        "10",
-        "--halt",
-        "5",
-        "--dir",
-        dir.toString(),
-        "--json",
-        json.toString());
+    mallard(
+            "demo --stakes 3,1,1,1/1,1,1,1 --transfers 10 --halt 5",
+            "--dir",
+            dir.toString(),
+            "--json",
+            json.toString())
+        .succeeds();
     JsonNode report = JsonMapper.shared().readTree(Files.readString(json));
     Files.delete(json);
     assertEquals(10, report.at("/transfers/sent").asInt());
@@ -129,8 +90,8 @@ final class DemoTest {
   void aDemoWithoutASpareNodeReportsNoOutage() {
     String dir = temp.resolve("demo").toString();
     String text =
-        run(0, "demo", "--stakes", "1/1", "--transfers", "10", "--halt", "1", "--dir", dir);
-    assertTrue(text.contains("no fault is injected"), text);
+        mallard("demo --stakes 1/1 --transfers 10 --halt 1", "--dir", dir).succeeds().text();
+    assertContains(text, "no fault is injected");
     assertEquals(
         List.of(),
         text.lines()
@@ -144,28 +105,26 @@ final class DemoTest {
   void twoNetworksRunSideBySideAndAreControlledByCommands() throws IOException {
     List<String> dirs = List.of(temp.resolve("a").toString(), temp.resolve("b").toString());
     for (String dir : dirs) {
-      run(0, "testnet", "up", "--stakes", "1/1", "--dir", dir);
+      mallard("testnet up --stakes 1/1", "--dir", dir).succeeds();
     }
     for (String dir : dirs) {
-      assertTrue(run(0, "status", "--dir", dir).contains("ready"));
-      String sent = run(0, "transfer", "--amount", "7", "--wait", "--dir", dir);
+      mallard("status", "--dir", dir).succeeds("ready");
+      String sent = mallard("transfer --amount 7 --wait", "--dir", dir).succeeds().text();
       Matcher id = Pattern.compile("sent (31337-31338-1)\\R").matcher(sent);
       assertTrue(id.find(), sent);
-      String messageStatus = run(0, "message", id.group(1), "--dir", dir);
-      assertTrue(messageStatus.contains("message 31337-31338-1: executed"), messageStatus);
-      assertHas(
-          JsonReport.of(0, "message", id.group(1), "--dir", dir),
-          "/state='executed'",
-          "/transfer/amount='7000000000000000000'");
+      mallard("message", id.group(1), "--dir", dir).succeeds("message 31337-31338-1: executed");
+      mallard("message", id.group(1), "--dir", dir, "--json")
+          .succeeds()
+          .has("/state='executed'", "/transfer/amount='7000000000000000000'");
       assertTrue(
-          run(1, "testnet", "up", "--dir", dir).contains("testnet down"),
+          mallard("testnet up", "--dir", dir).fails().text().contains("testnet down"),
           "a second network in the same folder is refused");
     }
     assertTransferExpires(dirs.getLast());
 
     injectFaults(dirs.getFirst());
     for (String dir : dirs) {
-      assertTrue(run(0, "testnet", "down", "--dir", dir).contains("stopped 4 processes"));
+      mallard("testnet down", "--dir", dir).succeeds("stopped 4 processes");
       assertFalse(Files.exists(Path.of(dir)));
     }
   }
@@ -175,18 +134,16 @@ final class DemoTest {
    * passed.
    */
   private static void assertTransferExpires(String dir) {
-    run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
+    mallard("testnet kill node-31337-0", "--dir", dir).succeeds();
     String sent =
-        run(
-            0,
-            "transfer",
-            "--amount=0.001",
-            "--from",
-            "31338",
-            "--deadline",
-            Integer.toString(DEADLINE_SECONDS),
-            "--dir",
-            dir);
+        mallard(
+                "transfer --amount=0.001 --from 31338",
+                "--deadline",
+                Integer.toString(DEADLINE_SECONDS),
+                "--dir",
+                dir)
+            .succeeds()
+            .text();
     Instant passed = Instant.now().plusSeconds(DEADLINE_SECONDS + 1);
     Matcher hash = Pattern.compile("transaction (0x\\p{XDigit}{64})").matcher(sent);
     assertTrue(hash.find(), sent);
@@ -194,9 +151,8 @@ final class DemoTest {
         "the transfer's deadline to pass",
         Duration.ofMinutes(1),
         () -> Instant.now().isAfter(passed));
-    run(0, "testnet", "restart", "node-31337-0", "--dir", dir);
-    String late = run(1, "transfer", "--follow", hash.group(1), "--wait", "--dir", dir);
-    assertTrue(late.contains("expired"), late);
+    mallard("testnet restart node-31337-0", "--dir", dir).succeeds();
+    mallard("transfer", "--follow", hash.group(1), "--wait", "--dir", dir).fails("expired");
   }
 
   /**
@@ -204,45 +160,42 @@ final class DemoTest {
    * and checks what the commands report.
    */
   private static void injectFaults(String dir) {
-    assertTrue(run(0, "testnet", "status", "--dir", dir).contains("chain-31337"));
-    run(0, "testnet", "kill", "node-31337-0", "--dir", dir);
-    String status = run(1, "testnet", "status", "--dir", dir);
-    assertTrue(status.contains("! node-31337-0  does not respond"), status);
-    assertHas(
-        JsonReport.of(1, "testnet", "status", "--dir", dir),
-        "/ok=false",
-        "/nodes/0/reachable=false",
-        "/nodes/1/reachable=true",
-        "/chainNodes/0/state='runs'");
-    assertHas(
-        JsonReport.of(1, "status", "--dir", dir),
-        "/nodes/0/problem='does not respond'",
-        "/nodes/1/status/chain/id=31338");
-    assertHas(
-        JsonReport.of(1, "doctor", "--dir", dir),
-        "/nodes/0/reachable=false",
-        "/nodes/1/reachable=true");
-    assertHas(
-        JsonReport.of(0, "validator", "status", "--config", dir + "/nodes/node-31337-0/node.toml"),
-        "/node/mayStop=false");
-    String unknown = run(2, "testnet", "kill", "node-31338-0", "node-7", "--dir", dir);
-    assertTrue(unknown.contains("node-31337-0, chain-31337, node-31338-0, chain-31338"), unknown);
-    run(0, "testnet", "restart", "node-31337-0", "--dir", dir);
+    mallard("testnet status", "--dir", dir).succeeds("chain-31337");
+    mallard("testnet kill node-31337-0", "--dir", dir).succeeds();
+    mallard("testnet status", "--dir", dir).fails("! node-31337-0  does not respond");
+    mallard("testnet status", "--dir", dir, "--json")
+        .fails()
+        .has(
+            "/ok=false",
+            "/nodes/0/reachable=false",
+            "/nodes/1/reachable=true",
+            "/chainNodes/0/state='runs'");
+    mallard("status", "--dir", dir, "--json")
+        .fails()
+        .has("/nodes/0/problem='does not respond'", "/nodes/1/status/chain/id=31338");
+    mallard("doctor", "--dir", dir, "--json")
+        .fails()
+        .has("/nodes/0/reachable=false", "/nodes/1/reachable=true");
+    mallard("validator status", "--config", dir + "/nodes/node-31337-0/node.toml", "--json")
+        .succeeds()
+        .has("/node/mayStop=false");
+    mallard("testnet kill node-31338-0 node-7", "--dir", dir)
+        .expect(2, "node-31337-0, chain-31337, node-31338-0, chain-31338");
+    mallard("testnet restart node-31337-0", "--dir", dir).succeeds();
 
-    String refused = run(1, "testnet", "kill", "chain-31338", "--dir", dir);
-    assertTrue(refused.contains("testnet halt 31338"), refused);
-    assertTrue(run(2, "testnet", "halt", "7", "--dir", dir).contains("[31337, 31338]"));
-    run(0, "testnet", "halt", "31338", "--dir", dir);
-    assertTrue(run(1, "testnet", "status", "--dir", dir).contains("HALTED"));
-    run(0, "testnet", "resume", "31338", "--dir", dir);
+    mallard("testnet kill chain-31338", "--dir", dir).fails("testnet halt 31338");
+    mallard("testnet halt 7", "--dir", dir).expect(2, "[31337, 31338]");
+    mallard("testnet halt 31338", "--dir", dir).succeeds();
+    mallard("testnet status", "--dir", dir).fails("HALTED");
+    mallard("testnet resume 31338", "--dir", dir).succeeds();
     waitForProcess(
         () ->
             "a healthy status after the chain resumes\n"
-                + TestCli.output("testnet", "status", "--dir", dir),
+                + mallard("testnet status", "--dir", dir).text(),
         Duration.ofMinutes(1),
         EXPENSIVE_POLL_INTERVAL,
-        () -> execute(new StringWriter(), "testnet", "status", "--dir", dir) == 0);
-    run(0, "transfer", "--amount=0.001", "--wait", "--dir", dir);
-    run(0, "testnet", "halt", "31338", "--dir", dir);
+        () -> mallard("testnet status --dir", dir).code() == 0);
+    mallard("transfer --amount=0.001 --wait", "--dir", dir).succeeds();
+    mallard("testnet halt 31338", "--dir", dir).succeeds();
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -66,25 +68,22 @@ final class DeployCommandTest {
 
   @Test
   void thePlanShowsTheDefaultsAndTheyCauseNoWarning() throws Exception {
-    String plan = TestCli.run(chain.deployCommand("--dry-run"));
-    assertTrue(plan.contains("a notice of 30 days.") && plan.contains("in 7 days;"), plan);
+    String plan = mallard(chain.deployCommand("--dry-run")).succeeds().text();
+    assertContains(plan, "a notice of 30 days.", "in 7 days;");
     assertFalse(plan.contains("test networks") || Files.exists(chain.path), plan);
 
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     assertEquals(chain.file().bridge().toHex(), chain.outbox().bridge().send());
     assertEquals(List.of(), warnings());
   }
 
   @Test
   void thePlanNamesTheSymbolAndAnUnreachableRpc() {
-    TestCli.assertContains(
-        TestCli.run(chain.deployCommand("--dry-run")),
-        "the placeholder symbol C31421",
-        "which other machines cannot reach");
-    String plan =
-        TestCli.run(chain.deployCommand("--dry-run", "--native-symbol=ALP", "--stake-floor=3"));
-    TestCli.assertContains(plan, "the symbol ALP", "at least 1 ALP each", "a stake of 3 ALP");
-    assertFalse(plan.contains("placeholder") || plan.contains("native tokens"), plan);
+    mallard(chain.deployCommand("--dry-run"))
+        .succeeds("the placeholder symbol C31421", "which other machines cannot reach");
+    mallard(chain.deployCommand("--dry-run", "--native-symbol=ALP", "--stake-floor=3"))
+        .succeeds("the symbol ALP", "at least 1 ALP each", "a stake of 3 ALP")
+        .omits("placeholder", "native tokens");
   }
 
   @Test
@@ -95,35 +94,34 @@ final class DeployCommandTest {
     String rpc = "http://" + chain.endpoint() + "/?key=hunter2";
     String key = "--key=" + chain.key;
     String publish = "--publish=" + web;
-    String deployed = TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--yes");
-    TestCli.assertContains(deployed, "/a.toml#" + Fingerprint.of(copy));
-    String replaced = TestCli.run("gateway", "deploy", file.toString(), "--replace", key, "--yes");
-    TestCli.assertContains(replaced, "new fingerprint: " + Fingerprint.of(file));
+    String deployed =
+        mallard("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--yes").succeeds().text();
+    assertContains(deployed, "/a.toml#" + Fingerprint.of(copy));
+    String replaced =
+        mallard("gateway deploy", file.toString(), "--replace", key, "--yes").succeeds().text();
+    assertContains(replaced, "new fingerprint: " + Fingerprint.of(file));
     String renamed =
-        TestCli.run("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--name=Alpha");
-    TestCli.assertContains(renamed, "has changed", "Fingerprint: " + Fingerprint.of(copy));
+        mallard("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--name=Alpha")
+            .succeeds()
+            .text();
+    assertContains(renamed, "has changed", "Fingerprint: " + Fingerprint.of(copy));
 
     try (Stream<Path> published = Files.list(web)) {
       assertEquals(List.of(copy), published.toList());
     }
     assertFalse((deployed + renamed + replaced + Files.readString(copy)).contains("hunter2"));
     assertEquals(rpc + "\n", Files.readString(own.resolve("a.rpc")));
-    TestCli.assertContains(
-        TestCli.runFailing("deploy", "--rpc=" + rpc, "--out=" + copy, publish, key),
-        "holds " + copy);
+    mallard("deploy", "--rpc=" + rpc, "--out=" + copy, publish, key).fails("holds " + copy);
   }
 
   @Test
   void anUnsafeWebRootIsRefusedBeforeTheDeployment(@TempDir Path web) throws IOException {
     Path link = Files.createSymbolicLink(web.resolve("link"), chain.path.resolveSibling("."));
-    TestCli.assertContains(
-        TestCli.runFailing(chain.deployCommand("--publish=" + link)), "in a private folder");
+    mallard(chain.deployCommand("--publish=" + link)).fails("in a private folder");
     Files.delete(link);
-    TestCli.assertContains(
-        TestCli.runFailing(chain.deployCommand("--publish=" + link)), "not a writable folder");
+    mallard(chain.deployCommand("--publish=" + link)).fails("not a writable folder");
     Path other = Files.writeString(web.resolve(chain.path.getFileName()), "other");
-    TestCli.assertContains(
-        TestCli.runFailing(chain.deployCommand("--publish=" + web)), "move it away");
+    mallard(chain.deployCommand("--publish=" + web)).fails("move it away");
     assertEquals("other", Files.readString(other));
     assertFalse(Files.exists(chain.path));
   }
@@ -131,23 +129,24 @@ final class DeployCommandTest {
   /** Release 0.1.0 wrote the whole URL into the chain file. */
   @Test
   void aSecretInAnExistingFileIsMovedOutBeforeTheFileIsShared() throws IOException {
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     String rpc = "http://" + chain.endpoint() + "?key=hunter2";
     String text = Files.readString(chain.path);
     Files.writeString(chain.path, text.replaceFirst("(?m)^rpc = .*", "rpc = '" + rpc + "'"));
-    String refusal = TestCli.runFailing("fingerprint", chain.path.toString());
-    assertFalse(TestCli.run(chain.deployCommand("--dry-run")).contains("publish the file"));
+    String refusal = mallard("fingerprint", chain.path.toString()).fails().text();
+    mallard(chain.deployCommand("--dry-run")).succeeds().omits("publish the file");
 
-    String output = TestCli.run(chain.deployCommand());
+    String output = mallard(chain.deployCommand()).succeeds().text();
     assertEquals(text, Files.readString(chain.path));
     assertEquals(rpc, chain.file().rpc().toString());
-    TestCli.assertContains(refusal, "may be secret");
-    TestCli.assertContains(output, "replace any password or access key");
+    assertContains(refusal, "may be secret");
+    assertContains(output, "replace any password or access key");
     assertFalse((refusal + output).contains("hunter2"));
 
-    TestCli.run(chain.deployCommand("--public-rpc=" + rpc));
+    mallard(chain.deployCommand("--public-rpc=" + rpc)).succeeds();
     assertEquals(
-        Fingerprint.of(chain.path) + "\n", TestCli.run("fingerprint", chain.path.toString()));
+        Fingerprint.of(chain.path) + "\n",
+        mallard("fingerprint", chain.path.toString()).succeeds().text());
   }
 
   @Test
@@ -156,24 +155,21 @@ final class DeployCommandTest {
     String proxy = "--proxy=http://" + chain.endpoint();
     String[] unnamed = chain.deployCommand(proxy);
     unnamed[1] = "--rpc=http://own.test:8545";
-    assertEquals(2, TestCli.execute(unnamed));
+    mallard(unnamed).expect(2);
     assertFalse(Files.exists(chain.path));
 
     String[] named = chain.deployCommand(proxy, "--public-rpc=https://public.test");
     named[1] = unnamed[1];
-    TestCli.run(named);
-    TestCli.run(unnamed);
+    mallard(named).succeeds();
+    mallard(unnamed).succeeds();
     assertFalse(Files.readString(chain.path).contains("own.test"));
   }
 
   @Test
   void thePlanWarnsAgainstServingThePrivateRpc() {
-    TestCli.assertContains(
-        TestCli.run(
-            chain.deployCommand(
-                "--dry-run", "--public-rpc=http://" + chain.endpoint() + "/public")),
-        "private URL in " + chain.path.resolveSibling("31421.rpc"),
-        "Never let a web server");
+    mallard(chain.deployCommand("--dry-run", "--public-rpc=http://" + chain.endpoint() + "/public"))
+        .succeeds(
+            "private URL in " + chain.path.resolveSibling("31421.rpc"), "Never let a web server");
   }
 
   @Test
@@ -181,15 +177,16 @@ final class DeployCommandTest {
     String[] options = {
       "--admission=council", "--notice-days=0.5", "--stake-floor=3", "--growth-days=0"
     };
-    String plan = TestCli.run(chain.deployCommand(options));
-    assertTrue(plan.contains("12 hours (for test networks only)"), plan);
-    assertTrue(plan.contains("no cap (for test networks only)"), plan);
-    assertTrue(plan.contains("only admitted owners"), plan);
+    mallard(chain.deployCommand(options))
+        .succeeds(
+            "12 hours (for test networks only)",
+            "no cap (for test networks only)",
+            "only admitted owners");
     assertEquals(2, warnings().size(), warnings().toString());
 
     long block = chain.client.latestBlock();
-    TestCli.run(chain.deployCommand(options));
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand(options)).succeeds();
+    mallard(chain.deployCommand()).succeeds();
     assertEquals(block, chain.client.latestBlock(), "nothing is sent again, or reset");
     assertEquals(BigInteger.valueOf(43_200), chain.outbox().noticeSeconds().send());
     assertEquals(new BigInteger("3000000000000000000"), chain.registry().stakeFloor().send());
@@ -215,8 +212,10 @@ final class DeployCommandTest {
         chain.outbox().setWriters(chain.file().inbox().toHex(), chain.file().registry().toHex()));
 
     String output = warnings().toString();
-    assertTrue(output.contains("council decisions wait only 5 s (for test networks only)"), output);
-    assertTrue(output.contains("slashable for only 1 day (for test networks only)"), output);
+    assertContains(
+        output,
+        "council decisions wait only 5 s (for test networks only)",
+        "slashable for only 1 day (for test networks only)");
   }
 
   @Test
@@ -225,9 +224,9 @@ final class DeployCommandTest {
     String refusal =
         assertThrows(IOException.class, () -> FirstEpoch.read(chain.chainEnd(), Set.of()))
             .getMessage();
-    assertTrue(refusal.contains("stake of 1 native token, below its stake floor of 3"), refusal);
+    assertContains(refusal, "stake of 1 native token, below its stake floor of 3");
 
-    TestCli.run(chain.deployCommand("--stake-floor=1"));
+    mallard(chain.deployCommand("--stake-floor=1")).succeeds();
     FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     assertTrue(chain.chainEnd().hasEpoch());
   }
@@ -242,7 +241,7 @@ final class DeployCommandTest {
         "--growth-days=8 --stake=staking-module"
       })
   void aBadValueIsRefusedBeforeAnythingIsWritten(String options) {
-    assertEquals(2, TestCli.execute(chain.deployCommand(options.split(" ", -1))));
+    mallard(chain.deployCommand(options.split(" ", -1))).expect(2);
     assertFalse(Files.exists(chain.path));
   }
 
@@ -254,7 +253,7 @@ final class DeployCommandTest {
       step.task().execute();
     }
 
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     assertEquals(begun.bridge(), chain.file().bridge());
     assertEquals(List.of(), warnings());
   }
@@ -268,7 +267,7 @@ final class DeployCommandTest {
     }
     assertTrue(warnings().getFirst().contains("does not name the TokenBridge"));
 
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     assertEquals(List.of(), warnings());
   }
 
@@ -276,10 +275,9 @@ final class DeployCommandTest {
   void version1DeploymentIsCompletedIfAllContractsExist() throws Exception {
     chain.beginVersion1(4);
     ChainFile begun = chain.file();
-    String refusal = TestCli.output(chain.deployCommand("--admission=council"));
-    assertTrue(refusal.contains("these contracts are version 1"), refusal);
+    mallard(chain.deployCommand("--admission=council")).prints("these contracts are version 1");
 
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     assertEquals(begun.outbox(), chain.file().outbox());
     assertEquals(ContractsVersion.UNVERSIONED.weaknesses().size(), warnings().size());
   }
@@ -289,8 +287,7 @@ final class DeployCommandTest {
     chain.beginVersion1(2);
     ChainFile begun = chain.file();
 
-    String output = TestCli.run(chain.deployCommand());
-    assertTrue(output.contains("deployment restarts"), output);
+    mallard(chain.deployCommand()).succeeds("deployment restarts");
     assertNotEquals(begun.outbox(), chain.file().outbox());
     assertEquals(List.of(), warnings());
   }
@@ -298,11 +295,11 @@ final class DeployCommandTest {
   @Test
   void version20DeploymentIsCompletedOnlyIfAllContractsExist() throws Exception {
     chain.beginVersion20(1);
-    assertTrue(TestCli.run(chain.deployCommand()).contains("deployment restarts"));
+    mallard(chain.deployCommand()).succeeds("deployment restarts");
     assertEquals(ContractsVersion.CURRENT, chain.deployed().version());
 
     chain.beginVersion20(4);
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     assertEquals(ReleasedContracts.VERSION_2_0.weaknesses().size(), warnings().size());
     assertEquals(ReleasedContracts.VERSION_2_0, chain.deployed().version());
   }
@@ -318,24 +315,23 @@ final class DeployCommandTest {
     String text = Files.readString(chain.path);
     long block = chain.client.latestBlock();
 
-    TestCli.assertContains(
-        TestCli.runFailing(chain.deployCommand()), "deploy again with another file");
+    mallard(chain.deployCommand()).fails("deploy again with another file");
     assertEquals(text, Files.readString(chain.path));
     assertEquals(block, chain.client.latestBlock());
   }
 
   @Test
   void theCouncilOfAnotherRegistryIsAnError() throws Exception {
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     Address other = new Address(chain.file().registry().toHex());
     String council = chain.client.deploy(chain.admin(), Council.BINARY, List.of(other));
     chain.reset();
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     chain.send(chain.bridge(), chain.bridge().setAdmin(council));
 
     Finding finding = DeploymentCheck.run(chain.deployed()).getFirst();
     assertEquals(Severity.ERROR, finding.severity());
-    assertTrue(finding.detail().contains("council of another registry"), finding.detail());
+    assertContains(finding.detail(), "council of another registry");
   }
 
   private List<Step> steps(ChainFile file) throws IOException {

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -30,9 +32,8 @@ final class DeployOptionsTest {
       })
   void aTypoIsAUsageError(String option, String cause) {
     String[] command = {"deploy", "--rpc=http://127.0.0.1:1", "--out=none.toml", option};
-    assertEquals(2, TestCli.execute(command));
-    TestCli.assertContains(TestCli.output(command), cause);
-    assertFalse(TestCli.output(command).contains("secret"));
+    mallard(command).expect(2, cause);
+    mallard(command).omits("secret");
   }
 
   @Test
@@ -43,8 +44,8 @@ final class DeployOptionsTest {
           chain.deployCommand("--guardian=" + GUARDIAN, "--bond-min=2.5", "--name=One");
       String publicUrl = first[1].substring("--rpc=".length());
       first[1] = first[1].replace("//", "//user:hunter2@");
-      String output = TestCli.run(first);
-      TestCli.assertContains(
+      String output = mallard(first).succeeds().text();
+      assertContains(
           output,
           "guardian is " + GUARDIAN,
           "at least 2.5 native tokens each",
@@ -53,14 +54,11 @@ final class DeployOptionsTest {
       assertEquals(publicUrl, chain.file().publicRpc().toString());
       assertEquals("user:hunter2", chain.file().rpc().getUserInfo());
 
-      TestCli.assertContains(
-          TestCli.runFailing(chain.deployCommand("--bond-min=3")), "minimum bond of 2.5");
-      TestCli.assertContains(
-          TestCli.runFailing(chain.deployCommand("--guardian=0x" + "11".repeat(20))),
-          "with the guardian");
+      mallard(chain.deployCommand("--bond-min=3")).fails("minimum bond of 2.5");
+      mallard(chain.deployCommand("--guardian=0x" + "11".repeat(20))).fails("with the guardian");
 
       BridgeAddress token = BridgeAddress.fromHex("0x" + "55".repeat(20));
-      TestCli.run(chain.deployCommand("--token=" + token, "--native-symbol=ONE"));
+      mallard(chain.deployCommand("--token=" + token, "--native-symbol=ONE")).succeeds();
       assertEquals(List.of(token), chain.file().tokens());
       assertEquals("One", chain.file().name());
       assertEquals("ONE", chain.file().listing().nativeSymbol().orElseThrow());

@@ -2,13 +2,13 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
@@ -19,6 +19,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.node.MallardNode;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.DialectProxy.Rule;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Choices;
@@ -66,7 +67,7 @@ final class DialectBridge implements AutoCloseable {
 
   DialectBridge(Path folder) throws IOException {
     this.folder = folder;
-    this.key = TestCli.account(folder, "admin", 0);
+    this.key = Accounts.keystore(folder, "admin", 0);
   }
 
   void startChains(List<String> flagsOfB, List<Rule> dialect) throws Exception {
@@ -111,15 +112,16 @@ final class DialectBridge implements AutoCloseable {
     Path home = config(side).getParent();
     BridgeKey _ =
         new NodeFolder(home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
-    TestCli.run(
-        "init",
-        "--dir=" + home,
-        "--chain=" + file(side),
-        "--remote=" + file(1 - side),
-        Choices.rpc(file(side)),
-        "--endpoint=127.0.0.1:" + ports.get(side),
-        "--listen-host=127.0.0.1",
-        "--api-port=" + ports.get(2 + side));
+    mallard(
+            "init",
+            "--dir=" + home,
+            "--chain=" + file(side),
+            "--remote=" + file(1 - side),
+            Choices.rpc(file(side)),
+            "--endpoint=127.0.0.1:" + ports.get(side),
+            "--listen-host=127.0.0.1",
+            "--api-port=" + ports.get(2 + side))
+        .succeeds();
   }
 
   String[] join(int side) {
@@ -131,13 +133,13 @@ final class DialectBridge implements AutoCloseable {
   }
 
   void setUp() throws IOException {
-    TestCli.run(deploy(B));
-    TestCli.run(deploy(A));
+    mallard(deploy(B)).succeeds();
+    mallard(deploy(A)).succeeds();
     for (int side = A; side <= B; side++) {
       init(side);
-      TestCli.run(join(side));
+      mallard(join(side)).succeeds();
     }
-    TestCli.run(connect());
+    mallard(connect()).succeeds();
     var _ = miner.scheduleWithFixedDelay(this::mineEmptyBlocks, 0, 500, TimeUnit.MILLISECONDS);
     start(A, Map.of());
     start(B, Map.of());
@@ -195,10 +197,7 @@ final class DialectBridge implements AutoCloseable {
   /** Returns the number of the administrator's transactions that chain B has mined. */
   long transactionsOnB() throws IOException {
     return Long.decode(
-        chains
-            .get(B)
-            .rpc()
-            .ask("eth_getTransactionCount", Wallet.testCredentials(0).getAddress(), "latest"));
+        chains.get(B).rpc().ask("eth_getTransactionCount", Accounts.address(0), "latest"));
   }
 
   /**
@@ -227,7 +226,7 @@ final class DialectBridge implements AutoCloseable {
           "eth_sendTransaction",
           Map.of(
               "from",
-              Wallet.testCredentials(1).getAddress(),
+              Accounts.address(1),
               "to",
               ChainFile.read(file(A)).outbox().toHex(),
               "gas",

@@ -19,6 +19,7 @@ import static dev.mallard.testnet.app.DialectRules.rangeOver;
 import static dev.mallard.testnet.app.DialectRules.receipt;
 import static dev.mallard.testnet.app.DialectRules.refuses;
 import static dev.mallard.testnet.app.DialectRules.result;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -140,12 +141,12 @@ final class DialectTest {
     try (DialectBridge bridge = new DialectBridge(folder)) {
       bridge.startChains(dialect.anvilFlags(), dialect.rules());
       bridge.setUp();
-      TestCli.run(bridge.transfer(B, false));
-      TestCli.run(bridge.transfer(A, false));
+      mallard(bridge.transfer(B, false)).succeeds();
+      mallard(bridge.transfer(A, false)).succeeds();
       bridge.awaitSettled();
       dialect.scenario().run(bridge);
       bridge.awaitSettled();
-      bridge.await(() -> TestCli.execute("check", "--live", "--config=" + bridge.config(B)) == 0);
+      bridge.await(() -> mallard("check --live", "--config=" + bridge.config(B)).code() == 0);
     }
   }
 
@@ -159,13 +160,13 @@ final class DialectTest {
             List.of(
                 header("blockGasCost", "0x0"),
                 http(every(Integer.MAX_VALUE, "eth_sendRawTransaction"), 503, "unavailable")));
-    TestCli.run(bridge.transfer(A, false));
+    mallard(bridge.transfer(A, false)).succeeds();
   }
 
   private static void feeBound(DialectBridge bridge) throws IOException {
     bridge.stop(B);
     bridge.start(B, Map.of("chain.fee-wei-max", "100000000000"));
-    TestCli.run(bridge.transfer(A, false));
+    mallard(bridge.transfer(A, false)).succeeds();
     bridge.await(
         () -> bridge.api(B).notReadyReason().contains("exceeds fee-wei-max = 100000000000"));
     bridge.stop(B);
@@ -176,7 +177,7 @@ final class DialectTest {
     bridge.stop(B);
     bridge.mine(B, 140);
     bridge.start(B, Map.of("data-folder", "new-disk"));
-    TestCli.run(bridge.transfer(B, false));
+    mallard(bridge.transfer(B, false)).succeeds();
   }
 
   private static void restartWithoutState(DialectBridge bridge) throws IOException {
@@ -188,7 +189,7 @@ final class DialectTest {
     // The node delivers at once, but --wait ends only after finality has resumed.
     CompletableFuture<String> transfer =
         CompletableFuture.supplyAsync(
-            () -> TestCli.run(bridge.transfer(A, true)), Thread::startVirtualThread);
+            () -> mallard(bridge.transfer(A, true)).succeeds().text(), Thread::startVirtualThread);
     try {
       bridge.await(() -> transfer.isDone() || bridge.arrivedFrom(A) > before);
       bridge.await(() -> bridge.api(B).notReadyReason().contains("signs no new bundle"));
@@ -202,18 +203,19 @@ final class DialectTest {
   private static void longDowntime(DialectBridge bridge) throws IOException {
     bridge.stop(B);
     bridge.mine(B, 100);
-    TestCli.run(bridge.transfer(B, false));
+    mallard(bridge.transfer(B, false)).succeeds();
     bridge.start(B, Map.of());
-    TestCli.run(bridge.transfer(A, true));
+    mallard(bridge.transfer(A, true)).succeeds();
   }
 
   private static void dataAsGas(DialectBridge bridge) throws IOException {
     bridge.proxy().setRules(List.of(chargesDataAsGas(DATA_GAS)));
     String rpc = "--rpc=" + bridge.proxy().url();
-    TestCli.assertContains(TestCli.run("probe", rpc), "a plain transfer needs 301000 gas");
+    mallard("probe", rpc).succeeds("a plain transfer needs 301000 gas");
     String[] payment =
         bridge.withAdminKey("key", "send", rpc, "--amount=1", "--dry-run", "0x" + "5a".repeat(20));
-    Matcher planned = Pattern.compile("plus about (\\S+)").matcher(TestCli.run(payment));
+    Matcher planned =
+        Pattern.compile("plus about (\\S+)").matcher(mallard(payment).succeeds().text());
     assertTrue(planned.find());
     BigDecimal price =
         new BigDecimal(
@@ -222,24 +224,22 @@ final class DialectTest {
     assertTrue(
         new BigDecimal(planned.group(1)).multiply(BigDecimal.TWO).compareTo(cost) > 0,
         planned.group());
-    TestCli.run(bridge.transfer(A, true));
+    mallard(bridge.transfer(A, true)).succeeds();
   }
 
   private static void dataFee(DialectBridge bridge) throws IOException {
-    TestCli.run(bridge.transfer(A, true));
-    String report =
-        TestCli.output(
-            "price", bridge.file(A).toString(), bridge.file(B).toString(), "--coin-value=1");
-    TestCli.assertContains(report, "include data fees", "LOSS");
+    mallard(bridge.transfer(A, true)).succeeds();
+    mallard("price", bridge.file(A).toString(), bridge.file(B).toString(), "--coin-value=1")
+        .prints("include data fees", "LOSS");
     String rpc = bridge.proxy().url();
     new EvmNode(URI.create(rpc))
         .order("anvil_setCode", "0x420000000000000000000000000000000000000F", "0x00");
-    TestCli.assertContains(TestCli.run("probe", "--rpc=" + rpc), "charges a data fee");
+    mallard("probe", "--rpc=" + rpc).succeeds("charges a data fee");
   }
 
   private static void paysOnce(DialectBridge bridge) throws IOException {
     long before = bridge.transactionsOnB();
-    String output = TestCli.run(bridge.transfer(B, true));
+    String output = mallard(bridge.transfer(B, true)).succeeds().text();
     assertTrue(output.matches("(?s).*sending transaction 0x[0-9a-f]{64}.*executed.*"), output);
     assertEquals(before + 1, bridge.transactionsOnB());
   }

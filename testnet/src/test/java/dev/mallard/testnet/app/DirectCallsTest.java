@@ -1,11 +1,12 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Choices;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -65,8 +66,10 @@ final class DirectCallsTest {
   @Test
   void onVersion1AForgeryIsFoundAndSlashedOnlyAfterTheFirstEpoch() throws Exception {
     deploy(1);
-    TestCli.run(
-        Choices.complete("connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes"));
+    mallard(
+            Choices.complete(
+                "connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes"))
+        .succeeds();
     assertRefused("council call Outbox.announceReplacement 96", "needs contracts version 2");
     run("transfer --amount 1 --from 95");
     run("council call TokenBridge.setPaused 96 true");
@@ -87,10 +90,8 @@ final class DirectCallsTest {
       forger.deliver(List.of(forger.validatorSet(2, table)), 2);
       Forger relay = new Forger(origin, source, List.of(a.validator));
       relay.deliver(relay.pending(), 2);
-      assertTrue(
-          run("recover report --accept reorg")
-              .contains("done: slash " + b.validator.address().toHex()));
-      assertTrue(run("recover report").contains("Chain 96 to chain 95: no signer to slash"));
+      run("recover report --accept reorg").prints("done: slash " + b.validator.address().toHex());
+      run("recover report").prints("Chain 96 to chain 95: no signer to slash");
     }
   }
 
@@ -101,14 +102,13 @@ final class DirectCallsTest {
     }
   }
 
-  private String run(String command) {
-    return TestCli.run(arguments(command));
+  private Result run(String command) {
+    return mallard(arguments(command)).succeeds();
   }
 
   private void assertRefused(String command, String reason) {
-    assertNotEquals(0, TestCli.execute(arguments(command)), command);
-    String output = TestCli.output(arguments(command));
-    assertTrue(output.contains(reason), output);
+    assertNotEquals(0, mallard(arguments(command)).code(), command);
+    mallard(arguments(command)).prints(reason);
   }
 
   private String[] arguments(String command) {

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,24 +98,21 @@ final class DocExamples {
     run("sh", "-c", INSTALL, "install", checkout.toString());
 
     String guestbook = run("node", "guestbook.mjs", chains.get(0), chains.get(1));
-    assertTrue(guestbook.contains("\"hello\" is on page 1"), guestbook);
-    assertTrue(guestbook.contains("it has 1 pages"), guestbook);
-    assertTrue(guestbook.contains("came back: NothingWritten"), guestbook);
+    assertContains(
+        guestbook, "\"hello\" is on page 1", "it has 1 pages", "came back: NothingWritten");
 
     String theatre = run("node", "theatre.mjs", chains.get(0), chains.get(1));
-    assertTrue(theatre.contains("seat 7 is sold to 0x"), theatre);
-    assertTrue(theatre.contains("refused: SeatTaken"), theatre);
-    assertTrue(theatre.contains("0.01 coins are back"), theatre);
+    assertContains(theatre, "seat 7 is sold to 0x", "refused: SeatTaken", "0.01 coins are back");
 
     String refused = theatre.replaceAll("(?s).*message (\\S+).*", "$1");
     String followed = run("node", "follow.mjs", node, refused);
     assertTrue(followed.matches("(?s).* sent\n.*\nfailed: .*"), followed);
-    assertTrue(followed.contains(" executed\n") && followed.contains(" receipt\n"), followed);
+    assertContains(followed, " executed\n", " receipt\n");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classPath = System.getProperty("java.class.path");
     String output =
         run(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, follow.toString(), node, refused);
-    assertTrue(output.contains("failed"), output);
+    assertContains(output, "failed");
     runGreeter();
     exerciseJavaClient(refused);
     runOpenZeppelinsContracts();
@@ -127,8 +125,7 @@ final class DocExamples {
     Files.writeString(
         folder.resolve("Greeter.sol"), readme.replaceAll("(?s).*?```solidity\n(.*?)```.*", "$1"));
     Files.writeString(folder.resolve("greeter.mjs"), GREETER);
-    TestCli.assertContains(
-        run("node", "greeter.mjs", chains.get(0), chains.get(1)), "greeted: hello");
+    assertContains(run("node", "greeter.mjs", chains.get(0), chains.get(1)), "greeted: hello");
   }
 
   private void runTutorial(Path checkout) throws IOException {
@@ -147,7 +144,7 @@ final class DocExamples {
    * connect} set up.
    */
   private void runOpenZeppelinsContracts() throws IOException {
-    TestCli.assertContains(
+    assertContains(
         run("node", "standard.mjs", chains.get(0), chains.get(1))
             .replaceAll(" on (chain )?[0-9]+", ""),
         "ERC-20: 70 GOLD, 30 (",

@@ -1,15 +1,15 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.model.guide.EscrowCover;
 import dev.mallard.bridge.family.model.guide.EscrowCover.Basis;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.node.api.json.Json;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -78,69 +78,67 @@ final class EscrowCoverTest {
     assertEquals(0.25, connections.getJsonObject(1).getJsonObject("comparison").getDouble("rate"));
     assertEquals(
         connections, new JsonArray(Json.write(nodeOverview(a.file(), b.file()).connections())));
-    assertFalse(TestCli.run(bridge.auditCommand()).contains("can be slashed for it"));
+    mallard(bridge.auditCommand()).succeeds().omits("can be slashed for it");
 
     bridge.transfer(a, TENTH, HOLDER);
-    assertContains(
-        TestCli.run(bridge.auditCommand()),
-        "0.2 C31451: worth 0.8 native tokens of chain 31452, MORE than the slashable stake",
-        "at a rate of 4 (from the administrators' message prices, not a market",
-        "Warning: the native token's escrow on chain 31451 is worth 0.8");
+    mallard(bridge.auditCommand())
+        .succeeds(
+            "0.2 C31451: worth 0.8 native tokens of chain 31452, MORE than the slashable stake",
+            "at a rate of 4 (from the administrators' message prices, not a market",
+            "Warning: the native token's escrow on chain 31451 is worth 0.8");
   }
 
   @Test
   void theUserMayGiveTheRate() throws Exception {
     bridge.transfer(a, TENTH, HOLDER);
-    assertContains(
-        TestCli.run(bridge.auditCommand("--coin-value=400")),
-        "worth 40 native tokens of chain 31452",
-        "at a rate of 400 (from --coin-value)",
-        "at a rate of 0.0025 (from --coin-value)");
-    assertContains(
-        TestCli.run(bridge.auditCommand("--coin-value=33.333333333333")),
-        "worth 3.333333 native tokens of chain 31452, MORE",
-        "is worth 3.333333 native tokens of chain 31452, and only 0.666666 native tokens can");
-    assertEquals(2, TestCli.execute(bridge.auditCommand("--coin-value=0")));
+    mallard(bridge.auditCommand("--coin-value=400"))
+        .succeeds(
+            "worth 40 native tokens of chain 31452",
+            "at a rate of 400 (from --coin-value)",
+            "at a rate of 0.0025 (from --coin-value)");
+    mallard(bridge.auditCommand("--coin-value=33.333333333333"))
+        .succeeds(
+            "worth 3.333333 native tokens of chain 31452, MORE",
+            "is worth 3.333333 native tokens of chain 31452, and only 0.666666 native tokens can");
+    mallard(bridge.auditCommand("--coin-value=0")).expect(2);
   }
 
   @Test
   void anErc20TokenIsNotCompared(@TempDir Path temp) throws Exception {
     String usdt = TokenFixtures.deploy(temp, a.client, "Tether");
     for (SetupChain turn : List.of(a, b)) {
-      TestCli.runTurn(
-          "token",
-          "add",
-          usdt,
-          "--limit=1000",
-          "--chain=" + a.path,
-          "--chain=" + b.path,
-          "--key=" + turn.key,
-          "--yes");
+      mallard(
+              "token add",
+              usdt,
+              "--limit=1000",
+              "--chain=" + a.path,
+              "--chain=" + b.path,
+              "--key=" + turn.key,
+              "--yes")
+          .endsTurn();
     }
-    assertContains(
-        TestCli.run(bridge.auditCommand()), "0 USDT: not compared, no exchange rate is known");
+    mallard(bridge.auditCommand()).succeeds("0 USDT: not compared, no exchange rate is known");
   }
 
   @Test
   void freeMessagesGiveNoRate(@TempDir Path temp) throws Exception {
-    String text = auditWith(temp, b.outbox().priceBounds(a.id), 1, 0, 0);
-    assertContains(text, "C31451: not compared", "C31452: not compared", "slashable stake: 0.666");
+    auditWith(temp, b.outbox().priceBounds(a.id), 1, 0, 0)
+        .prints("C31451: not compared", "C31452: not compared", "slashable stake: 0.666");
   }
 
   @Test
   void slashedStakeCannotBeLostAgain(@TempDir Path temp) throws Exception {
-    assertContains(
-        auditWith(temp, b.registry().slashed(), 5 * TENTH),
-        "slashable stake: 0.166666 native tokens of chain 31452");
+    auditWith(temp, b.registry().slashed(), 5 * TENTH)
+        .prints("slashable stake: 0.166666 native tokens of chain 31452");
   }
 
   @Test
   void aStakingModulesStakeIsNotSlashable(@TempDir Path temp) throws Exception {
     bridge.transfer(a, 1, HOLDER);
-    assertContains(
-        auditWith(temp, b.registry().stakeModule(), 0x800),
-        "slashable stake: none, because the validators post no bonds",
-        "Warning: no stake of chain 31452 can be slashed for the escrow on chain 31451");
+    auditWith(temp, b.registry().stakeModule(), 0x800)
+        .prints(
+            "slashable stake: none, because the validators post no bonds",
+            "Warning: no stake of chain 31452 can be slashed for the escrow on chain 31451");
   }
 
   @Test
@@ -158,8 +156,7 @@ final class EscrowCoverTest {
   @Test
   void version1SlashesNothingInTheFirstEpoch(@TempDir Path temp) throws Exception {
     try (AuditedBridge old = new AuditedBridge(temp, 1)) {
-      assertContains(
-          TestCli.run(old.auditCommand()), "slashable stake: none until the other chain has");
+      mallard(old.auditCommand()).succeeds("slashable stake: none until the other chain has");
       old.b.endEpoch();
       old.relay(old.b);
       old.relay(old.a);
@@ -171,13 +168,12 @@ final class EscrowCoverTest {
   @Test
   void nodeDistinguishesALedgerFromAChainWithoutAFile(@TempDir Path temp) throws Exception {
     String ledger = temp.resolve("ledger").toUri().toString();
-    TestCli.run("ledger", "members", ledger, "--id=9", "--member=" + HOLDER + "@127.0.0.1:1");
+    mallard("ledger members", ledger, "--id=9", "--member=" + HOLDER + "@127.0.0.1:1").succeeds();
     Path file =
-        Files.writeString(temp.resolve("9.toml"), TestCli.run("ledger", "describe", ledger));
-    assertContains(
-        TestCli.run(
-            "connect", a.path.toString(), file.toString(), "--limit=5", "--key", a.key, "--yes"),
-        "warning: --limit has no effect for a ledger");
+        Files.writeString(
+            temp.resolve("9.toml"), mallard("ledger describe", ledger).succeeds().text());
+    mallard("connect", a.path.toString(), file.toString(), "--limit=5", "--key", a.key, "--yes")
+        .succeeds("warning: --limit has no effect for a ledger");
 
     List<EscrowCover> covers = nodeOverview(a.file()).connections();
     assertEquals(
@@ -202,7 +198,7 @@ final class EscrowCoverTest {
    * Runs {@code mallard audit} and returns its output. A proxy for chain B's RPC replaces the
    * result of the contract call {@code view} with the given ABI words.
    */
-  private String auditWith(Path folder, RemoteFunctionCall<?> view, long... words)
+  private Result auditWith(Path folder, RemoteFunctionCall<?> view, long... words)
       throws Exception {
     StringBuilder result = new StringBuilder("0x");
     for (long word : words) {
@@ -214,7 +210,7 @@ final class EscrowCoverTest {
       proxy.setRules(List.of(call -> call.json().encode().contains(data) ? response : null));
       Path file = folder.resolve("b.toml");
       Files.writeString(file, b.file().withRpc(URI.create(proxy.url())).toToml());
-      return TestCli.run("audit", a.path.toString(), file.toString());
+      return mallard("audit", a.path.toString(), file.toString()).succeeds();
     }
   }
 }

@@ -2,15 +2,14 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,11 +34,11 @@ final class EtcdTestnetTest {
 
   @Test
   void mirrorSurvivesKillsRestartsAndHalts() throws IOException {
-    String up = onNetwork(0, "testnet up --chains etcd,etcd --members 1");
+    String up = onNetwork(0, "testnet up --chains etcd,etcd --members 1").text();
     List<String> etcdctl = findAll(up, "(\\S+ ctl \\S+) put KEY VALUE");
-    run(0, findAll(up, "\\./mallard (mirror start .*)").getFirst());
+    mallard(findAll(up, "\\./mallard (mirror start .*)").getFirst()).succeeds();
     assertIsMirrored(etcdctl, "before");
-    assertTrue(onNetwork(0, "message 1-2-1").contains("executed"));
+    onNetwork(0, "message 1-2-1").prints("executed");
 
     for (String command :
         List.of(
@@ -48,31 +47,30 @@ final class EtcdTestnetTest {
             "testnet attack",
             "testnet stake node-1-0 2",
             "transfer --amount 1")) {
-      String refusal = onNetwork(1, command);
-      assertTrue(refusal.contains("this command needs contracts"), refusal);
+      String refusal = onNetwork(1, command).text();
+      assertContains(refusal, "this command needs contracts");
       assertEquals(1, refusal.lines().count(), refusal);
     }
 
     onNetwork(0, "testnet kill chain-1-0 node-2-0");
-    assertHas(
-        JsonReport.of(1, "testnet", "status", "--dir", folder().toString()),
-        "/chainNodes/0/state='down'",
-        "/chainNodes/1/state='runs'",
-        "/nodes/0/reachable=true",
-        "/nodes/1/reachable=false");
+    mallard("testnet status", "--dir", folder().toString(), "--json")
+        .fails()
+        .has(
+            "/chainNodes/0/state='down'",
+            "/chainNodes/1/state='runs'",
+            "/nodes/0/reachable=true",
+            "/nodes/1/reachable=false");
     onNetwork(0, "testnet restart chain-1-0 node-2-0");
     onNetwork(0, "testnet halt 2");
     onNetwork(0, "testnet resume 2");
     assertIsMirrored(etcdctl, "after");
     waitForProcess(
-        () ->
-            "a healthy status\n"
-                + TestCli.output("testnet", "status", "--dir", folder().toString()),
+        () -> "a healthy status\n" + mallard("testnet status", "--dir", folder().toString()).text(),
         TIMEOUT,
         EXPENSIVE_POLL_INTERVAL,
-        () -> execute("testnet status --dir " + folder(), new StringWriter()) == 0);
+        () -> mallard("testnet status --dir " + folder()).code() == 0);
 
-    assertTrue(onNetwork(0, "testnet down").contains("stopped 4 processes"));
+    onNetwork(0, "testnet down").prints("stopped 4 processes");
     assertFalse(Files.exists(folder()));
   }
 
@@ -90,20 +88,8 @@ final class EtcdTestnetTest {
     return temp.resolve("network");
   }
 
-  private String onNetwork(int expected, String command) {
-    return run(expected, command + " --dir " + folder());
-  }
-
-  private static String run(int expected, String command) {
-    StringWriter output = new StringWriter();
-    assertEquals(expected, execute(command, output), () -> command + ": " + output);
-    return output.toString();
-  }
-
-  private static int execute(String command, StringWriter output) {
-    PrintWriter out = new PrintWriter(output);
-    String[] arguments = words(command).toArray(String[]::new);
-    return MallardTestnet.commandLineFor(arguments).setOut(out).setErr(out).execute(arguments);
+  private Result onNetwork(int expected, String command) {
+    return mallard(command + " --dir " + folder()).expect(expected);
   }
 
   private static List<String> words(String command) {

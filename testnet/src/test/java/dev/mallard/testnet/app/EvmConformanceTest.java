@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ final class EvmConformanceTest extends FamilyConformance {
   Path deploy(Path folder, long id, int account) throws IOException {
     SetupChain chain = new SetupChain(folder, id, account);
     started.add(chain);
-    TestCli.run(chain.deployCommand());
+    mallard(chain.deployCommand()).succeeds();
     return chain.path;
   }
 

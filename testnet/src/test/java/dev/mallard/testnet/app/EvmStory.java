@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
-import static dev.mallard.testnet.app.HolderChains.address;
+import static dev.mallard.testnet.harness.Accounts.address;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
@@ -12,9 +12,9 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -104,7 +104,7 @@ public final class EvmStory {
         HolderChains.OTHER,
         contract,
         BigInteger.ZERO,
-        contract.mint(address(HOLDER), HolderChains.tokens(10)));
+        contract.mint(address(HOLDER), Accounts.tokens(10)));
     old.registerToken(token);
     run(bridge, "token add " + token + " --from 71 --limit 100" + admin);
     run(bridge, "token limit " + token + " --from 71 --capacity 200 --per-day 200" + admin);
@@ -140,7 +140,7 @@ public final class EvmStory {
     chains.a.send(
         HOLDER,
         bridge.a.outbox(),
-        HolderChains.tokens(1),
+        Accounts.tokens(1),
         bridge
             .a
             .outbox()
@@ -154,7 +154,7 @@ public final class EvmStory {
                 BigInteger.ZERO));
     String kept = bridge.a.lastMessageId(bridge.b);
     chains.b.rpc.order("anvil_setCode", RECIPIENT, "0x60006000fd");
-    bridge.deliver(kept).expect(0);
+    bridge.deliver(kept).succeeds();
     chains.b.rpc.order("anvil_setCode", RECIPIENT, ACCEPTING);
     run(bridge, "gateway retry " + throughGateway + holder);
     run(bridge, "retry " + kept + holder);
@@ -164,11 +164,11 @@ public final class EvmStory {
     String cancelled = bridge.transfer("--amount 1");
     String delayed = bridge.transfer("--amount 2");
     run(bridge, "pause --at 72" + admin);
-    bridge.deliverAsValidator(delayed).expect(0);
+    bridge.deliverAsValidator(delayed).succeeds();
     run(bridge, "council call TokenBridge.cancel 1 --at 72" + admin);
     run(bridge, "resume --at 72 --accept no-evidence" + admin);
     run(bridge, "release 2 --at 72" + holder);
-    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0);
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).succeeds();
     run(bridge, "claim " + cancelled + holder);
     run(
         bridge,
@@ -185,8 +185,8 @@ public final class EvmStory {
     run(bridge, "route limit --limit 2" + admin);
     run(bridge, "route arrival-gas 250000 --to 72" + admin);
     run(bridge, "route roles --guardian " + address(HOLDER) + admin);
-    String waiting = bridge.sendByRoute(HolderChains.tokens(3));
-    bridge.deliver(waiting).expect(0);
+    String waiting = bridge.sendByRoute(Accounts.tokens(3));
+    bridge.deliver(waiting).succeeds();
     run(bridge, "route pause" + holder);
     run(bridge, "route cancel " + waiting + holder);
     run(bridge, "route resume --accept no-evidence" + admin);
@@ -229,7 +229,7 @@ public final class EvmStory {
       run(bridge, "recover run --from 71" + admin);
       // These forgers deliver nothing more, so the notice need not wait for their set to expire.
       chains.b.asAdmin(destination.bridge, destination.bridge.setPaused(source.id, false));
-      BridgeKey successor = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(4));
+      BridgeKey successor = Accounts.key(4);
       // The cap on new stake admits one wei a week, and the floor is five.
       for (int bond = 1; bond <= 5; bond++) {
         new Registration(

@@ -1,24 +1,24 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.NATIVE;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.admin.FirstEpoch;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
@@ -65,8 +65,8 @@ final class FirstLimitsTest {
     folder = temp;
     a = new SetupChain(temp, 71, 0);
     b = new SetupChain(temp, 72, 1);
-    first = TestCli.account(temp, "first", VALIDATORS.getFirst());
-    second = TestCli.account(temp, "second", VALIDATORS.getLast());
+    first = Accounts.keystore(temp, "first", VALIDATORS.getFirst());
+    second = Accounts.keystore(temp, "second", VALIDATORS.getLast());
     a.deploy(1);
     b.deploy(2);
     listed = token("LISTED", 5_400_000);
@@ -74,10 +74,10 @@ final class FirstLimitsTest {
     Files.writeString(
         a.path, Files.readString(a.path).replace("tokens = []", "tokens = [\"" + listed + "\"]"));
     for (int account : VALIDATORS) {
-      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+      BridgeKey key = Accounts.key(account);
       b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
       new Registration(b.file().registry(), b.admin(), key.address())
-          .planJoin(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
+          .planJoin(key, new Endpoint("127.0.0.1", account), Accounts.tokens(10))
           .execute();
     }
     for (SetupChain chain : List.of(a, b)) {
@@ -102,13 +102,13 @@ final class FirstLimitsTest {
 
   @Test
   void eachAdministratorLimitsIncomingTransfersBeforeTheHandOver() throws Exception {
-    assertContains(
-        TestCli.run(connectCommand(b.key, LIMITS + " --dry-run")),
-        "limit arrivals of LISTED from chain 71 to 50000 LISTED at once, refilled in 24 hours",
-        "limit returns of C72 from chain 71 to 1000 C72 at once");
+    mallard(connectCommand(b.key, LIMITS + " --dry-run"))
+        .succeeds(
+            "limit arrivals of LISTED from chain 71 to 50000 LISTED at once, refilled in 24 hours",
+            "limit returns of C72 from chain 71 to 1000 C72 at once");
     String output = "";
     for (SetupChain turn : List.of(b, a, b, a)) {
-      output += TestCli.runTurn(connectCommand(turn.key, LIMITS + " --hand-over"));
+      output += mallard(connectCommand(turn.key, LIMITS + " --hand-over")).endsTurn().text();
     }
     assertContains(output, "The chains are connected");
     assertFalse(a.chainEnd().isAdmin() || b.chainEnd().isAdmin(), output);
@@ -125,14 +125,15 @@ final class FirstLimitsTest {
     assertUsageError(" --limit LISTED=5 --limit native:71=5", "--limit");
     long before = blocks();
     String withoutRate = String.join(" ", connectCommand(b.key, LIMITS)).replace(RATE, "");
-    assertEquals(2, TestCli.execute(withoutRate.split(" ", -1)));
+    mallard(withoutRate).expect(2);
     assertEquals(before, blocks());
 
     connect(LIMITS);
     before = blocks();
     for (SetupChain turn : List.of(a, b)) {
-      assertEquals(2, TestCli.execute(arguments("token add " + later, turn.key)));
-      TestCli.run("connect", a.path.toString(), b.path.toString(), "--yes", "--key", turn.key);
+      mallard(arguments("token add " + later, turn.key)).expect(2);
+      mallard("connect", a.path.toString(), b.path.toString(), "--yes", "--key", turn.key)
+          .succeeds();
     }
     assertEquals(before, blocks());
   }
@@ -184,8 +185,7 @@ final class FirstLimitsTest {
         report::encode);
     String warning = "LISTED of chain 71 has no rate limit from chain 71 to chain 72";
     assertContains(report.getJsonArray("warnings").encode(), warning);
-    assertContains(
-        TestCli.run("audit", a.path.toString(), b.path.toString()), "Warning: " + warning);
+    mallard("audit", a.path.toString(), b.path.toString()).succeeds("Warning: " + warning);
   }
 
   @Test
@@ -226,7 +226,7 @@ final class FirstLimitsTest {
           String.join(" ", arguments("token add " + later, a.key))
               .replace(a.path.toString(), file.toString());
 
-      TestCli.runUnfinished((add + " --limit 7").split(" ", -1));
+      mallard(add + " --limit 7").isUnfinished();
       assertEquals(List.of("0", "7"), capacities(a, later));
     }
   }
@@ -239,24 +239,26 @@ final class FirstLimitsTest {
         assertSendsNothing(75, arguments(add, first)),
         "The token is registered. Its rate limits are not all set yet.");
 
-    JsonObject report = TokenFixtures.json(75, String.join(" ", arguments(add, first)));
+    JsonObject report =
+        new JsonObject(mallard(arguments(add, first), "--json").isUnfinished().out());
     assertEquals(
         List.of(true, false),
         List.of(report.getBoolean("isComplete"), report.getBoolean("hasAllSteps")));
 
-    assertContains(runUnfinished(add, a.key), "Still to do on chain 72: limit arrivals");
+    runUnfinished(add, a.key).prints("Still to do on chain 72: limit arrivals");
     assertEquals(List.of("0", "200"), capacities(a, later));
     assertTrue(
-        TokenFixtures.json(0, String.join(" ", arguments(add, b.key))).getBoolean("hasAllSteps"));
+        new JsonObject(mallard(arguments(add, b.key), "--json").succeeds().out())
+            .getBoolean("hasAllSteps"));
     assertEquals(List.of("200", "200"), capacities(a, later));
   }
 
   @Test
   void aRepeatAfterTheFirstDepositStillNeedsALimit() throws Exception {
     registerWithoutLimits();
-    TestCli.run(arguments("transfer --amount 1 --from 71 --token " + later, a.key));
+    mallard(arguments("transfer --amount 1 --from 71 --token " + later, a.key)).succeeds();
 
-    assertEquals(2, TestCli.execute(arguments("token add " + later, a.key)));
+    mallard(arguments("token add " + later, a.key)).expect(2);
     runUnfinished("token add " + later + " --limit 7", a.key);
     assertEquals(List.of("0", "7"), capacities(a, later));
   }
@@ -267,12 +269,11 @@ final class FirstLimitsTest {
     CouncilClient.handOver(b.chainEnd()).remaining().execute();
     String add = "token add " + later + " --limit 200";
     runUnfinished(add, a.key);
-    assertContains(runUnfinished(add, first), "propose to the council: limit arrivals of LATER");
-    assertContains(
-        runUnfinished(add, second),
-        "approve proposal 2: limit arrivals of LATER from chain 71 to 200");
+    runUnfinished(add, first).prints("propose to the council: limit arrivals of LATER");
+    runUnfinished(add, second)
+        .prints("approve proposal 2: limit arrivals of LATER from chain 71 to 200");
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run(add, b.key), "execute proposal 1", "execute proposal 2");
+    run(add, b.key).prints("execute proposal 1", "execute proposal 2");
     assertEquals(List.of("200", "200"), capacities(a, later));
     assertSendsNothing(arguments(add, first));
   }
@@ -301,7 +302,7 @@ final class FirstLimitsTest {
     String token =
         a.client.deploy(
             a.admin(), TestToken.BINARY, List.of(new Utf8String(symbol), new Utf8String(symbol)));
-    TokenFixtures.mint(a.client, token, a.admin().address(), HolderChains.tokens(supply));
+    TokenFixtures.mint(a.client, token, a.admin().address(), Accounts.tokens(supply));
     return token;
   }
 
@@ -313,7 +314,7 @@ final class FirstLimitsTest {
   private String connect(String flags) {
     StringBuilder output = new StringBuilder();
     for (SetupChain turn : List.of(b, a, b, a)) {
-      output.append(TestCli.runTurn(connectCommand(turn.key, flags)));
+      output.append(mallard(connectCommand(turn.key, flags)).endsTurn().text());
     }
     assertContains(output.toString(), "The chains are connected");
     return output.toString();
@@ -324,16 +325,16 @@ final class FirstLimitsTest {
         .split(" ", -1);
   }
 
-  private String run(String command, String key) {
-    return TestCli.run(arguments(command, key));
+  private Result run(String command, String key) {
+    return mallard(arguments(command, key)).succeeds();
   }
 
-  private String runUnfinished(String command, String key) {
-    return TestCli.runUnfinished(arguments(command, key));
+  private Result runUnfinished(String command, String key) {
+    return mallard(arguments(command, key)).isUnfinished();
   }
 
   private JsonObject audit() {
-    return TokenFixtures.json(0, "audit " + a.path + " " + b.path);
+    return new JsonObject(mallard("audit " + a.path + " " + b.path, "--json").succeeds().out());
   }
 
   private long blocks() throws IOException {
@@ -346,16 +347,14 @@ final class FirstLimitsTest {
 
   private String assertSendsNothing(int code, String... arguments) throws IOException {
     long before = blocks();
-    StringWriter output = new StringWriter();
-    assertEquals(code, TestCli.execute(output, arguments), output::toString);
-    assertEquals(before, blocks(), output::toString);
-    return output.toString();
+    String output = mallard(arguments).expect(code).text();
+    assertEquals(before, blocks(), output);
+    return output;
   }
 
   private void assertUsageError(String flags, String reason) throws IOException {
     long before = blocks();
-    assertContains(TestCli.output(connectCommand(b.key, flags)), reason);
-    assertEquals(2, TestCli.execute(connectCommand(b.key, flags)));
+    mallard(connectCommand(b.key, flags)).expect(2, reason);
     assertEquals(before, blocks());
   }
 

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.app.client.NodeApi;
@@ -45,15 +45,15 @@ final class FirstTransferTest {
         assertEquals(BigInteger.TEN.pow(18), nativeToken.wrapped());
       }
       NetworkFolder folder = new NetworkFolder(Path.of(dir));
-      TestCli.run("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString());
-      String audit = TestCli.run("audit", "--dir", dir);
-      assertFalse(audit.contains("ot checked"), audit);
-      TestCli.assertContains(TestCli.run("price", "--dir", dir), "recent deliveries: 1,");
-      TestCli.run("gateway", "status", "--dir", dir);
+      mallard("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString())
+          .succeeds();
+      mallard("audit", "--dir", dir).succeeds().omits("ot checked");
+      mallard("price", "--dir", dir).succeeds("recent deliveries: 1,");
+      mallard("gateway status", "--dir", dir).succeeds();
       assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
       run(page.takeRest(), dir);
     } finally {
-      TestCli.execute("testnet", "down", "--dir", dir);
+      mallard("testnet down", "--dir", dir).code();
     }
   }
 
@@ -65,7 +65,7 @@ final class FirstTransferTest {
         List<String> words = new ArrayList<>(List.of(command.split(" +")));
         assertEquals("./mallard", words.removeFirst());
         words.add("--dir=" + dir);
-        output.append(TestCli.run(words.toArray(String[]::new)));
+        output.append(mallard(words.toArray(String[]::new)).succeeds().text());
       }
       step.assertPrinted(output.toString());
     }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,8 +49,8 @@ final class ForgedValuesNodeTest {
 
   @Test
   void theNodeKeepsIndexingAndCertifyingTheReverseStreamAcrossARestart() throws Exception {
-    TestCli.run(command("transfer --amount 1 --from 31337"));
-    TestCli.run(command("transfer --amount 1 --from 31338"));
+    mallard(command("transfer --amount 1 --from 31337")).succeeds();
+    mallard(command("transfer --amount 1 --from 31338")).succeeds();
     ForgedValues values = new ForgedValues(first(REVERSE.reverse()), first(REVERSE));
     Forger forger = new Forger(source, origin, List.of(source.key(0)));
     List<List<OutboxEntry>> deliveries =
@@ -76,11 +76,10 @@ final class ForgedValuesNodeTest {
     network.restartNode(0, 0);
     assertServes(last);
 
-    assertContains(TestCli.output(command("status")), "1970-01-01");
-    assertContains(TestCli.runFailing(command("doctor")), "1970-01-01");
-    assertContains(TestCli.output("check", "--live", "--config", node.config()), "of epoch 3");
-    assertContains(
-        TestCli.run(command("deliver " + last + " --node " + node.restUrl())), "is delivered");
+    mallard(command("status")).prints("1970-01-01");
+    mallard(command("doctor")).fails("1970-01-01");
+    mallard("check --live", "--config", node.config()).prints("of epoch 3");
+    mallard(command("deliver " + last + " --node " + node.restUrl())).succeeds("is delivered");
   }
 
   private void assertServes(MessageId last) throws IOException {

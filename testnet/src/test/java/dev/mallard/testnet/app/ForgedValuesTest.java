@@ -2,7 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertAll;
@@ -34,6 +35,8 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonArray;
@@ -95,12 +98,12 @@ final class ForgedValuesTest {
     origin = new RecoveryChain(bridge.a.file());
     source = new RecoveryChain(bridge.b.file());
     forger = new Forger(source, origin, List.of(VALIDATOR));
-    guardian = " --yes --key " + TestCli.account(temp, "guardian", HolderChains.ADMIN);
+    guardian = " --yes --key " + Accounts.keystore(temp, "guardian", HolderChains.ADMIN);
     chains.b.asAdmin(source.bridge, source.bridge.registerHome(NATIVE));
     chains.a.asAdmin(
         origin.bridge,
         origin.bridge.registerWrapped(source.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
-    bridge.deliver(bridge.transfer("--from 71 --amount 10")).expect(0);
+    bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
     bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
     bridge.transfer("--from 72 --amount 1");
     OutboxEntry deposit = sent(bridge.a, FORGED.reverse(), 1);
@@ -149,20 +152,18 @@ final class ForgedValuesTest {
         this::assertAuditFindsTheForgery,
         this::assertPortsShowTheStream,
         () -> assertConnectorReads(bridge.a, FORGED),
-        () -> assertContains(TestCli.runFailing(command("recover status")), "DIVERGED"),
-        () ->
-            assertContains(
-                TestCli.runFailing(command("resume --at 71" + guardian)), "is not contained"),
-        () -> assertContains(run("pause --contract Inbox --dry-run" + guardian), "chain 72"),
-        () -> assertContains(run("token list"), "WB"),
-        () -> assertContains(run("release --list"), "Payout 1 on chain 71"),
-        () -> assertContains(run("message 71-72-1"), "executed"),
+        () -> mallard(command("recover status")).fails("DIVERGED"),
+        () -> mallard(command("resume --at 71" + guardian)).fails("is not contained"),
+        () -> run("pause --contract Inbox --dry-run" + guardian).prints("chain 72"),
+        () -> run("token list").prints("WB"),
+        () -> run("release --list").prints("Payout 1 on chain 71"),
+        () -> run("message 71-72-1").prints("executed"),
         this::assertPriceShowsTheStream,
-        () -> run("validator fees --bridge-key " + VALIDATOR.address().toHex()),
+        () -> run("validator fees --bridge-key " + VALIDATOR.address().toHex()).text(),
         () -> assertContains(bridge.run("claim --dry-run").text(), "Payout 1 on chain 71"),
-        () -> bridge.run("transfer --from 72 --amount 1 --dry-run").expect(1, "forgery"));
+        () -> bridge.run("transfer --from 72 --amount 1 --dry-run").fails("forgery"));
 
-    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0, "is delivered");
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds("is delivered");
     assertAuditFindsTheForgery();
     assertConnectorReads(bridge.b, FORGED.reverse());
   }
@@ -170,23 +171,23 @@ final class ForgedValuesTest {
   @Test
   void aSetWhoseExpiryIsZeroHasExpired() throws Exception {
     forge(set(0, 1));
-    assertContains(TestCli.runFailing(command("audit")), "1970-01-01");
-    bridge.run("transfer --from 71 --amount 1 --dry-run").expect(1, "1970-01-01");
-    bridge.deliver("72-71-2").expect(1, "expired on chain 71 at 1970-01-01");
+    mallard(command("audit")).fails("1970-01-01");
+    bridge.run("transfer --from 71 --amount 1 --dry-run").fails("1970-01-01");
+    bridge.deliver("72-71-2").fails("expired on chain 71 at 1970-01-01");
     assertContains(open(bridge.a).governance(List.of(FORGED.source())).toString(), "1970-01-01");
   }
 
   @Test
   void aHolderIsWarnedWhileTheSourceIsAheadOfTheForgers() throws Exception {
     forge(List.of(dust()));
-    bridge.run("claim").expect(0, "that chain 71 executed did not match what chain 72 sent");
+    bridge.run("claim").succeeds("that chain 71 executed did not match what chain 72 sent");
   }
 
   @Test
   void theExecutionOfAForgedCopyIsNoSuccess() throws Exception {
     forge(List.of(dust(), dust()));
-    bridge.run("retry 72-71-2").expect(1, "is unknown");
-    bridge.deliver("72-71-2").expect(1, "is unknown");
+    bridge.run("retry 72-71-2").fails("is unknown");
+    bridge.deliver("72-71-2").fails("is unknown");
   }
 
   @Test
@@ -195,12 +196,12 @@ final class ForgedValuesTest {
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
     List<String> alone = List.of("--chain", bridge.a.file().toString());
 
-    bridge.run("release").expect(1, "--accept stream-diverged");
-    bridge.run("release 1 --at 71 --accept stream-unchecked").expect(1, "--accept stream-diverged");
-    chains.run("release", alone).expect(1, "--accept stream-unchecked");
+    bridge.run("release").fails("--accept stream-diverged");
+    bridge.run("release 1 --at 71 --accept stream-unchecked").fails("--accept stream-diverged");
+    chains.run("release", alone).fails("--accept stream-unchecked");
     assertEquals(ZERO, origin.client.balance(Forger.ACCOUNT));
 
-    bridge.run("release --accept stream-diverged").expect(0);
+    bridge.run("release --accept stream-diverged").succeeds();
     assertEquals(RecoveryChain.COIN, origin.client.balance(Forger.ACCOUNT));
   }
 
@@ -208,7 +209,7 @@ final class ForgedValuesTest {
   void aHolderReleasesItsOwnPayoutWithoutTheSource() throws Exception {
     forger.deliver(forger.pending().subList(0, 2), 1);
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
-    chains.run("release", List.of("--chain", bridge.a.file().toString())).expect(0, "payout 1");
+    chains.run("release", List.of("--chain", bridge.a.file().toString())).succeeds("payout 1");
   }
 
   @Test
@@ -219,7 +220,7 @@ final class ForgedValuesTest {
     run(limit + "--capacity 5" + guardian);
     run(limit + "--capacity 4" + guardian);
     for (String line : List.of(limit + "--none", limit + "--capacity 6", raw + "0 0")) {
-      assertContains(TestCli.runFailing(command(line + guardian)), "--accept stream-diverged");
+      mallard(command(line + guardian)).fails("--accept stream-diverged");
     }
     assertEquals(RecoveryChain.coins(4), limitOfNative().orElseThrow().capacity());
     run(raw + "1 1" + guardian);
@@ -238,10 +239,8 @@ final class ForgedValuesTest {
             .withRpc(URI.create("http://127.0.0.1:" + FreePorts.range(1)));
     Path file = Files.writeString(folder.resolve("a.toml"), unreachable.toToml());
 
-    String output =
-        TestCli.output("message", "71-72-1", "--chain=" + file, "--chain=" + bridge.b.file());
-
-    assertContains(output, "stream " + FORGED + " was not checked for forged entries");
+    mallard("message 71-72-1", "--chain=" + file, "--chain=" + bridge.b.file())
+        .prints("stream " + FORGED + " was not checked for forged entries");
   }
 
   @Test
@@ -250,7 +249,7 @@ final class ForgedValuesTest {
     String id = bridge.transfer("--from 71 --amount 1 --deadline 3600");
     long index = Long.parseLong(id.substring("71-72-".length()));
     chains.b.advanceTime(Duration.ofDays(1));
-    bridge.deliver(id).expect(0, "expired");
+    bridge.deliver(id).succeeds("expired");
     // The Inbox keeps the genuine answer, because the TokenBridge reverts while it arrives.
     String address = origin.bridge.getContractAddress();
     String code = origin.rpc.ask("eth_getCode", address, "latest");
@@ -272,12 +271,11 @@ final class ForgedValuesTest {
             ForgedValues.failure(index, sender, Bytes.EMPTY),
             ForgedValues.failure(index, Bytes.fromHexString(Forger.ACCOUNT), Bytes.EMPTY)));
 
-    bridge.run("claim --dry-run").expect(0, "retry the response to " + id);
-    bridge.run("claim " + id).expect(0, "done: retry the response to " + id);
+    bridge.run("claim --dry-run").succeeds("retry the response to " + id);
+    bridge.run("claim " + id).succeeds("done: retry the response to " + id);
     // Only the forged answers are left, at indexes that chain 72 has not reached.
-    String report = bridge.run("claim").expect(0, "it is forged, or that chain's RPC").text();
-    assertFalse(report.contains("retry the response"), report);
-    bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
+    bridge.run("claim").succeeds("it is forged, or that chain's RPC").omits("retry the response");
+    bridge.run("retry " + id).fails("a transfer is refunded instead");
   }
 
   private void assertRetriedWithoutTheTransfersLog(String response) throws IOException {
@@ -293,7 +291,7 @@ final class ForgedValuesTest {
       Files.writeString(pruned, direct.withRpc(URI.create(proxy.url())).toToml());
       List<String> files =
           List.of("--chain", pruned.toString(), "--chain", bridge.b.file().toString());
-      chains.run("retry --dry-run " + response, files).expect(0, "retry the response to");
+      chains.run("retry --dry-run " + response, files).succeeds("retry the response to");
     }
   }
 
@@ -301,7 +299,7 @@ final class ForgedValuesTest {
   void theResponseToAForgedCopyIsNotTakenForTheHoldersRefund() throws Exception {
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
     String id = bridge.transfer("--from 71 --amount 1");
-    assertFalse(bridge.run("claim").expect(0).text().contains("warning"));
+    bridge.run("claim").succeeds().omits("warning");
     Forger opposite = new Forger(origin, source, List.of(VALIDATOR));
     List<Inbox.Entry> entries = new ArrayList<>(opposite.pending());
     Inbox.Entry real = entries.removeLast();
@@ -326,15 +324,16 @@ final class ForgedValuesTest {
       kept += SentSearch.keptUntil(origin.inbox, FORGED.source(), entry).signum();
     }
     assertEquals(1, kept);
-    assertFalse(bridge.run("claim").expect(0).text().contains("The refund of"));
+    bridge.run("claim").succeeds().omits("The refund of");
     String warning = "that chain 72 executed did not match what chain 71 sent";
-    bridge.deliver(id).expect(1, warning, "is unknown");
-    bridge.run("claim " + id).expect(0, warning);
-    bridge.run("retry " + id).expect(1, warning);
-    JsonReport.assertHas(
-        JsonReport.of(1, command("message " + id)), "/known=false", "/unknown/reason='diverged'");
-    assertContains(run("message --accept stream-diverged " + id), warning, "expired");
-    bridge.run("retry " + id).expect(1, "a transfer is refunded instead");
+    bridge.deliver(id).fails(warning, "is unknown");
+    bridge.run("claim " + id).succeeds(warning);
+    bridge.run("retry " + id).fails(warning);
+    mallard(command("message " + id), "--json")
+        .fails()
+        .has("/known=false", "/unknown/reason='diverged'");
+    run("message --accept stream-diverged " + id).prints(warning, "expired");
+    bridge.run("retry " + id).fails("a transfer is refunded instead");
   }
 
   @Test
@@ -353,21 +352,21 @@ final class ForgedValuesTest {
       OutboxEntry refund = ForgedValues.failure(-1, deposit.sender(), deposit.payload());
       new Forger(from, to, List.of(VALIDATOR)).deliver(numbered(List.of(refund), 0), 1);
 
-      assertContains(TestCli.run(old.readOnlyCommand("release", "--list")), "Payout 1 on chain 71");
+      mallard(old.readOnlyCommand("release", "--list")).succeeds("Payout 1 on chain 71");
       assertConnectorReads(old.a, FORGED);
     }
   }
 
   private void assertPriceShowsTheStream() throws IOException {
     if (open(bridge.a).inbox().stream(FORGED.source()).epoch().equals(ONE)) {
-      assertContains(run("price"), "From chain 72 to chain 71");
+      run("price").prints("From chain 72 to chain 71");
     } else {
-      assertContains(TestCli.runFailing(command("price")), "is not in the source's registry");
+      mallard(command("price")).fails("is not in the source's registry");
     }
   }
 
   private void assertAuditFindsTheForgery() {
-    assertContains(TestCli.runFailing(command("audit")), "did not match what chain 72 sent");
+    mallard(command("audit")).fails("did not match what chain 72 sent");
   }
 
   /** These are the reads behind the watcher and a node's REST API. */
@@ -462,8 +461,8 @@ final class ForgedValuesTest {
     return opened.open(ChainFile.read(side.file()));
   }
 
-  private String run(String line) {
-    return TestCli.run(command(line));
+  private Result run(String line) {
+    return mallard(command(line)).succeeds();
   }
 
   private String[] command(String line) {

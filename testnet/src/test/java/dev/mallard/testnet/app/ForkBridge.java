@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ZERO;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -9,6 +10,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.Geth;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -40,7 +42,7 @@ final class ForkBridge implements AutoCloseable {
 
   ForkBridge(Path folder) throws IOException {
     network = new ChainNetwork(folder);
-    userKey = TestCli.account(folder, "user", 1);
+    userKey = Accounts.keystore(folder, "user", 1);
     geth = Geth.start(folder, GETH, Geth.Fork.UNSCHEDULED);
   }
 
@@ -86,10 +88,13 @@ final class ForkBridge implements AutoCloseable {
   /** Runs a command that must succeed on both chain files. Its words are separated by spaces. */
   String run(String command, Object... more) {
     Stream<String> files = Stream.of(ANVIL, GETH).map(id -> "--chain=" + network.file(id));
-    return TestCli.run(
-        Stream.of(Stream.of(command.split(" ", -1)), files, Stream.of(more).map(Object::toString))
-            .flatMap(words -> words)
-            .toArray(String[]::new));
+    return mallard(
+            Stream.of(
+                    Stream.of(command.split(" ", -1)), files, Stream.of(more).map(Object::toString))
+                .flatMap(words -> words)
+                .toArray(String[]::new))
+        .succeeds()
+        .text();
   }
 
   String asUser(String command) {

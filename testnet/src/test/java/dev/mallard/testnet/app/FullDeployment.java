@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -99,9 +100,11 @@ final class FullDeployment {
 
   /** Runs {@code mallard sources}, and returns the folders that it wrote, by address. */
   Map<String, Path> export(Path out) throws IOException {
-    TestCli.run(
-        Stream.concat(Stream.of("sources", chain.path.toString(), "--out=" + out), options.stream())
-            .toArray(String[]::new));
+    mallard(
+            Stream.concat(
+                    Stream.of("sources", chain.path.toString(), "--out=" + out), options.stream())
+                .toArray(String[]::new))
+        .succeeds();
     Map<String, Path> folders = new HashMap<>();
     try (Stream<Path> all = Files.list(out.resolve(chain.id.toString()))) {
       all.forEach(folder -> folders.put(folder.getFileName().toString().split("-", 2)[1], folder));

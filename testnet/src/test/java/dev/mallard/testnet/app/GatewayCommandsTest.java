@@ -1,6 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -13,6 +15,8 @@ import dev.mallard.bridge.evm.gateway.GatewayContract;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonObject;
@@ -22,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +47,7 @@ import org.web3j.utils.Numeric;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class GatewayCommandsTest {
   private static final int USER = 7;
-  private static final String USER_ADDRESS = Wallet.testCredentials(USER).getAddress();
+  private static final String USER_ADDRESS = Accounts.address(USER);
   private static final String RECIPIENT = "0x00000000000000000000000000000000000000ee";
   private static final String LINKED = "gateways are linked and verified";
 
@@ -63,7 +66,7 @@ final class GatewayCommandsTest {
   void start(@TempDir Path folder) throws Exception {
     a = new SetupChain(folder, 31451, 0);
     b = new SetupChain(folder, 31452, 1);
-    user = TestCli.account(folder, "user", USER);
+    user = Accounts.keystore(folder, "user", USER);
     for (SetupChain chain : List.of(a, b)) {
       chain.rpc.order("anvil_setBalance", USER_ADDRESS, "0xde0b6b3a7640000");
     }
@@ -78,30 +81,28 @@ final class GatewayCommandsTest {
   @Test
   void connectLinksTheGatewaysOfDeployAndCreditPays() throws Exception {
     deploy(2);
-    assertContains(TestCli.runFailing(onBoth("status")), "incomplete", "`mallard connect`");
-    assertContains(TestCli.runFailing(link(a.key)), "has not connected chain");
+    mallard(onBoth("status")).fails("incomplete", "`mallard connect`");
+    mallard(link(a.key)).fails("has not connected chain");
     assertContains(connect(), LINKED);
-    assertContains(TestCli.run(link(a.key, "--seal")), "done: seal", "31452 can be sealed only by");
+    mallard(link(a.key, "--seal")).succeeds("done: seal", "31452 can be sealed only by");
     assertTrue(gatewayIn(status(), 0).getBoolean("sealed"));
     assertEquals(b.admin().address(), gatewayIn(status(), 1).getString("admin"));
 
     String own = "--app=" + USER_ADDRESS;
-    assertContains(
-        TestCli.runFailing(asUser("deposit", "--app", RECIPIENT, "--amount=1")),
-        "is not a contract");
-    assertContains(TestCli.runFailing(asUser("withdraw", own)), "has no credit");
-    assertContains(TestCli.run(asUser("deposit", own, "--amount=0.5")), "credit is now 0.5");
-    assertContains(TestCli.runFailing(asUser("withdraw", own, "--at=31452")), "has no credit");
+    mallard(asUser("deposit", "--app", RECIPIENT, "--amount=1")).fails("is not a contract");
+    mallard(asUser("withdraw", own)).fails("has no credit");
+    mallard(asUser("deposit", own, "--amount=0.5")).succeeds("credit is now 0.5");
+    mallard(asUser("withdraw", own, "--at=31452")).fails("has no credit");
     String paid = send();
     assertEquals(BigInteger.ONE, a.outbox().stream(b.id).send().component1());
     BigInteger fee = gateway(a).quote(b.id, BigInteger.valueOf(300_000), BigInteger.ONE).send();
     assertEquals(
         new BigInteger("500000000000000000").subtract(fee).toString(),
         gatewayIn(status(own, "--account", USER_ADDRESS), 0).getString("credit"));
-    assertContains(TestCli.runFailing(asUser("pay", paid)), "waits for its fee");
-    assertContains(TestCli.run(asUser("withdraw", own)), "credit is now 0 ");
+    mallard(asUser("pay", paid)).fails("waits for its fee");
+    mallard(asUser("withdraw", own)).succeeds("credit is now 0 ");
     assertEquals(BigInteger.ZERO, a.client.balance(gateway(a).getContractAddress()));
-    assertContains(TestCli.run(asUser("pay", send())), "sent 31451-31452-2");
+    mallard(asUser("pay", send())).succeeds("sent 31451-31452-2");
   }
 
   @Test
@@ -118,7 +119,7 @@ final class GatewayCommandsTest {
     installReleased(ReleasedContracts.binary(ReleasedContracts.VERSION_2_0, Gateway.class));
 
     assertContains(connect("--hand-over"), LINKED);
-    assertContains(TestCli.run(asUser("pay", send())), "sent 31451-31452-1");
+    mallard(asUser("pay", send())).succeeds("sent 31451-31452-1");
   }
 
   @Test
@@ -126,7 +127,7 @@ final class GatewayCommandsTest {
     deploy(2);
     Files.writeString(b.path, b.file().withRpc(a.file().rpc()).toToml());
 
-    String output = TestCli.runFailing(onBoth("status", "--json"));
+    String output = mallard(onBoth("status", "--json")).fails().text();
 
     assertContains(output, "\"links\"");
     JsonObject report = new JsonObject(output);
@@ -166,45 +167,43 @@ final class GatewayCommandsTest {
     for (SetupChain chain : List.of(a, b)) {
       Files.writeString(chain.path, Files.readString(chain.path).replaceAll("(?m)^gateway.*$", ""));
     }
-    assertContains(TestCli.run(a.deployCommand()), "has no ERC-7786 gateway");
+    mallard(a.deployCommand()).succeeds("has no ERC-7786 gateway");
     assertContains(connect("--hand-over"), "`mallard gateway deploy FILE`");
     assertFalse(a.chainEnd().isAdmin() || b.chainEnd().isAdmin());
-    assertContains(
-        TestCli.run(install(a, "--dry-run")), "Permanent: the gateway's administrator is");
+    mallard(install(a, "--dry-run")).succeeds("Permanent: the gateway's administrator is");
     assertTrue(a.file().gateway().isEmpty());
-    TestCli.run(install(a));
-    TestCli.run(install(b));
-    assertContains(TestCli.run(install(b)), "already");
-    assertContains(TestCli.runFailing(link(a.key)), "is not linked yet: its administrator");
-    assertContains(TestCli.run(link(user)), LINKED);
+    mallard(install(a)).succeeds();
+    mallard(install(b)).succeeds();
+    mallard(install(b)).succeeds("already");
+    mallard(link(a.key)).fails("is not linked yet: its administrator");
+    mallard(link(user)).succeeds(LINKED);
 
     String transaction = send();
     JsonObject unpaid = gatewayIn(status(), 0).getJsonArray("unpaid").getJsonObject(0);
     assertEquals(transaction, unpaid.getString("transaction"));
     assertTrue(gatewayIn(status("--app", a.admin().address()), 0).getJsonArray("unpaid").isEmpty());
-    assertContains(TestCli.run(asUser("pay", unpaid.getString("sendId"))), "sent 31451-31452-1");
-    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "has not arrived");
+    mallard(asUser("pay", unpaid.getString("sendId"))).succeeds("sent 31451-31452-1");
+    mallard(asUser("retry", "31451-31452-1")).fails("has not arrived");
     a.deliverFirst(b);
-    assertContains(TestCli.run(onBoth("status")), "can't be called", "gateway retry 31451-31452-1");
-    assertContains(
-        message(), "failed in the gateway", "can't be called", "gateway retry 31451-31452-1");
-    JsonObject stored = new JsonObject(message("--json"));
+    mallard(onBoth("status")).succeeds("can't be called", "gateway retry 31451-31452-1");
+    message().prints("failed in the gateway", "can't be called", "gateway retry 31451-31452-1");
+    JsonObject stored = new JsonObject(message("--json").text());
     assertEquals("executed", stored.getString("state"));
     assertEquals("failed", stored.getString("status"));
     assertEquals(
         "mallard gateway retry 31451-31452-1",
         stored.getJsonObject("gatewayFailure").getString("retry"));
-    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "would fail again");
+    mallard(asUser("retry", "31451-31452-1")).fails("would fail again");
     b.rpc.order("anvil_setCode", RECIPIENT, ACCEPTING_CODE);
     b.send(b.inbox(), b.inbox().setPaused(a.id, true));
-    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "paused");
+    mallard(asUser("retry", "31451-31452-1")).fails("paused");
     b.send(b.inbox(), b.inbox().setPaused(a.id, false));
-    assertContains(TestCli.run(asUser("retry", "31451-31452-1")), "done: retry");
+    mallard(asUser("retry", "31451-31452-1")).succeeds("done: retry");
     assertTrue(gatewayIn(status(), 1).getJsonArray("failed").isEmpty());
-    assertContains(TestCli.runFailing(asUser("retry", "31451-31452-1")), "it has run");
-    assertContains(message(), "31451-31452-1: executed");
-    assertFalse(message("--json").contains("gateway"));
-    assertEquals("delivered", new JsonObject(message("--json")).getString("status"));
+    mallard(asUser("retry", "31451-31452-1")).fails("it has run");
+    message().prints("31451-31452-1: executed");
+    message("--json").omits("gateway");
+    assertEquals("delivered", new JsonObject(message("--json").text()).getString("status"));
   }
 
   @Test
@@ -228,21 +227,20 @@ final class GatewayCommandsTest {
             genuine.outbox(),
             BridgeAddress.fromHex(USER_ADDRESS))) {
       genuine.withGateway(wrong).write(b.path);
-      assertContains(TestCli.runFailing(link(a.key)), "is not this release's gateway");
+      mallard(link(a.key)).fails("is not this release's gateway");
     }
-    assertContains(
-        TestCli.runFailing(asUser("deposit", "--app", RECIPIENT, "--amount=1", "--at=31452")),
-        "is not this release's gateway");
+    mallard(asUser("deposit", "--app", RECIPIENT, "--amount=1", "--at=31452"))
+        .fails("is not this release's gateway");
 
     genuine.write(b.path);
     b.send(gateway(b), gateway(b).link(a.id, USER_ADDRESS));
-    assertContains(TestCli.runFailing(link(a.key)), "links are permanent");
-    assertContains(TestCli.runFailing(onBoth("status", "--json")), "\"broken\"");
+    mallard(link(a.key)).fails("links are permanent");
+    mallard(onBoth("status", "--json")).fails("\"broken\"");
     assertEquals(BridgeAddress.ZERO.toHex(), gateway(a).links(b.id).send());
-    TestCli.run(install(b, "--replace"));
+    mallard(install(b, "--replace")).succeeds();
     assertNotEquals(genuine.gateway(), b.file().gateway());
-    assertContains(TestCli.run(link(a.key)), "the gateway of chain 31452 is not linked yet");
-    assertContains(TestCli.run(link(user)), LINKED);
+    mallard(link(a.key)).succeeds("the gateway of chain 31452 is not linked yet");
+    mallard(link(user)).succeeds(LINKED);
   }
 
   @ParameterizedTest
@@ -256,7 +254,7 @@ final class GatewayCommandsTest {
         "deposit --amount=1 --app=0xee"
       })
   void aBadValueIsAUsageError(String line) {
-    assertEquals(2, TestCli.execute(("gateway " + line).split(" ", -1)));
+    mallard("gateway " + line).expect(2);
   }
 
   /** Returns both chains to their state before any deployment. */
@@ -291,16 +289,18 @@ final class GatewayCommandsTest {
     for (SetupChain turn : List.of(a, b, a, b)) {
       if (turn.chainEnd().isAdmin()) {
         output =
-            TestCli.runTurn(
-                Choices.complete(
-                    with(
-                        options,
-                        "connect",
-                        a.path.toString(),
-                        b.path.toString(),
-                        "--key",
-                        turn.key,
-                        "--yes")));
+            mallard(
+                    Choices.complete(
+                        with(
+                            options,
+                            "connect",
+                            a.path.toString(),
+                            b.path.toString(),
+                            "--key",
+                            turn.key,
+                            "--yes")))
+                .endsTurn()
+                .text();
       }
     }
     return output;
@@ -328,13 +328,14 @@ final class GatewayCommandsTest {
         address, chain.client.web3j(), chain.client.reader(), new DefaultGasProvider());
   }
 
-  private String message(String... options) {
-    return TestCli.run(
-        with(options, "message", "31451-31452-1", "--chain=" + a.path, "--chain=" + b.path));
+  private Result message(String... options) {
+    return mallard(
+            with(options, "message", "31451-31452-1", "--chain=" + a.path, "--chain=" + b.path))
+        .succeeds();
   }
 
   private JsonObject status(String... options) {
-    return new JsonObject(TestCli.run(with(options, onBoth("status", "--json"))));
+    return new JsonObject(mallard(with(options, onBoth("status", "--json"))).succeeds().text());
   }
 
   private static JsonObject gatewayIn(JsonObject status, int index) {
@@ -359,6 +360,6 @@ final class GatewayCommandsTest {
   }
 
   private static String[] with(String[] options, String... command) {
-    return Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new);
+    return words(command, List.of(options));
   }
 }

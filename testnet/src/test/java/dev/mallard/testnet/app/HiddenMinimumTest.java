@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -36,7 +37,7 @@ final class HiddenMinimumTest {
     try (SetupChain chain = new SetupChain(folder, 31471, 0);
         ScriptedServer proxy = new ScriptedServer(request -> respond(chain.rpcUrl(), request));
         ChainClient client = ChainClient.connect(URI.create("http://127.0.0.1:" + proxy.port()))) {
-      TestCli.run(chain.deployCommand());
+      mallard(chain.deployCommand()).succeeds();
       EvmDeployment view = new EvmDeployment(new DeployedChain(chain.file(), client));
       Plan plan = Wallet.open(client, 0).plan(List.of(new Step("pay", 1, () -> {})));
       assertAll(

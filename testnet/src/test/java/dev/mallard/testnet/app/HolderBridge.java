@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.localnet.ReleasedContracts.binary;
 import static dev.mallard.testnet.localnet.ReleasedContracts.versionOf;
 
-import dev.mallard.app.Mallard;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -15,16 +15,13 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
-import dev.mallard.fixture.RawAmounts;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +39,7 @@ import org.web3j.tx.gas.DefaultGasProvider;
 final class HolderBridge implements AutoCloseable {
   static final String NATIVE = BridgeAddress.ZERO.toHex();
   private static final int VALIDATOR_ACCOUNT = 5;
-  static final BridgeKey VALIDATOR =
-      BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(VALIDATOR_ACCOUNT));
+  static final BridgeKey VALIDATOR = Accounts.key(VALIDATOR_ACCOUNT);
   static final BigInteger GWEI = BigInteger.TEN.pow(9);
   private static final DefaultGasProvider UNUSED = new DefaultGasProvider();
   private static final long DAY = 86_400;
@@ -199,7 +195,7 @@ final class HolderBridge implements AutoCloseable {
   String sendByRoute(BigInteger wei) throws Exception {
     String listed = ChainFile.read(a.file()).applications().routes().getFirst().toHex();
     TokenRoute route = chains.a.client.load(TokenRoute::load, listed);
-    String holder = HolderChains.address(HolderChains.HOLDER);
+    String holder = Accounts.address(HolderChains.HOLDER);
     chains.a.send(
         HolderChains.OTHER,
         route,
@@ -210,20 +206,12 @@ final class HolderBridge implements AutoCloseable {
 
   /** Runs a command that needs no key. */
   Result read(String line) {
-    String[] words = readOnlyCommand(line.split(" ", -1));
-    StringWriter out = new StringWriter();
-    int code =
-        Mallard.commandLineFor(words)
-            .setOut(new PrintWriter(out))
-            .setErr(new PrintWriter(out))
-            .execute(words);
-    RawAmounts.assertNone(out.toString(), words);
-    return new Result(code, out.toString());
+    return mallard(line, files("--chain"));
   }
 
   /** Runs {@code mallard transfer}, asserts that it succeeds, and returns the message id. */
   String transfer(String options) {
-    return run("transfer " + options).expect(0).find("sent ([0-9-]+)");
+    return run("transfer " + options).succeeds().find("sent ([0-9-]+)");
   }
 
   /**
@@ -237,7 +225,7 @@ final class HolderBridge implements AutoCloseable {
   /** Delivers with the validator's key, so that {@code mallard price} counts the delivery. */
   Result deliverAsValidator(String id) throws IOException {
     return chains.runWithKey(
-        TestCli.account(chains.folder, "validator", VALIDATOR_ACCOUNT),
+        Accounts.keystore(chains.folder, "validator", VALIDATOR_ACCOUNT),
         "deliver " + id + " --node " + node.url(),
         files("--chain"));
   }

@@ -1,33 +1,27 @@
 package dev.mallard.testnet.app;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Cli.mallard;
 
-import dev.mallard.app.Mallard;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.fixture.RawAmounts;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.process.StartFailedException;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.Contract;
 import org.web3j.tx.gas.DefaultGasProvider;
-import picocli.CommandLine;
 
 /**
  * Two anvil chains that the tests of one class share. {@code restore} returns them to the state at
@@ -87,28 +81,6 @@ final class HolderChains implements AutoCloseable {
     }
   }
 
-  /** A command's exit code and output. */
-  record Result(int code, String text) {
-    /**
-     * Asserts that the exit code is {@code expected} and that the output contains all {@code
-     * parts}.
-     */
-    Result expect(int expected, String... parts) {
-      assertEquals(expected, code, text);
-      for (String part : parts) {
-        assertTrue(text.contains(part), () -> "no '" + part + "' in:\n" + text);
-      }
-      return this;
-    }
-
-    /** Asserts that the pattern occurs in the output, and returns its first group. */
-    String find(String regex) {
-      Matcher found = Pattern.compile(regex).matcher(text);
-      assertTrue(found.find(), () -> "no '" + regex + "' in:\n" + text);
-      return found.group(1);
-    }
-  }
-
   HolderChains(Path folder) throws IOException {
     this(folder, 1);
   }
@@ -116,7 +88,7 @@ final class HolderChains implements AutoCloseable {
   /** Starts chains on which a block is final after twice the given number of blocks. */
   HolderChains(Path folder, int slots) throws IOException {
     this.folder = folder;
-    this.key = TestCli.account(folder, "holder", HOLDER);
+    this.key = Accounts.keystore(folder, "holder", HOLDER);
     List<Integer> ports = FreePorts.pick(2);
     this.a = new Chain(71, ports.getFirst(), slots, folder);
     try {
@@ -125,14 +97,6 @@ final class HolderChains implements AutoCloseable {
       a.anvil.close();
       throw failure;
     }
-  }
-
-  static String address(int account) {
-    return Wallet.testCredentials(account).getAddress();
-  }
-
-  static BigInteger tokens(long whole) {
-    return BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(whole));
   }
 
   /**
@@ -144,16 +108,7 @@ final class HolderChains implements AutoCloseable {
   }
 
   Result runWithKey(String keystore, String line, List<String> more) {
-    List<String> arguments = new ArrayList<>(List.of(line.split(" ", -1)));
-    arguments.addAll(more);
-    arguments.addAll(List.of("--key", keystore, "--yes"));
-    StringWriter out = new StringWriter();
-    String[] words = arguments.toArray(String[]::new);
-    CommandLine command = Mallard.commandLineFor(words);
-    command.setOut(new PrintWriter(out)).setErr(new PrintWriter(out));
-    int code = command.execute(words);
-    RawAmounts.assertNone(out.toString(), words);
-    return new Result(code, out.toString());
+    return mallard(line, more, "--key", keystore, "--yes");
   }
 
   /** Mines until the present blocks of both chains are final. */

@@ -1,11 +1,13 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.client.NodeApi;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Cli;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
@@ -63,12 +65,12 @@ abstract class InstallationTestBase {
   @Test
   void nodesCarryTransfersBeforeAndAfterARestart() throws Exception {
     install();
-    String admin = "--key=" + TestCli.account(folder, "admin", 0);
+    String admin = "--key=" + Accounts.keystore(folder, "admin", 0);
     String alphaFile = deploy("alpha", 1001, admin);
     String betaFile = deploy("beta", 1002, admin);
     Validator alpha = setUp("alpha", "beta");
     Validator beta = setUp("beta", "alpha");
-    TestCli.run(Choices.complete("connect", alphaFile, betaFile, admin, "--yes"));
+    Cli.mallard(Choices.complete("connect", alphaFile, betaFile, admin, "--yes")).succeeds();
 
     Process alphaNode = startNode(alpha);
     Process betaNode = startNode(beta);
@@ -89,7 +91,7 @@ abstract class InstallationTestBase {
         AnvilProcess.start(folder, id, List.of("--block-time=1", "--mixed-mining"));
     started.add(chain.process());
     String file = folder.resolve(name + ".toml").toString();
-    TestCli.run("deploy", "--rpc=" + chain.url(), "--out=" + file, admin, "--yes");
+    Cli.mallard("deploy", "--rpc=" + chain.url(), "--out=" + file, admin, "--yes").succeeds();
     return file;
   }
 
@@ -97,7 +99,7 @@ abstract class InstallationTestBase {
     Path home = Files.createDirectory(folder.resolve(chain));
     Files.copy(folder.resolve(chain + ".toml"), home.resolve("local.toml"));
     Files.copy(folder.resolve(remote + ".toml"), home.resolve("remote.toml"));
-    TestCli.account(home, "owner", 1);
+    Accounts.keystore(home, "owner", 1);
     List<Integer> ports = FreePorts.pick(2);
     mallard(
         home,

@@ -1,9 +1,10 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,10 +15,10 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
-import dev.mallard.testnet.repeat.Interrupter.Result;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class InterruptedPaymentTest {
   }
 
   private static String find(String regex, String text) {
-    return new HolderChains.Result(0, text).find(regex);
+    return Result.find(text, regex);
   }
 
   private Path record() throws IOException {
@@ -91,11 +92,11 @@ final class InterruptedPaymentTest {
   @EnumSource(names = {"BEFORE_SENDING", "WHILE_PENDING", "AFTER_INCLUSION"})
   void aRepeatWithoutAKeyFinishesThePayment(Point point) throws Exception {
     kill(pay, point);
-    run(pay + " --dry-run").expect(0);
-    run(pay).expect(0);
+    run(pay + " --dry-run").succeeds();
+    run(pay).succeeds();
     assertPaid(1);
 
-    run(pay).expect(0);
+    run(pay).succeeds();
     assertPaid(2);
   }
 
@@ -104,12 +105,12 @@ final class InterruptedPaymentTest {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
       String transfer = "transfer --amount 1 " + String.join(" ", bridge.files("--chain")) + payer;
       for (int attempt = 0; attempt < 2; attempt++) {
-        assertContains(run(transfer + " --wait --timeout 1 --json").expect(1).out(), "71-72-1");
+        assertContains(run(transfer + " --wait --timeout 1 --json").fails().out(), "71-72-1");
       }
       assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
 
-      assertContains(run(transfer + KEY + " --json").expect(0).out(), "71-72-2");
-      assertContains(run(transfer + " --json").expect(0).out(), "71-72-1");
+      assertContains(run(transfer + KEY + " --json").succeeds().out(), "71-72-2");
+      assertContains(run(transfer + " --json").succeeds().out(), "71-72-1");
     }
   }
 
@@ -124,33 +125,33 @@ final class InterruptedPaymentTest {
           ("transfer --amount 1 --token RT --wait --timeout 2 "
                   + String.join(" ", bridge.files("--chain")))
               + payer;
-      run(transfer).expect(1);
+      run(transfer).fails();
       mint.send(
           BigInteger.ZERO, mint.wrapper().setLimit(chains.a.id, BigInteger.ZERO, BigInteger.ZERO));
       bridge.deliver("71-72-1");
       chains.b.anvil.makeFinal();
       for (int attempt = 0; attempt < 2; attempt++) {
-        assertContains(run(transfer).expect(1).out(), "mallard claim 71-72-1");
+        assertContains(run(transfer).fails().out(), "mallard claim 71-72-1");
       }
       assertEquals(tokens(1), lock.contract().balance());
 
-      bridge.run("claim 71-72-1").expect(0);
+      bridge.run("claim 71-72-1").succeeds();
       bridge.deliver(bridge.b.lastMessageId(bridge.a));
       assertEquals(BigInteger.ZERO, lock.contract().balance());
-      assertContains(run(transfer).expect(1).out(), "has been refunded");
-      assertContains(run(transfer).expect(1).out(), "Nothing was sent");
+      assertContains(run(transfer).fails().out(), "has been refunded");
+      assertContains(run(transfer).fails().out(), "Nothing was sent");
     }
   }
 
   @Test
   void anEqualPaymentThatMayNotBeARepeatIsRefused() throws Exception {
     kill(pay + KEY, Point.AFTER_INCLUSION);
-    run(pay).expect(1);
-    run(pay + KEY).expect(0);
+    run(pay).fails();
+    run(pay + KEY).succeeds();
     assertPaid(1);
 
     kill(pay, Point.AFTER_INCLUSION);
-    run(pay.replace("--amount 1", "--amount 1.0")).expect(1);
+    run(pay.replace("--amount 1", "--amount 1.0")).fails();
     assertPaid(2);
   }
 
@@ -165,31 +166,31 @@ final class InterruptedPaymentTest {
     String checksum = Numeric.toHexStringNoPrefix(Hash.sha256(body.getBytes(UTF_8)));
     Files.writeString(record(), "mallard-transactions 1 " + checksum + "\n" + body);
 
-    String key = find("( --idempotency-key run-\\w+)", run(pay).expect(1).err());
+    String key = find("( --idempotency-key run-\\w+)", run(pay).fails().err());
     assertPaid(0);
-    run(pay + key).expect(0);
-    run(pay + key).expect(0);
+    run(pay + key).succeeds();
+    run(pay + key).succeeds();
     assertPaid(1);
   }
 
   @Test
   void aKeyReportsItsFirstResultAndRejectsAnotherPayment() throws Exception {
-    String first = run(pay + KEY + " --json").expect(0).out();
-    run(pay.replace("--amount 1", "--amount 2") + KEY).expect(1);
-    run(pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER)) + KEY).expect(1);
+    String first = run(pay + KEY + " --json").succeeds().out();
+    run(pay.replace("--amount 1", "--amount 2") + KEY).fails();
+    run(pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER)) + KEY).fails();
     run(pay.replace(chains.a.anvil.rpcUrl().toString(), chains.b.anvil.rpcUrl().toString()) + KEY)
-        .expect(1);
+        .fails();
     chains.a.rpc.order("anvil_setBalance", address(HOLDER), "0x0");
-    assertEquals(first, run(pay + KEY + " --json").expect(0).out());
+    assertEquals(first, run(pay + KEY + " --json").succeeds().out());
     assertPaid(1);
   }
 
   @Test
   void equalPaymentsWithTwoKeysAreBothMade() throws Exception {
     kill(pay + KEY, Point.BEFORE_SENDING);
-    run(pay + KEY + "b").expect(0);
+    run(pay + KEY + "b").succeeds();
     assertPaid(1);
-    run(pay + KEY).expect(0);
+    run(pay + KEY).succeeds();
     assertPaid(2);
   }
 
@@ -197,7 +198,7 @@ final class InterruptedPaymentTest {
   void aPaymentWhoseNonceAnotherProgramUsedIsSentAgain() throws Exception {
     kill(pay + KEY, Point.BEFORE_SENDING);
     chains.a.client.transfer(Wallet.open(chains.a.client, HOLDER), address(8), BigInteger.ONE);
-    run(pay + KEY).expect(0);
+    run(pay + KEY).succeeds();
     assertPaid(1);
   }
 
@@ -212,8 +213,8 @@ final class InterruptedPaymentTest {
             text.replace("SIGNED", "DROPPED"),
             text.replaceFirst(" 1 ", " 2 "))) {
       Files.writeString(record(), damaged);
-      assertContains(run(pay + KEY).expect(1).err(), record().toString());
-      assertContains(run(pay).expect(1).err(), record().toString());
+      assertContains(run(pay + KEY).fails().err(), record().toString());
+      assertContains(run(pay).fails().err(), record().toString());
     }
     assertPaid(1);
   }
@@ -221,21 +222,21 @@ final class InterruptedPaymentTest {
   @Test
   void aPaymentThatCannotBeRecordedIsNotSent() throws Exception {
     Files.writeString(folder.resolve("state"), "not a folder");
-    run(pay + KEY).expect(1);
-    assertContains(run(pay).expect(1).err(), "MALLARD_STATE_DIR", "state is not a folder");
+    run(pay + KEY).fails();
+    assertContains(run(pay).fails().err(), "MALLARD_STATE_DIR", "state is not a folder");
     assertPaid(0);
   }
 
   @Test
   void theRecordsOfAResetChainDoNotCount() throws Exception {
     chains.save();
-    run(pay).expect(0);
+    run(pay).succeeds();
     kill(pay + KEY, Point.AFTER_INCLUSION);
     chains.restore();
-    run(pay + KEY).expect(1);
+    run(pay + KEY).fails();
     chains.a.advanceTime(Duration.ofMinutes(1));
-    assertContains(run(pay + KEY).expect(1).err(), "reset");
-    assertEquals("", run(pay).expect(0).err());
+    assertContains(run(pay + KEY).fails().err(), "reset");
+    assertEquals("", run(pay).succeeds().err());
     assertPaid(1);
   }
 
@@ -245,12 +246,12 @@ final class InterruptedPaymentTest {
     Path old =
         Files.setLastModifiedTime(
             record(), FileTime.from(Instant.now().minus(Duration.ofDays(31))));
-    TestCli.run(
-        pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER))
-            .replace(address(9), address(8))
-            .split(" ", -1));
+    mallard(
+            pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER))
+                .replace(address(9), address(8)))
+        .succeeds();
     assertFalse(Files.exists(old));
-    run(pay + KEY).expect(0);
+    run(pay + KEY).succeeds();
     assertPaid(1);
   }
 
@@ -258,7 +259,7 @@ final class InterruptedPaymentTest {
   void aDeploymentThatIsRepeatedWithOtherOptionsKeepsItsContracts() throws Exception {
     String deploy = "deploy --out ./a.toml --rpc " + chains.a.anvil.rpcUrl() + payer;
     kill(deploy, Point.WHILE_PENDING);
-    run(deploy + " --name Alpha").expect(0);
+    run(deploy + " --name Alpha").succeeds();
     assertEquals(
         Wallet.open(chains.a.client, HOLDER).contractAt(BigInteger.ZERO),
         ChainFile.read(folder.resolve("a.toml")).outbox());
@@ -274,10 +275,10 @@ final class InterruptedPaymentTest {
       chains.a.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x2540be400");
       chains.a.rpc.order("anvil_mine", 1);
 
-      assertContains(run(transfer).expect(0).out(), "raising the fees to at most 0.00");
+      assertContains(run(transfer).succeeds().out(), "raising the fees to at most 0.00");
       assertEquals(Optional.empty(), chains.a.client.receipt(first));
       assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
-      assertContains(run("transfer --json --follow " + first + files).expect(0).out(), "71-72-1");
+      assertContains(run("transfer --json --follow " + first + files).succeeds().out(), "71-72-1");
     }
   }
 
@@ -286,10 +287,10 @@ final class InterruptedPaymentTest {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
       String transfer =
           "transfer --amount 1 " + String.join(" ", bridge.files("--chain")) + payer + KEY;
-      run(transfer).expect(0);
+      run(transfer).succeeds();
       node.pruneReceipts();
-      assertContains(run(transfer).expect(0).err(), "pruned");
-      run(transfer + " --wait").expect(1);
+      assertContains(run(transfer).succeeds().err(), "pruned");
+      run(transfer + " --wait").fails();
       assertEquals(BigInteger.ONE, chains.a.nonce(HOLDER));
     }
   }
@@ -301,10 +302,10 @@ final class InterruptedPaymentTest {
       kill(pay.replace(payer, admin), Point.WHILE_PENDING);
       String pause = "pause --at 71 " + String.join(" ", bridge.files("--chain")) + admin;
       assertContains(
-          run(pause + " --dry-run").expect(0).err(),
+          run(pause + " --dry-run").succeeds().err(),
           "interrupted command",
           "replaces any that delays it");
-      run(pause).expect(0);
+      run(pause).succeeds();
       assertPaid(1);
     }
   }
@@ -327,15 +328,15 @@ final class InterruptedPaymentTest {
       }
       assertEquals(
           "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(record())));
-      assertContains(run(pay + KEY).expect(1).err(), "another command is using");
-      run(pay).expect(1);
+      assertContains(run(pay + KEY).fails().err(), "another command is using");
+      run(pay).fails();
     } finally {
       process.destroy();
       process.waitFor();
     }
     assertContains(Files.readString(log), "Interrupted: transaction 0x");
     chains.a.rpc.order("anvil_mine", 1);
-    run(pay + KEY).expect(0);
+    run(pay + KEY).succeeds();
     assertPaid(1);
   }
 }

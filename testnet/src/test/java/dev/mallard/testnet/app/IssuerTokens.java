@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.math.BigInteger;
@@ -176,7 +177,7 @@ final class IssuerTokens {
   }
 
   private static Address owner() {
-    return new Address(Wallet.testCredentials(0).getAddress());
+    return new Address(Accounts.address(0));
   }
 
   private static String encode(String function, Type<?>... arguments) {

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -11,12 +11,12 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
-import dev.mallard.testnet.repeat.Interrupter.Result;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
@@ -48,8 +48,8 @@ final class LateActivationTest {
     ObservedChain node = new ObservedChain.Evm(chains.a.anvil.rpcUrl(), chains.a.client);
     interrupter.observe(node);
     admin = Story.key(folder, "admin", HolderChains.ADMIN);
-    run("deploy --out ./a.toml --rpc " + chains.a.anvil.rpcUrl()).expect(0);
-    run("deploy --out ./b.toml --rpc " + chains.b.anvil.rpcUrl()).expect(0);
+    run("deploy --out ./a.toml --rpc " + chains.a.anvil.rpcUrl()).succeeds();
+    run("deploy --out ./b.toml --rpc " + chains.b.anvil.rpcUrl()).succeeds();
     join(chains.a, "a.toml", 10);
     join(chains.b, "b.toml", 11);
     String connect =
@@ -66,14 +66,14 @@ final class LateActivationTest {
     join(chains.a, "a.toml", 12);
     chains.a.asAdmin(registry, registry.activate(BigInteger.ONE, tokens(10)));
 
-    assertContains(run(connect + " --dry-run").expect(1).err(), "has joined");
-    assertContains(run(connect).expect(1).err(), "has joined", "deploy new contracts");
-    assertContains(run(connect).expect(1).err(), address(12));
-    run(connect + Choices.admit(12)).expect(0);
+    assertContains(run(connect + " --dry-run").fails().err(), "has joined");
+    assertContains(run(connect).fails().err(), "has joined", "deploy new contracts");
+    assertContains(run(connect).fails().err(), address(12));
+    run(connect + Choices.admit(12)).succeeds();
   }
 
   private void join(HolderChains.Chain chain, String file, int account) throws IOException {
-    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+    BridgeKey key = Accounts.key(account);
     new Registration(
             ChainFile.read(folder.resolve(file)).registry(),
             Wallet.open(chain.client, HOLDER),

@@ -5,7 +5,8 @@ import static dev.mallard.testnet.app.StakeStubs.CUSTOM;
 import static dev.mallard.testnet.app.StakeStubs.STUB;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.StakeStubs.seconds;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,25 +59,22 @@ final class LostAdministratorTest {
 
   @Test
   void aLongerTrustingPeriodChangesNothingElse() throws Exception {
-    assertFalse(TestCli.run(chain.deployCommand(CUSTOM)).contains("--trusting-days"));
+    mallard(chain.deployCommand(CUSTOM)).succeeds().omits("--trusting-days");
     assertEquals(seconds(Duration.ofHours(224)), chain.registry().tableSeconds().send());
     List<Object> usual = otherRulesAndFindings();
     assertFalse(DeploymentCheck.run(chain.deployed()).toString().contains(LONG_TRUST));
     chain.reset();
 
-    assertContains(
-        TestCli.run(chain.deployCommand(CUSTOM, MONTH)),
-        "the trusting period is 30 days",
-        "also after they were voted out");
+    mallard(chain.deployCommand(CUSTOM, MONTH))
+        .succeeds("the trusting period is 30 days", "also after they were voted out");
     assertEquals(seconds(Duration.ofDays(30)), chain.registry().tableSeconds().send());
     assertEquals(seconds(Duration.ofHours(32)), chain.registry().epochSecondsMax().send());
     assertEquals(usual, otherRulesAndFindings());
 
-    TestCli.run(chain.deployCommand(CUSTOM, MONTH));
-    TestCli.run(chain.deployCommand(CUSTOM));
-    assertContains(
-        TestCli.runFailing(chain.deployCommand(CUSTOM, "--trusting-days=10")),
-        "deployed with another --trusting-days");
+    mallard(chain.deployCommand(CUSTOM, MONTH)).succeeds();
+    mallard(chain.deployCommand(CUSTOM)).succeeds();
+    mallard(chain.deployCommand(CUSTOM, "--trusting-days=10"))
+        .fails("deployed with another --trusting-days");
   }
 
   @Test
@@ -89,10 +87,9 @@ final class LostAdministratorTest {
     assertRefused("not both", CUSTOM, MONTH, "--unbonding-days=45");
     installSonic(chain, Duration.ofDays(21));
     assertRefused("follows from the unbonding period", "--stake=chain", MONTH);
-    TestCli.run(chain.deployCommand("--stake=chain"));
-    assertContains(
-        TestCli.output(chain.deployCommand("--stake=chain", MONTH)),
-        "follows from the unbonding period");
+    mallard(chain.deployCommand("--stake=chain")).succeeds();
+    mallard(chain.deployCommand("--stake=chain", MONTH))
+        .prints("follows from the unbonding period");
   }
 
   @Test
@@ -103,19 +100,20 @@ final class LostAdministratorTest {
       String[] audit = {"audit", chain.path.toString(), other.path.toString()};
       String single = "a single account, " + chain.admin().address() + ", administers chain ";
       for (String output :
-          List.of(connect(other, "--dry-run"), connect(other), TestCli.run(audit))) {
+          List.of(connect(other, "--dry-run"), connect(other), mallard(audit).succeeds().text())) {
         assertContains(output, single + chain.id, single + other.id, LOCKED, LONG_TRUST);
         assertFalse(output.contains("would trust a forged"), output);
       }
 
-      assertContains(TestCli.run(audit), "`mallard connect --hand-over`");
+      mallard(audit).succeeds("`mallard connect --hand-over`");
 
       String snapshot = other.rpc.ask("evm_snapshot");
       other.send(other.inbox(), other.inbox().setAdmin(BridgeAddress.ZERO.toHex()));
-      assertContains(TestCli.run(audit), "chain 31492 has no administrator");
+      mallard(audit).succeeds("chain 31492 has no administrator");
       other.rpc.order("evm_revert", snapshot);
 
-      for (String output : List.of(connect(other, "--hand-over"), TestCli.run(audit))) {
+      for (String output :
+          List.of(connect(other, "--hand-over"), mallard(audit).succeeds().text())) {
         assertFalse(output.contains(LOCKED), output);
       }
 
@@ -131,8 +129,10 @@ final class LostAdministratorTest {
     Stream<String> command =
         Stream.of(
             "connect", chain.path.toString(), other.path.toString(), "--key", chain.key, "--yes");
-    return TestCli.run(
-        Choices.complete(Stream.concat(command, Stream.of(options)).toArray(String[]::new)));
+    return mallard(
+            Choices.complete(Stream.concat(command, Stream.of(options)).toArray(String[]::new)))
+        .succeeds()
+        .text();
   }
 
   private List<Object> otherRulesAndFindings() throws Exception {
@@ -147,8 +147,7 @@ final class LostAdministratorTest {
   }
 
   private void assertRefused(String reason, String... options) {
-    assertContains(TestCli.output(chain.deployCommand(options)), reason);
-    assertEquals(2, TestCli.execute(chain.deployCommand(options)));
+    mallard(chain.deployCommand(options)).expect(2, reason);
     assertFalse(Files.exists(chain.path));
   }
 }

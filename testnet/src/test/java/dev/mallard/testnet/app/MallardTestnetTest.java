@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,8 +11,6 @@ import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import dev.mallard.testnet.localnet.state.NetworkStateFile;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,29 +21,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 final class MallardTestnetTest {
   @TempDir private Path temp = Path.of("");
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-
-  private int run(String... args) {
-    CommandLine command = MallardTestnet.commandLineFor(args);
-    command.setOut(new PrintWriter(out));
-    command.setErr(new PrintWriter(err));
-    return command.execute(args);
-  }
 
   @Test
   void anUnknownMicrobenchmarkIsNamedInTheError() {
-    TestCli.assertContains(
-        TestCli.runFailing("bench", "parts", "codec"), "no benchmark's name contains 'codec'");
+    mallard("bench parts codec").fails("no benchmark's name contains 'codec'");
   }
 
   @Test
   void helpNamesEveryCommand() {
-    assertEquals(0, run("--help"));
+    String help = mallard("--help").succeeds().out();
     for (String command :
         List.of(
             "demo",
@@ -58,20 +47,18 @@ final class MallardTestnetTest {
             "check",
             "run,",
             "gas")) {
-      assertTrue(out.toString().contains("  " + command + " "), command + " in\n" + out);
+      assertContains(help, "  " + command + " ");
     }
   }
 
   @Test
   void aUsageErrorShowsNoPasswordOfAUrl() {
-    assertEquals(2, run("demo", "--proxi", "http://u:hunter2@127.0.0.1:1"));
-    TestCli.assertContains(err.toString(), "'http://…@127.0.0.1:1'");
+    mallard("demo --proxi http://u:hunter2@127.0.0.1:1").isUsageError("'http://…@127.0.0.1:1'");
   }
 
   @Test
   void theSuggestedStakesSuitTheChains() {
-    assertEquals(2, run("demo", "--chains", "besu,evm", "--stakes", "1,1,1,1"));
-    TestCli.assertContains(err.toString(), "write 1,1,1,1/25,25,25,25");
+    mallard("demo --chains besu,evm --stakes 1,1,1,1").isUsageError("write 1,1,1,1/25,25,25,25");
   }
 
   @ParameterizedTest
@@ -85,31 +72,21 @@ final class MallardTestnetTest {
         "--transfers=20 | omit --transfers with --routes"
       })
   void theRouteDemoRefusesOtherDemosOptions(String option, String error) {
-    assertEquals(2, run("demo", "--routes", option));
-    TestCli.assertContains(err.toString(), error);
+    mallard("demo", "--routes", option).isUsageError(error);
   }
 
   @Test
   void invalidArgumentsAreReportedBeforeAnythingStarts() {
-    assertEquals(2, run("demo", "--stakes", "1,2"));
-    assertTrue(
-        err.toString().contains("--stakes '1,2' has the stakes of 1 chain, but the network has 2"),
-        err::toString);
-    assertEquals(2, run("demo", "--chains", "geth"));
-    assertTrue(
-        err.toString().contains("write avalanche, besu, etcd, eth, evm or bft"), err::toString);
-    assertEquals(2, run("demo", "--chains", "etcd,bft"));
-    assertTrue(err.toString().contains("only as etcd,etcd or etcd,evm"), err::toString);
-    assertEquals(2, run("demo", "--app", "reconcile"));
-    assertTrue(err.toString().contains("--app requires"), err::toString);
-    assertEquals(2, run("testnet", "up", "--chains", "bft", "--stakes", "1/" + "9".repeat(24)));
-    assertTrue(err.toString().contains("--stakes: 999"), err::toString);
-    assertEquals(2, run("demo", "--transfers", "1"));
-    assertTrue(err.toString().contains("--transfers 1 is not between"), err::toString);
-    assertEquals(2, run("message", "7"));
-    assertTrue(err.toString().contains("'7' is not a valid message ID"), err::toString);
-    assertEquals(2, run("testnet", "status", "--seconds", "-1"));
-    assertTrue(err.toString().contains("--seconds -1 is not between"), err::toString);
+    mallard("demo --stakes 1,2")
+        .isUsageError("--stakes '1,2' has the stakes of 1 chain, but the network has 2");
+    mallard("demo --chains geth").isUsageError("write avalanche, besu, etcd, eth, evm or bft");
+    mallard("demo --chains etcd,bft").isUsageError("only as etcd,etcd or etcd,evm");
+    mallard("demo --app reconcile").isUsageError("--app requires");
+    mallard("testnet up --chains bft --stakes", "1/" + "9".repeat(24))
+        .isUsageError("--stakes: 999");
+    mallard("demo --transfers 1").isUsageError("--transfers 1 is not between");
+    mallard("message 7").isUsageError("'7' is not a valid message ID");
+    mallard("testnet status --seconds -1").isUsageError("--seconds -1 is not between");
   }
 
   @ParameterizedTest
@@ -153,8 +130,7 @@ final class MallardTestnetTest {
           bench etcd --part snapshot --seconds 2   | --seconds does not apply
           """)
   void invalidEtcdArgumentsAreReportedBeforeAnythingStarts(String command, String message) {
-    assertEquals(2, run(command.split(" ", -1)));
-    assertTrue(err.toString().contains(message), err::toString);
+    mallard(command).isUsageError(message);
   }
 
   @Test
@@ -207,25 +183,22 @@ final class MallardTestnetTest {
   @Test
   void commandsOnANetworkThatDoesNotRunSayHowToStartOne() {
     String dir = temp.resolve("none").toString();
-    for (List<String> command :
+    for (String command :
         List.of(
-            List.of("status"),
-            List.of("testnet", "status"),
-            List.of("testnet", "kill", "node-31337-0"),
-            List.of("testnet", "restart", "node-31337-0"),
-            List.of("testnet", "halt", "31337"),
-            List.of("testnet", "resume", "31337"),
-            List.of("testnet", "stake", "node-31337-0", "1"),
-            List.of("testnet", "churn"),
-            List.of("validator", "status"),
-            List.of("message", "1-2-3"),
-            List.of("transfer", "--amount", "1"))) {
-      List<String> args = new ArrayList<>(command);
-      args.addAll(List.of("--dir", dir));
-      assertEquals(1, run(args.toArray(String[]::new)), command::toString);
-      assertTrue(err.toString().contains("mallard testnet up"), err::toString);
+            "status",
+            "testnet status",
+            "testnet kill node-31337-0",
+            "testnet restart node-31337-0",
+            "testnet halt 31337",
+            "testnet resume 31337",
+            "testnet stake node-31337-0 1",
+            "testnet churn",
+            "validator status",
+            "transfer --amount 1")) {
+      mallard(command, "--dir", dir).fails("mallard testnet up");
     }
-    assertEquals(0, run("testnet", "down", "--dir", dir));
-    assertTrue(out.toString().contains("no network in"), out::toString);
+    assertContains(mallard("status --dir", dir).err(), "mallard testnet up");
+    mallard("message 1-2-3 --dir", dir).fails("--dir");
+    assertContains(mallard("testnet down", "--dir", dir).succeeds().out(), "no network in");
   }
 }

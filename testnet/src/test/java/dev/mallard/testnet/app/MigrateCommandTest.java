@@ -4,15 +4,15 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Result;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +39,8 @@ final class MigrateCommandTest extends HolderTestBase {
   }
 
   private void deliverBothLegs() throws Exception {
-    v1.deliver(v1.b.lastMessageId(v1.a)).expect(0, "executed");
-    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0, "executed");
+    v1.deliver(v1.b.lastMessageId(v1.a)).succeeds("executed");
+    v2.deliver(v2.a.lastMessageId(v2.b)).succeeds("executed");
   }
 
   /**
@@ -57,14 +57,14 @@ final class MigrateCommandTest extends HolderTestBase {
     TestToken contract = chains.a.token(token);
     chains.a.send(OTHER, contract, BigInteger.ZERO, contract.mint(address(HOLDER), tokens(10)));
     v1.registerToken(token);
-    v1.deliver(v1.transfer("--amount 10 --token " + token)).expect(0);
+    v1.deliver(v1.transfer("--amount 10 --token " + token)).succeeds();
     return token;
   }
 
   @Test
   void movesTheNativeTokenAndWaitsForIt() throws Exception {
-    v1.deliver(v1.transfer("--amount 10")).expect(0);
-    migrate("--dry-run").expect(0, "On chain 72, 10 W (token 0x", "deploy a Migrator");
+    v1.deliver(v1.transfer("--amount 10")).succeeds();
+    migrate("--dry-run").succeeds("On chain 72, 10 W (token 0x", "deploy a Migrator");
     assertEquals(tokens(10), wrappedBalance(v1));
 
     Result waited;
@@ -97,42 +97,42 @@ final class MigrateCommandTest extends HolderTestBase {
   @Test
   void movesAnErc20TokenThroughOneMigratorAndReturnsTheUnusedFee() throws Exception {
     String token = erc20();
-    migrate("--token " + token).expect(1, "the successor does not support token " + token);
+    migrate("--token " + token).fails("the successor does not support token " + token);
     v2.registerToken(token);
     String old = v1.b.wrapped(v1.a, token);
     String next = v2.b.wrapped(v2.a, token);
 
-    String migrator = migrate("--amount 4 --token " + token).expect(0, "--withdraw").find(MIGRATOR);
+    String migrator = migrate("--amount 4 --token " + token).succeeds("--withdraw").find(MIGRATOR);
     deliverBothLegs();
     migrate("--token " + old + " --migrator " + migrator + " --recipient " + address(OTHER))
-        .expect(0);
+        .succeeds();
     deliverBothLegs();
 
     assertEquals(BigInteger.ZERO, chains.b.balance(old, HOLDER));
     assertEquals(tokens(4), chains.b.balance(next, HOLDER));
     assertEquals(tokens(6), chains.b.balance(next, OTHER));
     assertEquals(1, chains.a.client.balance(migrator).signum());
-    migrate("--withdraw --from 72 --migrator " + migrator).expect(0, "withdraw");
+    migrate("--withdraw --from 72 --migrator " + migrator).succeeds("withdraw");
     assertEquals(BigInteger.ZERO, chains.a.client.balance(migrator));
   }
 
   @Test
   void theOldBridgeRefundsIfTheSuccessorStopsTakingDeposits() throws Exception {
-    v1.deliver(v1.transfer("--amount 10")).expect(0);
-    String id = migrate("").expect(0).find("sent (\\S+)");
+    v1.deliver(v1.transfer("--amount 10")).succeeds();
+    String id = migrate("").succeeds().find("sent (\\S+)");
     chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
 
-    v1.deliver(v1.deliver(id).expect(0, "failed").find("mallard deliver (\\S+)")).expect(0);
+    v1.deliver(v1.deliver(id).succeeds("failed").find("mallard deliver (\\S+)")).succeeds();
 
     assertEquals(tokens(10), wrappedBalance(v1));
-    migrate("").expect(1, "Successor: The administrator of chain 71 has announced");
+    migrate("").fails("Successor: The administrator of chain 71 has announced");
     assertEquals(tokens(10), wrappedBalance(v1));
   }
 
   @Test
   void verifiesBeforeItSends() throws Exception {
-    migrate("").expect(1, "holds none");
-    v1.deliver(v1.transfer("--amount 1")).expect(0);
+    migrate("").fails("holds none");
+    v1.deliver(v1.transfer("--amount 1")).succeeds();
     ChainClient chain = chains.a.client;
     Address old = new Address(v1.a.bridge().getContractAddress());
     String misdirected =
@@ -140,16 +140,14 @@ final class MigrateCommandTest extends HolderTestBase {
             Wallet.open(chain, OTHER), Migrator.BINARY, List.of(old, new Address(address(OTHER))));
     List<BigInteger> nonces = List.of(chains.a.nonce(HOLDER), chains.b.nonce(HOLDER));
 
-    migrate("--migrator " + misdirected).expect(1, "is not this release's Migrator");
-    migrate("--migrator " + address(OTHER)).expect(1, "is not this release's Migrator");
-    migrate("--amount 2").expect(1, "holds only 1 W (token 0x");
-    migrate("--amount 0.000000001").expect(1, "does not cover the successor's fee");
+    migrate("--migrator " + misdirected).fails("is not this release's Migrator");
+    migrate("--migrator " + address(OTHER)).fails("is not this release's Migrator");
+    migrate("--amount 2").fails("holds only 1 W (token 0x");
+    migrate("--amount 0.000000001").fails("does not cover the successor's fee");
     migrate("--from 73").expect(2, "not one of the successor's chains");
     migrate("--withdraw").expect(2, "needs --migrator and --from");
-    v1.run("migrate " + String.join(" ", v1.files("--successor")))
-        .expect(1, "names the old bridge");
-    v2.run("migrate " + String.join(" ", v1.files("--successor")))
-        .expect(1, "no version 2 contracts");
+    v1.run("migrate " + String.join(" ", v1.files("--successor"))).fails("names the old bridge");
+    v2.run("migrate " + String.join(" ", v1.files("--successor"))).fails("no version 2 contracts");
     String stray =
         Files.readString(v2.b.file())
             .replaceAll("(?i)" + v2.b.bridge().getContractAddress(), address(OTHER));
@@ -166,7 +164,7 @@ final class MigrateCommandTest extends HolderTestBase {
                 v2.a.file().toString(),
                 "--successor",
                 file.toString()))
-        .expect(1, "is not connected to");
+        .fails("is not connected to");
 
     assertEquals(nonces, List.of(chains.a.nonce(HOLDER), chains.b.nonce(HOLDER)));
   }

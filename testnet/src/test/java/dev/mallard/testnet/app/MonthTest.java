@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,7 @@ import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.ChainNetwork.Node;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -82,7 +84,7 @@ final class MonthTest {
     network.connect(B, C);
     Node b = nodes.get(B).getFirst();
     nodes.get(C).getFirst().start();
-    TestCli.run(b.command("remote", "add", network.file(C)));
+    mallard(b.command("remote", "add", network.file(C))).succeeds();
     routes.addAll(List.of(new Route(B, C), new Route(C, B)));
     sendLarge(new Route(B, C));
     liveFor(3);
@@ -92,7 +94,7 @@ final class MonthTest {
           throw new DialectProxy.HttpRefusal(410, "retired");
         }));
     b.edit(retired.url(), network.newRpc(B).url());
-    TestCli.run(b.command("reload"));
+    mallard(b.command("reload")).succeeds();
     network.holdBaseFee(B, GWEI);
     sendLarge(new Route(B, A));
     liveUntil(() -> priceOfA() <= 2.3 * GWEI && day > 30);
@@ -104,15 +106,14 @@ final class MonthTest {
       for (Node node : nodesOf(transfer.route())) {
         node.awaitStatus(transfer.id(), "delivered");
         assertEquals(
-            HolderChains.tokens(transfer.amount()).toString(),
+            Accounts.tokens(transfer.amount()).toString(),
             node.get("/v1/messages/" + transfer.id()).path("transfer").path("amount").asString());
       }
     }
     for (Node node : nodes.values().stream().flatMap(List::stream).toList()) {
       node.await("a healthy node", () -> node.view().unhealthy().isEmpty());
     }
-    TestCli.run(
-        ChainNetwork.words("audit", "--chain", network.file(A), "--chain", network.file(B)));
+    mallard("audit", "--chain", network.file(A), "--chain", network.file(B)).succeeds();
     IO.println(transfers.size() + " transfers in " + day + " days");
   }
 
@@ -218,7 +219,7 @@ final class MonthTest {
   }
 
   private BigInteger sent(Route route) {
-    return HolderChains.tokens(
+    return Accounts.tokens(
         transfers.stream()
             .filter(transfer -> transfer.route().equals(route))
             .mapToLong(Transfer::amount)
@@ -232,7 +233,7 @@ final class MonthTest {
           client.load(TokenBridge::load, ChainFile.read(network.file(route.to())).bridge().toHex());
       String token =
           bridge.bridged(BigInteger.valueOf(route.from()), BridgeAddress.ZERO.toHex()).send();
-      return client.load(TestToken::load, token).balanceOf(HolderChains.address(0)).send();
+      return client.load(TestToken::load, token).balanceOf(Accounts.address(0)).send();
     }
   }
 

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.DialectRules.result;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -99,8 +100,8 @@ final class MovedValidatorContractTest {
   @Test
   void deployTakesOnlyThePresentContractAndALaterMoveIsNoticed() throws IOException {
     serve(BESU, result(CONSENSUS, List.of(proposer)));
-    assertContains(TestCli.runFailing(deploy(ABANDONED)), "other validators");
-    TestCli.run(deploy(PRESENT));
+    mallard(deploy(ABANDONED)).fails("other validators");
+    mallard(deploy(PRESENT)).succeeds();
     DeployedChain deployed = new DeployedChain(chain.file(), client);
     assertFalse(DeploymentCheck.run(deployed).toString().contains("other validators"));
     assertTrue(CoverageReader.ofRunningNodes(deployed).share().isPresent());

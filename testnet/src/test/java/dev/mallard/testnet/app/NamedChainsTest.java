@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.family.Families;
@@ -30,8 +31,8 @@ final class NamedChainsTest {
   void betweenEvmChains() throws IOException {
     try (SetupChain alpha = new SetupChain(folder, 6_001, 0);
         SetupChain beta = new SetupChain(folder, 6_002, 0)) {
-      scan(TestCli.run(alpha.deployCommand("--name=Alpha", "--native-symbol=AAA")));
-      scan(TestCli.run(beta.deployCommand("--name=Beta", "--native-symbol=BBB")));
+      scan(mallard(alpha.deployCommand("--name=Alpha", "--native-symbol=AAA")).succeeds().text());
+      scan(mallard(beta.deployCommand("--name=Beta", "--native-symbol=BBB")).succeeds().text());
       runCommandsOfAllFamilies();
       run(
           """
@@ -55,7 +56,7 @@ final class NamedChainsTest {
         SetupChain beta = new SetupChain(folder, 6_002, 0)) {
       URI rpc = new AlgorandSetupChain(algod, folder, 6_001, 0).chain.file().rpc();
       run("deploy --rpc " + rpc + " --chain-id 6001 --name Alpha --out ALPHA KEY");
-      scan(TestCli.run(beta.deployCommand("--name=Beta", "--native-symbol=BBB")));
+      scan(mallard(beta.deployCommand("--name=Beta", "--native-symbol=BBB")).succeeds().text());
       runCommandsOfAllFamilies();
     }
     assertEquals("", String.join("\n", bare));
@@ -98,7 +99,7 @@ final class NamedChainsTest {
   private void run(String script) {
     for (String line : script.lines().toList()) {
       String[] words = Stream.of(line.split(" ", -1)).flatMap(this::expand).toArray(String[]::new);
-      scan(line.startsWith("!") ? TestCli.runFailing(words) : TestCli.run(words));
+      scan(line.startsWith("!") ? mallard(words).fails().text() : mallard(words).succeeds().text());
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
+
 import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.fixture.Waiter;
@@ -75,7 +78,7 @@ final class NginxTest {
     var identity = ca.issue("nginx", "CN=nginx");
     Path token = Files.writeString(temp.resolve("api.token"), TOKEN);
     try {
-      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", network());
+      mallard("testnet up --stakes 1/1", "--dir", network()).succeeds();
       int nodePort = publishNode(token);
       try (WatcherProcess watcher = startWatcher(token)) {
         Waiter.waitForProcess(watcher.process()::logTail, TIMEOUT, watcher.api()::isLive);
@@ -92,15 +95,12 @@ final class NginxTest {
               "test/nginx.test.mjs");
           followWithJavaClient(origin + "/bridge", ca.context(identity));
           String url = origin + "/bridge";
-          TestCli.assertContains(
-              TestCli.run(
-                  "message", "31337-31338-1", "--node=" + url, "--rpc-ca-file=" + ca.file()),
-              "executed",
-              url);
+          mallard("message 31337-31338-1", "--node=" + url, "--rpc-ca-file=" + ca.file())
+              .succeeds("executed", url);
         }
       }
     } finally {
-      TestCli.run("testnet", "down", "--dir", network());
+      mallard("testnet down", "--dir", network()).succeeds();
     }
   }
 
@@ -117,8 +117,8 @@ final class NginxTest {
         "public = true\ntrusted-proxies = ['127.0.0.1']\ntoken-file = '" + token + "'";
     copyReplacing(config, config, Map.of("allowed-origins = [\"*\"]", settings));
     String name = node.at("/process/name").asString();
-    TestCli.run("testnet", "kill", name, "--dir", network());
-    TestCli.run("testnet", "restart", name, "--dir", network());
+    mallard("testnet kill", name, "--dir", network()).succeeds();
+    mallard("testnet restart", name, "--dir", network()).succeeds();
     return node.path("restPort").asInt();
   }
 
@@ -159,7 +159,7 @@ final class NginxTest {
       throws IOException {
     String text = Files.readString(from);
     for (var change : changes.entrySet()) {
-      TestCli.assertContains(text, change.getKey());
+      assertContains(text, change.getKey());
       text = text.replace(change.getKey(), change.getValue());
     }
     Files.writeString(to, text);

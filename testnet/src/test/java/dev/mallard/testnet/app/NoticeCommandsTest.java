@@ -3,9 +3,10 @@ package dev.mallard.testnet.app;
 import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -50,7 +51,7 @@ final class NoticeCommandsTest {
   void deposit(@TempDir Path temp) throws Exception {
     chains = new HolderChains(temp);
     bridge = new HolderBridge(chains, CURRENT, CURRENT, BigInteger.ZERO);
-    bridge.deliver(bridge.transfer("--amount 10")).expect(0);
+    bridge.deliver(bridge.transfer("--amount 10")).succeeds();
     chains.save();
   }
 
@@ -62,47 +63,42 @@ final class NoticeCommandsTest {
   @Test
   void aNoticeOnTheOtherChainRefusesDepositsUntilItsEndArrives() throws Exception {
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
-    bridge.run("transfer --amount 1").expect(1, "chain 72 has announced", "accepts no deposits");
-    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
+    bridge.run("transfer --amount 1").fails("chain 72 has announced", "accepts no deposits");
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).succeeds("executed");
 
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().withdrawReplacement(chains.a.id));
-    bridge.run("transfer --amount 1").expect(1, "chain 72 has announced", "still stands");
-    assertContains(
-        TestCli.run(bridge.readOnlyCommand("audit")), "so the bridge accepts no deposits");
+    bridge.run("transfer --amount 1").fails("chain 72 has announced", "still stands");
+    mallard(bridge.readOnlyCommand("audit")).succeeds("so the bridge accepts no deposits");
 
-    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
-    bridge.run("transfer --amount 1").expect(0);
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).succeeds("executed");
+    bridge.run("transfer --amount 1").succeeds();
   }
 
   @Test
   void anyAccountWithdrawsALapsedAnnouncement() throws Exception {
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
     chains.b.advanceTime(Duration.ofDays(43));
-    bridge.run(WITHDRAWAL).expect(1, "is not the administrator");
-    assertFalse(TestCli.output(bridge.readOnlyCommand("audit")).contains("lapsed"));
+    bridge.run(WITHDRAWAL).fails("is not the administrator");
+    mallard(bridge.readOnlyCommand("audit")).omits("lapsed");
 
     chains.b.advanceTime(Duration.ofDays(2));
-    assertContains(
-        TestCli.output(bridge.readOnlyCommand("audit")), "of chain 71 lapsed at", WITHDRAWAL);
-    assertContains(
-        TestCli.runFailing(bridge.readOnlyCommand("recover", "status")),
-        "lapsed at",
-        WITHDRAWAL,
-        "this stream is stuck");
-    bridge.run("transfer --amount 1").expect(1, "lapsed at", WITHDRAWAL);
-    bridge.run("council call Inbox.renewTable 71 --at 72").expect(1, "start the notice again");
+    mallard(bridge.readOnlyCommand("audit")).prints("of chain 71 lapsed at", WITHDRAWAL);
+    mallard(bridge.readOnlyCommand("recover", "status"))
+        .fails("lapsed at", WITHDRAWAL, "this stream is stuck");
+    bridge.run("transfer --amount 1").fails("lapsed at", WITHDRAWAL);
+    bridge.run("council call Inbox.renewTable 71 --at 72").fails("start the notice again");
 
-    bridge.run(WITHDRAWAL).expect(0);
+    bridge.run(WITHDRAWAL).succeeds();
     assertFalse(bridge.b.outbox().isUnderNotice(chains.a.id).send());
   }
 
   @Test
   void theOtherChainsNoticeStaysTrueAfterALapse() throws Exception {
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
-    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0, "executed");
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).succeeds("executed");
     chains.b.advanceTime(Duration.ofDays(45));
     assertContains(
-        TestCli.output(bridge.readOnlyCommand("audit")).replaceAll("\\s+", " "),
+        mallard(bridge.readOnlyCommand("audit")).text().replaceAll("\\s+", " "),
         "of chain 71 lapsed at",
         "only chain 72 shows whether the announcement still stands: if so, holders",
         "if it has lapsed, deposits stay closed until any account withdraws it on chain 72");
@@ -116,7 +112,7 @@ final class NoticeCommandsTest {
         bridge.b.outbox(), bridge.b.outbox().setPrice(chains.a.id, BigInteger.ONE, gas));
     assertEquals(1, quoteExit().price().orElseThrow().value().signum());
     chains.a.asAdmin(bridge.a.outbox(), bridge.a.outbox().announceReplacement(chains.b.id));
-    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0, "executed");
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds("executed");
     chains.b.rpc.order("anvil_setBalance", address(HOLDER), "0x0");
     chains.b.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x0");
     chains.b.advanceTime(Duration.ZERO);
@@ -135,9 +131,9 @@ final class NoticeCommandsTest {
             .run(
                 "transfer --amount 10 --from 72 --token " + bridge.b.wrapped(bridge.a, NATIVE),
                 List.of("--chain", bridge.a.file().toString(), "--chain", free.toString()))
-            .expect(0)
+            .succeeds()
             .find("sent (\\S+)");
-    bridge.deliver(id).expect(0, "executed");
+    bridge.deliver(id).succeeds("executed");
     assertEquals(BigInteger.ZERO, bridge.a.bridge().escrowed(NATIVE, chains.b.id).send());
   }
 

@@ -1,7 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.ListedContracts.ETHER;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -33,6 +35,8 @@ import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.Geth;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -67,8 +71,7 @@ final class OutgrownGasTest {
   private static final long B = 7_462;
   private static final BigInteger TO_B = BigInteger.valueOf(B);
   private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
-  private static final BridgeAddress HOLDER =
-      BridgeAddress.fromHex(Wallet.testCredentials(0).getAddress());
+  private static final BridgeAddress HOLDER = BridgeAddress.fromHex(Accounts.address(0));
 
   /** Deploys a recipient that fills two storage slots in each call. */
   private static final String RECEIVER =
@@ -96,7 +99,7 @@ final class OutgrownGasTest {
   static void crossTheFork(@TempDir Path folder) throws Exception {
     geth = Geth.start(folder, B, Geth.Fork.UNSCHEDULED);
     network = new ChainNetwork(folder);
-    admin = TestCli.account(folder, "holder", 0);
+    admin = Accounts.keystore(folder, "holder", 0);
     network.deploy(A);
     network.asAdmin("deploy", "--rpc", geth.url(), "--out", network.file(B));
     source = network.join(A, B);
@@ -142,10 +145,8 @@ final class OutgrownGasTest {
   void aTransferThatWouldRunOutOfGasIsNotSent() throws IOException {
     assertEquals(List.of("arrival-gas"), fatal(transfer()));
     BigInteger nonce = lock.chain().chain().nonce(HOLDER.toHex());
-    assertContains(
-        refused("--amount", 1, "--recipient", newAccount().plain()),
-        "150,000",
-        "mallard token arrival-gas --from " + A + " --to " + B);
+    refused("--amount", 1, "--recipient", newAccount().plain())
+        .prints("150,000", "mallard token arrival-gas --from " + A + " --to " + B);
     assertEquals(nonce, lock.chain().chain().nonce(HOLDER.toHex()));
     setBridgeGas(300_000);
     assertEquals(List.of(), fatal(transfer()));
@@ -192,10 +193,8 @@ final class OutgrownGasTest {
 
   @Test
   void aPoolSellsNoGasThatItCannotPay() throws IOException {
-    assertContains(
-        refused("--only-gas", "0.01", "--recipient", newAccount().plain()),
-        "120,000",
-        "mallard gas-pool arrival-gas --pool " + pool.address());
+    refused("--only-gas", "0.01", "--recipient", newAccount().plain())
+        .prints("120,000", "mallard gas-pool arrival-gas --pool " + pool.address());
   }
 
   @Test
@@ -210,8 +209,10 @@ final class OutgrownGasTest {
         List.of("call-fails"),
         fatal(call.withRecipient(AccountAddress.of(refuser)).withCall(300_000, Bytes.of(1))));
     // The default gas of a call follows the arrival gas.
-    TestCli.run(
-        command("--amount=0.001", "--dry-run", "--data", "0x01", "--recipient", receiver.toHex()));
+    mallard(
+            command(
+                "--amount=0.001", "--dry-run", "--data", "0x01", "--recipient", receiver.toHex()))
+        .succeeds();
   }
 
   /** It needs the first mint, which is expensive enough to exceed the least arrival gas. */
@@ -239,7 +240,7 @@ final class OutgrownGasTest {
               StandardCharsets.UTF_8),
           "mallard_arrival_gas_needed{");
     }
-    assertContains(TestCli.output(source.command("check", "--live")), "mallard token arrival-gas");
+    mallard(source.command("check", "--live")).prints("mallard token arrival-gas");
   }
 
   @Test
@@ -259,11 +260,12 @@ final class OutgrownGasTest {
             .toList();
     assertEquals(3, commands.size());
     try {
-      commands.forEach(command -> network.asAdmin((Object[]) command));
+      commands.forEach(command -> network.asAdmin(command).text());
       assertFalse(read(watch).getFirst().isNotice());
       assertEquals(List.of(), fatal(transfer()));
       assertEquals(List.of(), fatal(routed()));
-      TestCli.run(command("--dry-run", "--only-gas", "0.01", "--recipient", newAccount().plain()));
+      mallard(command("--dry-run", "--only-gas", "0.01", "--recipient", newAccount().plain()))
+          .succeeds();
     } finally {
       pool.send(pool.wrapper().setArrivalGas(TO_B, BigInteger.valueOf(120_000)));
     }
@@ -373,8 +375,8 @@ final class OutgrownGasTest {
     Wallet.open(chain.chain(), 0).send(chain.bridge(), ZERO, call);
   }
 
-  private static String refused(Object... options) {
-    return TestCli.runFailing(command(options));
+  private static Result refused(Object... options) {
+    return mallard(command(options)).fails();
   }
 
   private static String[] command(Object... options) {
@@ -386,7 +388,7 @@ final class OutgrownGasTest {
             "--from=" + A,
             "--key=" + admin,
             "--yes");
-    return ChainNetwork.words(Stream.concat(transfer, Stream.of(options)).toArray());
+    return words(Stream.concat(transfer, Stream.of(options)).toArray());
   }
 
   private static TransferRequest transfer() {

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -112,7 +113,7 @@ final class OwnBridgeTutorial {
       List<String> counted = Files.readAllLines(commands);
       assertTrue(counted.size() <= COMMANDS_MAX, counted::toString);
       first.run(protect);
-      TestCli.run("audit", "--dir", home.resolve("rehearsal/user").toString());
+      mallard("audit", "--dir", home.resolve("rehearsal/user").toString()).succeeds();
       first.run(cleanUp);
     }
   }

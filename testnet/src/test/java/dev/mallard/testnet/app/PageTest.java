@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.mallard.testnet.harness.Result.assertContains;
 
+import dev.mallard.testnet.harness.Cli;
 import io.vertx.core.json.JsonArray;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,11 +30,11 @@ final class PageTest {
       "test/page.test.mjs"
     };
     try {
-      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", network());
+      Cli.mallard("testnet up --stakes 1/1", "--dir", network()).succeeds();
       String output = tests.run(Map.of("MALLARD_NETWORK", network()), command);
-      assertTrue(output.contains("# pass 1\n"), output);
+      assertContains(output, "# pass 1\n");
     } finally {
-      TestCli.run("testnet", "down", "--dir", network());
+      Cli.mallard("testnet down", "--dir", network()).succeeds();
     }
   }
 
@@ -43,13 +44,13 @@ final class PageTest {
     BrowserTests tests = new BrowserTests(temp);
     try {
       // The second chain has two validators, so that a browser test can stop half of its stake.
-      TestCli.run("testnet", "up", "--stakes", "1/1,1", "--dir", network());
+      Cli.mallard("testnet up --stakes 1/1,1", "--dir", network()).succeeds();
       Map<String, String> real =
           Map.of("MALLARD_NETWORK", network(), "MALLARD_COMMAND", mallard().encode());
       tests.run(real, "npm", "test");
       tests.run(real, "npm", "run", "test:accounts");
     } finally {
-      TestCli.run("testnet", "down", "--dir", network());
+      Cli.mallard("testnet down", "--dir", network()).succeeds();
     }
   }
 
@@ -61,7 +62,7 @@ final class PageTest {
   void everyCasePassesAgainstAFakeNode() throws Exception {
     String[] command = {"node", "--test", "--test-reporter=tap", "test/page.test.mjs"};
     String output = new BrowserTests(temp).run(Map.of(), command);
-    assertTrue(output.contains("# skipped 0"), output);
+    assertContains(output, "# skipped 0");
   }
 
   @Test
@@ -85,7 +86,7 @@ final class PageTest {
       "test/mobile-wallets.test.mjs"
     };
     String output = new BrowserTests(temp).run(Map.of(), command);
-    assertTrue(output.contains("# pass 2"), output);
+    assertContains(output, "# pass 2");
   }
 
   @Test

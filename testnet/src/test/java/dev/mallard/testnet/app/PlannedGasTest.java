@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.REFUND_TO;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -46,6 +46,7 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.Geth;
 import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.KeyGuardian;
@@ -207,7 +208,7 @@ final class PlannedGasTest {
     }
     try (Chains chains = new Chains(Access.COMMAND)) {
       Deployment source = chains.open(chain.file());
-      BridgeKey holder = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+      BridgeKey holder = Accounts.key(account);
       TransferRequest request =
           TransferRequest.of(source.id(), new RsmId(ANVIL), BridgeAddress.ZERO, COIN)
               .withSender(AccountAddress.of(holder.address()))
@@ -230,14 +231,14 @@ final class PlannedGasTest {
     long gasMax = 39_000_000;
     try (SetupChain small = new SetupChain(newFolder(), GETH, 4, geth.url())) {
       String limit = "--profile=transaction-gas-max=" + gasMax;
-      assertContains(TestCli.runFailing(small.deployCommand(limit)), "allows " + gasMax);
+      mallard(small.deployCommand(limit)).fails("allows " + gasMax);
       assertEquals(BigInteger.ZERO, small.admin().nonce());
-      assertContains(TestCli.runFailing("probe", "--rpc=" + geth.url(), limit), "allows " + gasMax);
+      mallard("probe", "--rpc=" + geth.url(), limit).fails("allows " + gasMax);
     }
     try (DialectProxy capped = new DialectProxy(geth.url());
         SetupChain behind = new SetupChain(newFolder(), GETH, 4, URI.create(capped.url()))) {
       capped.setRules(List.of(capsEstimates(gasMax)));
-      assertContains(TestCli.runFailing(behind.deployCommand()), "--rpc.gascap");
+      mallard(behind.deployCommand()).fails("--rpc.gascap");
       assertEquals(BigInteger.ZERO, behind.admin().nonce());
     }
   }
@@ -265,15 +266,15 @@ final class PlannedGasTest {
     Log response = newest(chain.file().inbox(), Inbox.ANSWERRECEIVED_EVENT);
     assertFalse(Inbox.getAnswerReceivedEventFromLog(response).handled);
 
-    String waited = TestCli.output(onBoth("transfer --from " + GETH + " --wait --follow " + hash));
-    assertContains(waited, "mallard claim " + id);
-    assertContains(TestCli.output(onBoth("message " + id)), "mallard claim " + id);
+    mallard(onBoth("transfer --from " + GETH + " --wait --follow " + hash))
+        .prints("mallard claim " + id);
+    mallard(onBoth("message " + id)).prints("mallard claim " + id);
 
     String claim = "claim " + id + " --yes --key " + chain.key;
-    TestCli.run(onBoth(claim));
+    mallard(onBoth(claim)).succeeds();
     assertEquals(BigInteger.ZERO, chain.client.balance(REFUND_TO));
     geth.skip(Duration.ofHours(1));
-    TestCli.run(onBoth(claim));
+    mallard(onBoth(claim)).succeeds();
     assertEquals(BigInteger.valueOf(amount), chain.client.balance(REFUND_TO));
   }
 
@@ -329,19 +330,21 @@ final class PlannedGasTest {
       for (AuditedBridge both : List.of(bridge, successor)) {
         for (SetupChain admin : List.of(both.a, both.b)) {
           String add = "token add " + token + " --no-limit --from " + GETH;
-          TestCli.runTurn(on(both, add + " --yes --key " + admin.key));
+          mallard(on(both, add + " --yes --key " + admin.key)).endsTurn();
         }
       }
       String options = " --token " + token + " --yes --key " + chain.key;
-      TestCli.run(onBoth("transfer --amount 1 --from " + GETH + options));
+      mallard(onBoth("transfer --amount 1 --from " + GETH + options)).succeeds();
       bridge.relay(chain);
       // The call also has whatever the payout leaves of the arrival gas, so give it the least.
       bridge.b.send(
           bridge.b.bridge(),
           bridge.b.bridge().setArrivalGas(chain.id, BigInteger.valueOf(150_000)));
 
-      TestCli.run(
-          onBoth("migrate --successor " + origin.path + " --successor " + remote.path + options));
+      mallard(
+              onBoth(
+                  "migrate --successor " + origin.path + " --successor " + remote.path + options))
+          .succeeds();
       bridge.relay(bridge.b);
 
       assertEquals(1, successor.sent(origin).size());

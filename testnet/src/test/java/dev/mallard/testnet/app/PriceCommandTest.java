@@ -1,8 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
-import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -83,8 +84,7 @@ final class PriceCommandTest {
 
   @Test
   void measuresDeliveriesAndAssumesNoExchangeRate() throws Exception {
-    assertContains(
-        TestCli.run(command("")), "no recent delivery carried a message", "only if one native");
+    mallard(command("")).succeeds("no recent delivery carried a message", "only if one native");
     bridge.transfer(a, 100, HOLDER);
     bridge.transfer(a, 200, HOLDER);
     bridge.relayByValidator(a);
@@ -100,7 +100,7 @@ final class PriceCommandTest {
             .towards(OutboxTerms.share(b.deployed().version()))
             .apply(fees);
 
-    JsonNode report = JsonReport.of(0, command(""));
+    JsonNode report = mallard(command(""), "--json").succeeds().json();
     assertHas(
         report.at("/directions/0"),
         "/measured/messages=2",
@@ -112,13 +112,14 @@ final class PriceCommandTest {
         "/current/isCovered=",
         "/schedule=");
     assertHas(report.at("/directions/1"), "/measured/deliveries=0", "/receipts/deliveries=1");
-    assertHas(JsonReport.of(0, command("--coin-value 1")), "/directions/0/current/isCovered=true");
-    assertHas(
-        JsonReport.of(0, command("--coin-value 0.01")),
-        "/directions/0/past/isCovered=false",
-        "/directions/1/current/isCovered=true");
+    mallard(command("--coin-value 1"), "--json")
+        .succeeds()
+        .has("/directions/0/current/isCovered=true");
+    mallard(command("--coin-value 0.01"), "--json")
+        .succeeds()
+        .has("/directions/0/past/isCovered=false", "/directions/1/current/isCovered=true");
     b.rpc.order("anvil_mine", 10);
-    assertHas(JsonReport.of(0, command("--blocks 5")), "/directions/0/measured/deliveries=0");
+    mallard(command("--blocks 5"), "--json").succeeds().has("/directions/0/measured/deliveries=0");
   }
 
   @Test
@@ -127,25 +128,30 @@ final class PriceCommandTest {
     bridge.relayByValidator(a);
     raiseGas(b, 12);
     String options = "--coin-value 1 --from " + a.id;
-    assertContains(TestCli.run(command(options)), "DOES NOT COVER deliveries if one native token");
-    assertContains(TestCli.runFailing(set(options, a.key)), "no step is possible now");
-    assertContains(TestCli.run(set(options + " --unattended", a.key)), "no step is possible now");
-    int steps = JsonReport.of(0, command(options)).at("/directions/0/schedule/steps").size();
+    mallard(command(options)).succeeds("DOES NOT COVER deliveries if one native token");
+    mallard(set(options, a.key)).fails("no step is possible now");
+    mallard(set(options + " --unattended", a.key)).succeeds("no step is possible now");
+    int steps =
+        mallard(command(options), "--json")
+            .succeeds()
+            .json()
+            .at("/directions/0/schedule/steps")
+            .size();
     assertTrue(steps > 1);
     for (int step = 0; step < steps; step++) {
       a.advanceTime(Duration.ofDays(31));
       boolean isUnattended = step == 0;
-      String output = TestCli.run(set(options + (isUnattended ? " --unattended" : ""), a.key));
+      String output =
+          mallard(set(options + (isUnattended ? " --unattended" : ""), a.key)).succeeds().text();
       assertEquals(isUnattended, output.contains("a later run takes step 2"), output);
     }
-    assertContains(
-        TestCli.run(set(options, a.key)), "the price covers deliveries", "Nothing to change");
+    mallard(set(options, a.key)).succeeds("the price covers deliveries", "Nothing to change");
   }
 
   @Test
   void theTargetIsWhatGasCostsWithoutAMargin() throws Exception {
     raiseGas(b, 9);
-    JsonNode report = JsonReport.of(0, command("--coin-value 1 --from " + a.id));
+    JsonNode report = mallard(command("--coin-value 1 --from " + a.id), "--json").succeeds().json();
     assertEquals(Numeric.decodeQuantity(b.rpc.ask("eth_gasPrice")), wantedWei(report));
   }
 
@@ -154,7 +160,8 @@ final class PriceCommandTest {
     b.advanceTime(Duration.ofHours(7));
     b.rpc.order("anvil_mine", 30);
     raiseGas(b, 500);
-    BigInteger wanted = wantedWei(JsonReport.of(0, command("--coin-value 1 --from " + a.id)));
+    BigInteger wanted =
+        wantedWei(mallard(command("--coin-value 1 --from " + a.id), "--json").succeeds().json());
     assertTrue(wanted.compareTo(initialPrice.weiPerGas()) <= 0, wanted::toString);
   }
 
@@ -163,10 +170,9 @@ final class PriceCommandTest {
     raisePriceToTopOfRange();
     a.advanceTime(Duration.ofDays(31));
     String options = "--coin-value 0.001 --from " + a.id;
-    assertContains(
-        TestCli.runFailing(set(options + " --unattended", a.key)), "stays within its range");
+    mallard(set(options + " --unattended", a.key)).fails("stays within its range");
     assertEquals(times(10), price(a));
-    TestCli.run(set(options, a.key));
+    mallard(set(options, a.key)).succeeds();
     assertTrue(price(a).weiPerGas().compareTo(times(10).weiPerGas()) > 0);
   }
 
@@ -174,12 +180,12 @@ final class PriceCommandTest {
   void onlyAnUnattendedRunSkipsASmallFall() throws Exception {
     raiseGas(b, 2);
     String options = "--coin-value 1 --from " + a.id;
-    BigInteger target = wantedWei(JsonReport.of(0, command(options)));
+    BigInteger target = wantedWei(mallard(command(options), "--json").succeeds().json());
     BigInteger above = target.add(target.divide(BigInteger.valueOf(20)));
-    TestCli.run(set("--from " + a.id + " --wei-per-gas " + above, a.key));
-    TestCli.run(set(options + " --unattended", a.key));
+    mallard(set("--from " + a.id + " --wei-per-gas " + above, a.key)).succeeds();
+    mallard(set(options + " --unattended", a.key)).succeeds();
     assertEquals(above, price(a).weiPerGas());
-    TestCli.run(set(options, a.key));
+    mallard(set(options, a.key)).succeeds();
     assertEquals(target, price(a).weiPerGas());
   }
 
@@ -187,7 +193,7 @@ final class PriceCommandTest {
   void anUnattendedRunChangesNothingUnderANotice() throws Exception {
     b.send(b.outbox(), b.outbox().announceReplacement(a.id));
     String options = "--unattended --coin-value 0.1 --from " + a.id;
-    assertContains(TestCli.run(set(options, a.key)), "stays as it is");
+    mallard(set(options, a.key)).succeeds("stays as it is");
     assertEquals(initialPrice, price(a));
   }
 
@@ -198,12 +204,10 @@ final class PriceCommandTest {
   @Test
   void aDryRunAndAnotherAccountChangeNothing() throws Exception {
     String options = targetOptions(times(2));
-    assertContains(
-        TestCli.run(set(options + " --dry-run", a.key)), "will", "set the price of messages");
-    assertContains(
-        TestCli.runFailing(set(options, b.key)), "neither an administrator nor a validator");
+    mallard(set(options + " --dry-run", a.key)).succeeds("will", "set the price of messages");
+    mallard(set(options, b.key)).fails("neither an administrator nor a validator");
     assertEquals(initialPrice, price(a));
-    assertHas(JsonReport.of(0, set(options, a.key)), "/calls/0/state='done'");
+    mallard(set(options, a.key), "--json").succeeds().has("/calls/0/state='done'");
     assertEquals(times(2), price(a));
   }
 
@@ -222,9 +226,9 @@ final class PriceCommandTest {
             "--message-gas 4294967296",
             "--from " + a.id + " --wei-per-gas -1",
             "--from " + a.id + " --wei-per-gas " + BigInteger.TWO.pow(56))) {
-      assertEquals(2, TestCli.execute(command(options)), options);
+      mallard(command(options)).expect(2);
     }
-    assertEquals(2, TestCli.execute("price", a.path.toString(), a.path.toString()));
+    mallard("price", a.path.toString(), a.path.toString()).expect(2);
   }
 
   @Test
@@ -237,7 +241,10 @@ final class PriceCommandTest {
             new Price(wei.divide(BigInteger.valueOf(33)), initialPrice.messageGas()),
             new Price(BigInteger.TEN.pow(9), 10 * initialPrice.messageGas()))) {
       JsonNode schedule =
-          JsonReport.of(0, command(targetOptions(wanted))).at("/directions/0/schedule");
+          mallard(command(targetOptions(wanted)), "--json")
+              .succeeds()
+              .json()
+              .at("/directions/0/schedule");
       assertHas(schedule, "/isReachable=true");
       for (JsonNode step : schedule.get("steps")) {
         Price before = price(a);
@@ -266,9 +273,9 @@ final class PriceCommandTest {
       assertEquals(wanted, price(a));
     }
     Price beyond = new Price(BigInteger.TEN.pow(9), 11 * initialPrice.messageGas());
-    assertHas(
-        JsonReport.of(0, command(targetOptions(beyond))),
-        "/directions/0/schedule/isReachable=false");
+    mallard(command(targetOptions(beyond)), "--json")
+        .succeeds()
+        .has("/directions/0/schedule/isReachable=false");
   }
 
   @Test
@@ -276,17 +283,15 @@ final class PriceCommandTest {
     assertEquals(List.of(), priceNotices(a.file().rpc()));
     raisePriceToTopOfRange();
     assertEquals(List.of(), priceNotices(a.file().rpc()));
-    assertContains(TestCli.runFailing(set(targetOptions(times(20)), a.key)), "moves the range");
+    mallard(set(targetOptions(times(20)), a.key)).fails("moves the range");
     a.advanceTime(Duration.ofDays(30));
-    assertContains(
-        TestCli.run(set(targetOptions(times(20)), a.key)), "which moves the price range");
+    mallard(set(targetOptions(times(20)), a.key)).succeeds("which moves the price range");
     a.advanceTime(DAY);
-    TestCli.run(set(targetOptions(times(15)), a.key));
+    mallard(set(targetOptions(times(15)), a.key)).succeeds();
 
     String range = Amounts.gwei(times(20).weiPerGas()) + " per gas";
     assertEquals(List.of(Kind.PRICE_RANGE), priceNotices(a.file().rpc()));
-    assertContains(
-        TestCli.output(bridge.auditCommand()), "PRICE: the price range", " moved at ", range);
+    mallard(bridge.auditCommand()).prints("PRICE: the price range", " moved at ", range);
     a.advanceTime(Duration.ofDays(30));
     assertEquals(List.of(), priceNotices(a.file().rpc()));
   }
@@ -296,9 +301,7 @@ final class PriceCommandTest {
     raisePriceToTopOfRange();
     a.advanceTime(Duration.ofDays(30));
     a.send(a.outbox(), a.outbox().setPaused(b.id, true));
-    assertContains(
-        TestCli.runFailing(set(targetOptions(times(20)), a.key)),
-        "A pause or a cancellation freezes");
+    mallard(set(targetOptions(times(20)), a.key)).fails("A pause or a cancellation freezes");
   }
 
   @Test
@@ -310,9 +313,8 @@ final class PriceCommandTest {
           setPrice(new Price(initialPrice.weiPerGas(), factor * initialPrice.messageGas())));
     }
     assertEquals(List.of(Kind.MESSAGE_GAS), priceNotices(a.file().rpc()));
-    assertContains(
-        TestCli.output(bridge.auditCommand()), "need about " + initialPrice.messageGas());
-    TestCli.run(set("--from " + a.id + " --wei-per-gas " + initialPrice.weiPerGas(), a.key));
+    mallard(bridge.auditCommand()).prints("need about " + initialPrice.messageGas());
+    mallard(set("--from " + a.id + " --wei-per-gas " + initialPrice.weiPerGas(), a.key)).succeeds();
     assertEquals(List.of(), priceNotices(a.file().rpc()));
   }
 
@@ -364,7 +366,7 @@ final class PriceCommandTest {
     bridge.transfer(a, 100, HOLDER);
     bridge.relayByValidator(a);
 
-    assertHas(JsonReport.of(0, command("")), "/directions/0/measured/deliveries=1");
+    mallard(command(""), "--json").succeeds().has("/directions/0/measured/deliveries=1");
   }
 
   @Test
@@ -416,15 +418,12 @@ final class PriceCommandTest {
                 BridgeKeystore.encrypt(a.validator, password, 1 << 12, new SecureRandom()))
             .toString();
     String options = targetOptions(times(2));
-    assertContains(
-        TestCli.runFailing(set(options, a.key)), "one of its validators must run this command");
-    assertContains(
-        TestCli.runUnfinished(set(options, key)), "propose to the council", "--set " + options);
+    mallard(set(options, a.key)).fails("one of its validators must run this command");
+    mallard(set(options, key)).isUnfinished("propose to the council", "--set " + options);
     assertEquals(initialPrice, price(a));
-    assertContains(
-        TestCli.runFailing(set("--coin-value 4 --from " + a.id, key)), "proposal 1 on chain");
+    mallard(set("--coin-value 4 --from " + a.id, key)).fails("proposal 1 on chain");
     a.advanceTime(Duration.ofDays(2));
-    assertContains(TestCli.run(set(options, b.key)), "execute proposal 1");
+    mallard(set(options, b.key)).succeeds("execute proposal 1");
     assertEquals(times(2), price(a));
   }
 
@@ -436,12 +435,12 @@ final class PriceCommandTest {
       Price price = price(old.a);
       String options = "--from " + old.a.id + " --key " + old.a.key + " --yes --set --wei-per-gas ";
       BigInteger beyond = price.weiPerGas().multiply(BigInteger.valueOf(11));
-      assertContains(
-          TestCli.runFailing(command(old, options + beyond)),
-          "earned by all validators together",
-          "The closest price is " + Amounts.gwei(price.weiPerGas().multiply(BigInteger.TEN)));
+      mallard(command(old, options + beyond))
+          .fails(
+              "earned by all validators together",
+              "The closest price is " + Amounts.gwei(price.weiPerGas().multiply(BigInteger.TEN)));
       old.a.advanceTime(DAY);
-      TestCli.run(command(old, options + price.weiPerGas().shiftLeft(2)));
+      mallard(command(old, options + price.weiPerGas().shiftLeft(2))).succeeds();
       assertEquals(price.weiPerGas().shiftLeft(1), price(old.a).weiPerGas());
     }
   }

@@ -7,6 +7,9 @@ import static dev.mallard.testnet.app.DialectRules.NO_FINALIZED_TAG;
 import static dev.mallard.testnet.app.DialectRules.http;
 import static dev.mallard.testnet.app.DialectRules.rangeOver;
 import static dev.mallard.testnet.app.DialectRules.result;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,15 +43,12 @@ final class ProbeCommandsTest {
   }
 
   private String[] probe(String... flags) {
-    return Stream.concat(Stream.of("probe", "--rpc", bridge.proxy().url()), Stream.of(flags))
-        .toArray(String[]::new);
+    return words("probe", "--rpc", bridge.proxy().url(), flags);
   }
 
   private void assertRefused(int exitCode, String reason, String... command) throws IOException {
     long before = bridge.transactionsOnB();
-    assertEquals(exitCode, TestCli.execute(command));
-    String output = TestCli.output(command);
-    assertTrue(output.contains(reason), output);
+    mallard(command).expect(exitCode, reason);
     assertEquals(before, bridge.transactionsOnB());
   }
 
@@ -69,7 +68,7 @@ final class ProbeCommandsTest {
             http(call -> call.batchSize() > 10, 400, "no"),
             http(rangeOver(10), 400, "no")));
     bridge.mine(B, 39);
-    String output = TestCli.run(probe()).replaceAll(" +", " ");
+    String output = mallard(probe()).succeeds().text().replaceAll(" +", " ");
     for (String row :
         List.of(
             "(Odd [2J)",
@@ -90,10 +89,10 @@ final class ProbeCommandsTest {
         List.of(),
         List.of(http(call -> call.batchSize() == 64 && isFirst.getAndSet(false), 400, "no")));
 
-    String output = TestCli.run(probe()).replaceAll(" +", " ");
+    String output = mallard(probe()).succeeds().text().replaceAll(" +", " ");
 
     assertFalse(isFirst.get());
-    assertTrue(output.contains("batch-calls-max 64 "), output);
+    assertContains(output, "batch-calls-max 64 ");
   }
 
   @Test
@@ -106,11 +105,10 @@ final class ProbeCommandsTest {
             NO_FINALIZED_TAG,
             BFT_HEADERS));
 
-    String output = TestCli.run(probe()).replaceAll(" +", " ");
+    String output = mallard(probe()).succeeds().text().replaceAll(" +", " ");
 
     assertFalse(isFirst.get());
-    assertTrue(output.contains("finality instant"), output);
-    assertTrue(output.contains("transaction-bytes-max 131072 "), output);
+    assertContains(output, "finality instant", "transaction-bytes-max 131072 ");
   }
 
   @Test
@@ -121,8 +119,8 @@ final class ProbeCommandsTest {
     assertRefused(1, "--finality instant", bridge.deploy(B));
     assertFalse(Files.exists(bridge.file(B)));
 
-    TestCli.run(bridge.deploy(B, "--finality=instant", "--profile=tip-wei-min=7"));
-    TestCli.run(bridge.deploy(A));
+    mallard(bridge.deploy(B, "--finality=instant", "--profile=tip-wei-min=7")).succeeds();
+    mallard(bridge.deploy(A)).succeeds();
     assertEquals(
         Map.of(),
         ChainFile.read(bridge.file(A)).profile().settings(),
@@ -130,7 +128,7 @@ final class ProbeCommandsTest {
     bridge.init(B);
     for (Path file : List.of(bridge.file(B), bridge.config(B))) {
       String text = Files.readString(file);
-      assertTrue(text.contains("finality = \"instant\"\ntip-wei-min = 7\n"), text);
+      assertContains(text, "finality = \"instant\"\ntip-wei-min = 7\n");
       Files.writeString(file, text.replace("finality = \"instant\"", ""));
     }
     assertRefused(1, "--finality instant", bridge.connect());

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -95,7 +96,7 @@ final class ProposalFloodTest {
           assertThrows(IOException.class, () -> backing(chain, flooder)).getMessage(),
           "approves over 1000");
 
-      String shown = TestCli.run(ChainNetwork.words("council", "show", "--chain", network.file(A)));
+      String shown = mallard("council show", "--chain", network.file(A)).succeeds().text();
       assertContains(shown, "Outbox.setPrice", "over 1000 unexpired proposals");
       assertTrue(shown.lines().count() < 200, shown);
 
@@ -112,7 +113,7 @@ final class ProposalFloodTest {
 
   private JsonNode showJson() {
     return JsonMapper.shared()
-        .readTree(TestCli.run("council", "show", "--json", "--chain=" + network.file(A)));
+        .readTree(mallard("council show --json", "--chain=" + network.file(A)).succeeds().text());
   }
 
   /** Returns the numbers of the shown proposals up to a number, in ascending order. */

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.BareDeployment.COIN;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,6 +21,8 @@ import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -75,10 +78,10 @@ final class QbftValidatorCommandsTest {
     planJoin(chain.admin(), chain.validator.address()).remaining().execute();
 
     node = newNode();
-    owner = TestCli.account(folder, "owner", 1);
+    owner = Accounts.keystore(folder, "owner", 1);
     // The validator's clock is two hours ahead.
     authorizedAt = Instant.ofEpochSecond(Instant.now().getEpochSecond()).plus(Duration.ofHours(2));
-    TestCli.run(command("join", owner, authorization(1, authorizedAt)));
+    mallard(command("join", owner, authorization(1, authorizedAt))).succeeds();
   }
 
   @AfterEach
@@ -92,33 +95,27 @@ final class QbftValidatorCommandsTest {
     connect();
     listValidators(chain.admin().address());
     chain.send(chain.registry(), chain.registry().noteLosses(ZERO));
-    String leaving = status();
-    assertContains(leaving, "leaves: too little stake", NO_STAKE, "Keep it running");
+    status().prints("leaves: too little stake", NO_STAKE, "Keep it running");
 
     chain.endEpoch();
-    String dropped = status();
-    assertContains(dropped, "is excluded: too little stake", NO_STAKE);
-    assertFalse(dropped.contains("from the next epoch on"), dropped);
-    String joined = TestCli.run(command("join", owner));
-    assertContains(joined, NO_STAKE);
-    assertFalse(joined.contains("from the next epoch on"), joined);
-    String check = TestCli.output("check", "--live", "--config=" + node.config());
-    assertContains(check, NO_STAKE);
-    assertFalse(check.contains("`mallard validator join` and wait"), check);
+    status().prints("is excluded: too little stake", NO_STAKE).omits("from the next epoch on");
+    mallard(command("join", owner)).succeeds(NO_STAKE).omits("from the next epoch on");
+    mallard("check --live", "--config=" + node.config())
+        .prints(NO_STAKE)
+        .omits("`mallard validator join` and wait");
 
     listValidators(chain.admin().address(), VALIDATOR);
-    assertContains(TestCli.run(command("join", owner)), "validates from the next epoch on");
+    mallard(command("join", owner)).succeeds("validates from the next epoch on");
   }
 
   @Test
   void aValidatorWithoutStakeCanChangeItsOwnerAndEndpointAndLeave() throws Exception {
     connect();
     listValidators(chain.admin().address());
-    assertContains(refusal(command("join", owner)), "only an active validator of the chain");
-    String newOwner =
-        TestCli.run(command("join", chain.key, authorization(0, authorizedAt.plusSeconds(1))));
-    assertContains(newOwner, NO_STAKE, "Keep it running");
-    assertFalse(newOwner.contains(" validates"), newOwner);
+    refusal(command("join", owner)).prints("only an active validator of the chain");
+    mallard(command("join", chain.key, authorization(0, authorizedAt.plusSeconds(1))))
+        .succeeds(NO_STAKE, "Keep it running")
+        .omits(" validates");
 
     chain.send(chain.registry(), chain.registry().noteLosses(ZERO));
     Path config = Path.of(node.config());
@@ -126,9 +123,9 @@ final class QbftValidatorCommandsTest {
         config,
         Files.readString(config)
             .replaceFirst("(?m)^endpoint = .*$", "endpoint = \"127.0.0.1:7999\""));
-    assertContains(TestCli.run(command("join", chain.key)), "registry to 127.0.0.1:7999");
-    TestCli.run(command("leave", chain.key));
-    assertContains(refusal(command("join", chain.key)), "only an active validator of the chain");
+    mallard(command("join", chain.key)).succeeds("registry to 127.0.0.1:7999");
+    mallard(command("leave", chain.key)).succeeds();
+    refusal(command("join", chain.key)).prints("only an active validator of the chain");
   }
 
   @Test
@@ -170,15 +167,15 @@ final class QbftValidatorCommandsTest {
   void aReplacedKeyIsNotRotatedAgain() throws Exception {
     Home second = newNode();
     String[] rotate = command("rotate-key", owner, "--new-key=" + second.keystore(), "--fund=1");
-    TestCli.run(rotate);
-    TestCli.run(rotate);
+    mallard(rotate).succeeds();
+    mallard(rotate).succeeds();
 
     String options =
         authorization(0, authorizedAt.plusSeconds(1)) + "\n--new-key=" + newNode().keystore();
-    assertContains(
-        refusal(command("rotate-key", chain.key, options, "--fund=1")),
-        "--old-key " + second.key());
-    TestCli.run(command("rotate-key", chain.key, options, "--fund=1", "--old-key=" + second.key()));
+    refusal(command("rotate-key", chain.key, options, "--fund=1"))
+        .prints("--old-key " + second.key());
+    mallard(command("rotate-key", chain.key, options, "--fund=1", "--old-key=" + second.key()))
+        .succeeds();
   }
 
   @Test
@@ -194,21 +191,19 @@ final class QbftValidatorCommandsTest {
   @Test
   void aSupersededAuthorizationIsRefusedWithBothDates() throws Exception {
     Instant fresh = authorizedAt.minus(Duration.ofHours(2));
-    assertContains(
-        refusal(command("join", chain.key, authorization(0, fresh))),
-        "this one is dated " + fresh,
-        "must be dated later than " + authorizedAt);
+    refusal(command("join", chain.key, authorization(0, fresh)))
+        .prints("this one is dated " + fresh, "must be dated later than " + authorizedAt);
   }
 
   @Test
   void leaveNamesTheCommandThatTakesAnAuthorization() throws Exception {
-    assertContains(refusal(command("leave", chain.key)), "mallard validator join --authorization");
+    refusal(command("leave", chain.key)).prints("mallard validator join --authorization");
   }
 
   @Test
   void nothingIsCalledABondOrANativeToken() throws Exception {
     connect();
-    String output = TestCli.run(command("leave", owner)) + status();
+    String output = mallard(command("leave", owner)).succeeds().text() + status().text();
     assertContains(output, "no epoch begins with fewer than 1 validator.", "84 hours after");
     assertFalse(output.contains("its bond"), output);
   }
@@ -216,7 +211,7 @@ final class QbftValidatorCommandsTest {
   @Test
   void aNewKeyNeedsNoFundsWhereGasIsFree() throws Exception {
     String newKey = "--new-key=" + newNode().keystore();
-    assertContains(refusal(command("rotate-key", owner, newKey)), "add --fund 1");
+    refusal(command("rotate-key", owner, newKey)).prints("add --fund 1");
 
     chain.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x0");
     chain.rpc.order("anvil_mine", 1);
@@ -231,7 +226,7 @@ final class QbftValidatorCommandsTest {
       Path config = Path.of(node.config());
       Files.writeString(
           config, Files.readString(config).replace(file.rpc().toString(), proxy.url()));
-      assertContains(TestCli.run(command("rotate-key", owner, newKey)), "validates in its place");
+      mallard(command("rotate-key", owner, newKey)).succeeds("validates in its place");
     }
   }
 
@@ -239,7 +234,7 @@ final class QbftValidatorCommandsTest {
   private void deployWithAdapter() throws IOException {
     StubContract.install(chain.rpc, ADAPTER)
         .answer("stakeOf", new Address(chain.admin().address()), COIN);
-    TestCli.run(chain.deployCommand("--stake-module=" + ADAPTER.toHex()));
+    mallard(chain.deployCommand("--stake-module=" + ADAPTER.toHex())).succeeds();
     String built =
         chain.client.deploy(
             chain.admin(),
@@ -271,17 +266,23 @@ final class QbftValidatorCommandsTest {
   }
 
   private void connect() {
-    TestCli.run(
-        Choices.complete(
-            "connect", chain.path.toString(), other.path.toString(), "--key", chain.key, "--yes"));
+    mallard(
+            Choices.complete(
+                "connect",
+                chain.path.toString(),
+                other.path.toString(),
+                "--key",
+                chain.key,
+                "--yes"))
+        .succeeds();
   }
 
   private Home newNode() throws IOException {
     return Home.create(folder).configure(chain.file(), other.file());
   }
 
-  private String status() {
-    return TestCli.run("validator", "status", "--config=" + node.config());
+  private Result status() {
+    return mallard("validator status", "--config=" + node.config()).succeeds();
   }
 
   /** Returns a {@code validator} command for the node. Each line of an option is one argument. */
@@ -293,10 +294,10 @@ final class QbftValidatorCommandsTest {
   }
 
   /** Asserts that a command fails without sending a transaction, and returns its output. */
-  private String refusal(String... command) throws IOException {
+  private Result refusal(String... command) throws IOException {
     List<BigInteger> before = nonces();
-    String output = TestCli.runFailing(command);
-    assertEquals(before, nonces(), output);
+    Result output = mallard(command).fails();
+    assertEquals(before, nonces(), output::toString);
     return output;
   }
 
@@ -309,13 +310,13 @@ final class QbftValidatorCommandsTest {
   /** Returns the options, one per line, that authorize a test account with the given date. */
   private String authorization(int account, Instant date) throws IOException {
     Path file = folder.resolve("authorization" + account + ".json");
-    TestCli.run(
-        "validator",
-        "authorize",
-        chain.path.toString(),
-        "--owner=" + Wallet.open(chain.client, account).address(),
-        "--validator=" + VALIDATOR,
-        "--out=" + file);
+    mallard(
+            "validator authorize",
+            chain.path.toString(),
+            "--owner=" + Wallet.open(chain.client, account).address(),
+            "--validator=" + VALIDATOR,
+            "--out=" + file)
+        .succeeds();
     String typedData =
         Files.readString(file)
             .replace(

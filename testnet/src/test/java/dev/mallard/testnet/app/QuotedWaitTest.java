@@ -1,10 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +17,7 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -64,8 +63,8 @@ final class QuotedWaitTest extends HolderTestBase {
   private Result sendAsQuoted(HolderBridge bridge, long amount) throws Exception {
     long before = ChainTime.newest(chains.b.client).longValueExact();
     long quoted = quotedSeconds(bridge, amount);
-    Result sent = bridge.run("transfer --amount " + amount).expect(0);
-    bridge.deliver(sent.find("sent ([0-9-]+)")).expect(0);
+    Result sent = bridge.run("transfer --amount " + amount).succeeds();
+    bridge.deliver(sent.find("sent ([0-9-]+)")).succeeds();
     long after = ChainTime.newest(chains.b.client).longValueExact();
     TokenBridge destination = bridge.b.bridge();
     long readyAt =
@@ -96,7 +95,7 @@ final class QuotedWaitTest extends HolderTestBase {
     assertEquals(0, quotedSeconds(bridge, 1));
     assertWait(sendAsQuoted(bridge, 11), 2, 47);
     chains.b.advanceTime(Duration.ofMinutes(30));
-    assertWait(sendAsQuoted(bridge, 1).expect(0, "earlier transfers have exhausted it"), 2, 34);
+    assertWait(sendAsQuoted(bridge, 1).succeeds("earlier transfers have exhausted it"), 2, 34);
   }
 
   @Test
@@ -107,10 +106,10 @@ final class QuotedWaitTest extends HolderTestBase {
     // The capacity is free, and shortens the wait of a second large payout without being used.
     assertWait(sendAsQuoted(v2, 10), 7, 50);
     assertEquals(0, quotedSeconds(v2, 1));
-    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.deliver(v2.transfer("--amount 1")).succeeds();
     assertEquals(tokens(1), wrappedBalance(v2));
 
-    sendAsQuoted(v2, 3).expect(0, "earlier transfers have exhausted it", " minutes.", "Send less");
+    sendAsQuoted(v2, 3).succeeds("earlier transfers have exhausted it", " minutes.", "Send less");
     // One more token would wait over an hour in the first bucket, so it joins the queue.
     Result queued = sendAsQuoted(v2, 1);
     assertWait(queued, 8, 24);
@@ -122,16 +121,16 @@ final class QuotedWaitTest extends HolderTestBase {
   @Test
   void aTransferInTheOtherDirectionFreesNoCapacity() throws Exception {
     limit(v2, PER_SECOND);
-    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.deliver(v2.transfer("--amount 1")).succeeds();
     v2.transfer("--from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE));
-    sendAsQuoted(v2, 1).expect(0, "wait there for 17 minutes.");
+    sendAsQuoted(v2, 1).succeeds("wait there for 17 minutes.");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void theWaitIsAWeekAtMost(int major) throws Exception {
     limit(version(major), BigInteger.ONE);
-    sendAsQuoted(version(major), 2).expect(0, "wait there for 7 days.");
+    sendAsQuoted(version(major), 2).succeeds("wait there for 7 days.");
   }
 
   @Test
@@ -142,9 +141,8 @@ final class QuotedWaitTest extends HolderTestBase {
     Result late = v2.run("transfer --amount 1");
     late.expect(
         0, "A message from chain 71 to chain 72 is overdue after ", "has not arrived on chain 72");
-    v2.deliver(late.find("sent ([0-9-]+)")).expect(0);
-    String text = v2.run("transfer --amount 1").expect(0).text();
-    assertFalse(text.contains("overdue"), text);
+    v2.deliver(late.find("sent ([0-9-]+)")).succeeds();
+    v2.run("transfer --amount 1").succeeds().omits("overdue");
   }
 
   @Test
@@ -165,7 +163,7 @@ final class QuotedWaitTest extends HolderTestBase {
       chains.a.rpc.order("anvil_mine", sentIn + 7 - chains.a.client.latestBlock(), 1);
       assertTrue(client.history().overdue(id).isPresent());
     } finally {
-      v2.deliver(id.toString()).expect(0);
+      v2.deliver(id.toString()).succeeds();
     }
   }
 
@@ -193,7 +191,7 @@ final class QuotedWaitTest extends HolderTestBase {
       proxy.setRules(List.of(DialectRules.lacks("eth_getLogs")));
       assertThrows(IOException.class, () -> client.history().overdue(id));
     } finally {
-      v2.deliver(id.toString()).expect(0);
+      v2.deliver(id.toString()).succeeds();
     }
   }
 }

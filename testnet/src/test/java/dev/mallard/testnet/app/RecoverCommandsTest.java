@@ -1,8 +1,9 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.JsonReport.assertHas;
 import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
 import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -16,9 +17,10 @@ import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -67,8 +69,8 @@ final class RecoverCommandsTest {
     origin = new RecoveryChain(network.folder(), 93);
     source = new RecoveryChain(network.folder(), 94);
     forger = new Forger(source, origin, List.of(source.key(0), source.key(1)));
-    admin = " --yes --key " + TestCli.account(temp, "admin", 0);
-    holder = " --yes --key " + TestCli.account(temp, "holder", 1);
+    admin = " --yes --key " + Accounts.keystore(temp, "admin", 0);
+    holder = " --yes --key " + Accounts.keystore(temp, "holder", 1);
     run("transfer --amount 10 --from 93" + holder);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 1);
@@ -88,16 +90,12 @@ final class RecoverCommandsTest {
 
   @Test
   void healthyBridgeNeedsNoRecovery() {
-    assertContains(
-        run("recover status"),
-        "Chain 93 to chain 94: the Inbox agrees",
-        "Chain 94 to chain 93: the Inbox agrees");
-    assertContains(run(REPORT + holder), "Chain 94 to chain 93: no signer to slash");
-    assertContains(run("recover unwind" + holder), "Chain 94 to chain 93: nothing to unwind");
-    assertContains(
-        runFailing("recover status --from 7"), "none of these chains receives from chain 7");
-    assertContains(
-        runFailing("council propose Inbox.reanchor 94" + validator(0)), "nothing to rewind");
+    run("recover status")
+        .prints("Chain 93 to chain 94: the Inbox agrees", "Chain 94 to chain 93: the Inbox agrees");
+    run(REPORT + holder).prints("Chain 94 to chain 93: no signer to slash");
+    run("recover unwind" + holder).prints("Chain 94 to chain 93: nothing to unwind");
+    runFailing("recover status --from 7").prints("none of these chains receives from chain 7");
+    runFailing("council propose Inbox.reanchor 94" + validator(0)).prints("nothing to rewind");
   }
 
   @Test
@@ -111,61 +109,60 @@ final class RecoverCommandsTest {
     String first = forger.deliver(entries, 2, Forger::withWrappedOffset);
     forger.deliver(LongStream.rangeClosed(5, 140).mapToObj(forger::noOpMessage).toList(), 3);
 
-    String status = runFailing("recover status --from 94");
-    assertContains(
-        status,
-        "DIVERGED",
-        "last common delivery: count 1, sequence 1",
-        "forged entry 3, in transaction " + first,
-        "and 88 more",
-        "forged payout 2: 2 native tokens to " + Forger.ACCOUNT,
-        "Next: pause payouts: `mallard pause --at 93 --with 94` (the guardian of chain 93)");
-    assertFalse(status.contains("entry 2,") || status.contains("payout 1:"), status);
-    assertHas(
-        JsonReport.of(1, arguments("recover status --from 94")),
-        "/ok=false",
-        "/streams/0/anchor/count=1",
-        "/streams/0/forgedEntries/0/index=3",
-        "/streams/0/forgedEntries/137/index=140",
-        "/streams/0/forgedPayouts/0/amount='" + coins(2) + "'");
-    assertContains(runFailing("recover unwind --from 94" + holder), "no rewind has begun");
+    runFailing("recover status --from 94")
+        .prints(
+            "DIVERGED",
+            "last common delivery: count 1, sequence 1",
+            "forged entry 3, in transaction " + first,
+            "and 88 more",
+            "forged payout 2: 2 native tokens to " + Forger.ACCOUNT,
+            "Next: pause payouts: `mallard pause --at 93 --with 94` (the guardian of chain 93)")
+        .omits("entry 2,", "payout 1:");
+    mallard(arguments("recover status --from 94"), "--json")
+        .fails()
+        .has(
+            "/ok=false",
+            "/streams/0/anchor/count=1",
+            "/streams/0/forgedEntries/0/index=3",
+            "/streams/0/forgedEntries/137/index=140",
+            "/streams/0/forgedPayouts/0/amount='" + coins(2) + "'");
+    runFailing("recover unwind --from 94" + holder).prints("no rewind has begun");
     run("council call TokenBridge.setPaused 94 true" + admin);
 
     run(REPORT + " --dry-run" + holder);
     assertEquals(BigInteger.ZERO, source.registry.slashed().send());
     run(REPORT + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
-    assertContains(run("recover report --from 94" + holder), "no signer to slash");
-    assertContains(runFailing("recover status"), "call TokenBridge.cancelRange 94 2 3 --at 93");
-    assertContains(
-        run("council call TokenBridge.cancelRange 94 1 9 --dry-run" + admin),
-        "it cancels payout 1 from chain 94: 3 native tokens to " + SAVINGS,
-        "it cancels payout 3 from chain 94");
+    run("recover report --from 94" + holder).prints("no signer to slash");
+    runFailing("recover status").prints("call TokenBridge.cancelRange 94 2 3 --at 93");
+    run("council call TokenBridge.cancelRange 94 1 9 --dry-run" + admin)
+        .prints(
+            "it cancels payout 1 from chain 94: 3 native tokens to " + SAVINGS,
+            "it cancels payout 3 from chain 94");
     run("council call TokenBridge.cancelRange 94 2 2" + admin);
     for (String range : List.of("94 2 2", "94 4 9", "94 3 1", "95 1 3")) {
-      assertContains(
-          runFailing("council call TokenBridge.cancelRange " + range + admin),
-          "matches no waiting payout");
+      runFailing("council call TokenBridge.cancelRange " + range + admin)
+          .prints("matches no waiting payout");
     }
 
     run("council call Outbox.announceReplacement 94" + admin);
     String resume = "council call TokenBridge.setPaused 94 false --accept no-evidence";
-    assertContains(runFailing(resume + admin), "is not contained");
+    runFailing(resume + admin).prints("is not contained");
     run(resume + " --despite-forgery" + admin);
     origin.advanceTime(DAY.multipliedBy(29));
     source.advanceTime(DAY.multipliedBy(29));
     BridgeKey successor = newEpoch(5);
-    assertContains(runFailing("council call Inbox.reanchor 94" + admin), "would fail");
+    runFailing("council call Inbox.reanchor 94" + admin).prints("would fail");
     origin.advanceTime(DAY);
-    assertContains(run("council call Inbox.reanchor 94" + admin), "Inbox.reanchor 94 1 1");
+    run("council call Inbox.reanchor 94" + admin).prints("Inbox.reanchor 94 1 1");
 
     unwindOneEntry();
-    assertContains(
-        run("recover unwind --from 94" + holder),
-        "done: unwind entries 12 to 139",
-        "done: unwind entries 2 to 11",
-        "done: cancel the void payout 3");
-    assertContains(run("recover unwind --from 94" + holder), "nothing to unwind");
+    run("recover unwind --from 94" + holder)
+        .prints(
+            "done: unwind entries 12 to 139",
+            "done: unwind entries 2 to 11",
+            "done: cancel the void payout 3");
+    run("recover unwind --from 94" + holder).prints("nothing to unwind");
     assertEquals(coins(7), origin.bridge.escrowed(NATIVE, source.id).send());
 
     Forger honest = new Forger(source, origin, List.of(successor));
@@ -193,34 +190,28 @@ final class RecoverCommandsTest {
     forger.deliver(List.of(forger.noOpMessage(2)), 2);
     redeem(1);
     redeem(1);
-    assertContains(
-        runFailing("council propose Inbox.renewTable 94" + validator(0)), "use Inbox.reanchor");
-    assertContains(
-        runFailing("council propose Inbox.reanchor 94" + validator(0)), "signed a forgery");
-    assertContains(run(REPORT + holder), "done: prove to the StakeRegistry that 94-93-2 was sent");
+    runFailing("council propose Inbox.renewTable 94" + validator(0)).prints("use Inbox.reanchor");
+    runFailing("council propose Inbox.reanchor 94" + validator(0)).prints("signed a forgery");
+    run(REPORT + holder).prints("done: prove to the StakeRegistry that 94-93-2 was sent");
     BridgeKey successor = newEpoch(5);
     byte[] forgers = source.registry.tableUpdate(BigInteger.ONE).send();
     byte[] genuine = source.registry.tableUpdate(BigInteger.TWO).send();
     byte[] other = genuine.clone();
     other[other.length - 1]++;
 
-    assertContains(approvalError(reanchor(forgers, 1, 1)), "signed a forgery");
-    assertContains(
-        approvalError(reanchor(other, 1, 1)),
-        "names a validator set that does not belong to chain 94");
-    assertContains(
-        approvalError(reanchor(genuine, 0, 0)),
-        "but the on-chain state requires `Inbox.reanchor 94 1 1`");
-    assertContains(
-        approvalError(reanchor(genuine, 1, 0)),
-        "but the on-chain state requires `Inbox.reanchor 94 1 1`");
-    assertContains(
-        approvalError(reanchor(genuine, 1, 1) + "00"), "arguments that cannot be checked");
+    approvalError(reanchor(forgers, 1, 1)).prints("signed a forgery");
+    approvalError(reanchor(other, 1, 1))
+        .prints("names a validator set that does not belong to chain 94");
+    approvalError(reanchor(genuine, 0, 0))
+        .prints("but the on-chain state requires `Inbox.reanchor 94 1 1`");
+    approvalError(reanchor(genuine, 1, 0))
+        .prints("but the on-chain state requires `Inbox.reanchor 94 1 1`");
+    approvalError(reanchor(genuine, 1, 1) + "00").prints("arguments that cannot be checked");
 
     run("council propose Inbox.reanchor 94" + validator(0));
     newEpoch(2);
     assertTrue(source.registry.isActive(successor.address().toHex()).send());
-    assertContains(run("council approve 6" + validator(1)), "done: approve Inbox.reanchor 94 1 1");
+    run("council approve 6" + validator(1)).prints("done: approve Inbox.reanchor 94 1 1");
   }
 
   @Test
@@ -229,7 +220,7 @@ final class RecoverCommandsTest {
     run("council approve 1" + validator(1));
     origin.advanceTime(DAY);
     forger.deliver(List.of(forger.noOpMessage(2)), 2);
-    assertContains(runFailing("council approve 1" + holder), "use Inbox.reanchor");
+    runFailing("council approve 1" + holder).prints("use Inbox.reanchor");
   }
 
   @Test
@@ -245,10 +236,10 @@ final class RecoverCommandsTest {
     run(approve + validator(1));
     forger.deliver(List.of(forger.payout(2, coins(1))), 2);
 
-    assertContains(runFailing(propose + validator(1)), "is not contained");
-    assertContains(runFailing(approve + validator(1)), "is not contained");
+    runFailing(propose + validator(1)).prints("is not contained");
+    runFailing(approve + validator(1)).prints("is not contained");
     origin.advanceTime(DAY);
-    assertContains(runFailing(approve + holder), "is not contained");
+    runFailing(approve + holder).prints("is not contained");
     assertTrue(origin.bridge.isPaused(source.id).send());
     run("council approve 2 --not" + validator(1));
   }
@@ -282,10 +273,9 @@ final class RecoverCommandsTest {
     source.rpc.order("evm_setAutomine", true);
     forger.deliver(forger.pending(), 3);
 
-    String status = runFailing("recover status --from 94");
-    assertContains(
-        status, "accepted: count 3, sequence 3", "count 1, sequence 1", "forged sequence");
-    assertContains(run("recover report --from 94" + holder), "no signer to slash");
+    runFailing("recover status --from 94")
+        .prints("accepted: count 3, sequence 3", "count 1, sequence 1", "forged sequence");
+    run("recover report --from 94" + holder).prints("no signer to slash");
   }
 
   @Test
@@ -294,7 +284,7 @@ final class RecoverCommandsTest {
     ByteBuffer.wrap(table).putLong(1, 2);
     forger.deliver(List.of(forger.validatorSet(2, table)), 1_000);
 
-    assertContains(runFailing("recover status"), "forged validator set: epoch 2", "forged entry 2");
+    runFailing("recover status").prints("forged validator set: epoch 2", "forged entry 2");
     run(REPORT + holder);
     assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
   }
@@ -307,34 +297,33 @@ final class RecoverCommandsTest {
     String status = "recover status --from 94";
     String prolong = "council call TokenBridge.prolongPause 94";
     String resume = "resume --at 93 --dry-run --despite-forgery";
-    assertContains(
-        runFailing(status),
-        "Later: keep payouts held",
-        prolong,
-        "Change no rate limit",
-        "Later: deliver the next validator set of chain 93");
-    assertContains(run(resume + admin), "1 delayed payout from chain 94 waits on chain 93");
+    runFailing(status)
+        .prints(
+            "Later: keep payouts held",
+            prolong,
+            "Change no rate limit",
+            "Later: deliver the next validator set of chain 93");
+    run(resume + admin).prints("1 delayed payout from chain 94 waits on chain 93");
 
     run(REPORT + holder);
-    assertContains(
-        run("council call TokenBridge.cancel 1" + admin),
-        "it cancels payout 1 from chain 94: 1 native token");
-    assertFalse(run(resume + admin).contains("delayed payout"));
+    run("council call TokenBridge.cancel 1" + admin)
+        .prints("it cancels payout 1 from chain 94: 1 native token");
+    run(resume + admin).omits("delayed payout");
     source.advanceTime(DAY);
     newEpoch(5);
     run("council call Outbox.announceReplacement 94" + admin);
-    assertContains(runFailing(status), "Next: keep payouts held");
+    runFailing(status).prints("Next: keep payouts held");
     forger.deliver(List.of(forger.payout(3, coins(1))), 3);
 
     for (int days = 0; days <= 30; days += 6) {
       origin.advanceTime(DAY.multipliedBy(6));
-      assertContains(run(prolong + admin), pauseEnd());
+      run(prolong + admin).prints(pauseEnd());
     }
-    assertContains(runFailing(status), "Later: keep payouts held", prolong, "Next: cancel");
+    runFailing(status).prints("Later: keep payouts held", prolong, "Next: cancel");
     run("council call TokenBridge.cancel 2" + admin);
-    String expired = runFailing(status);
-    assertContains(expired, "`mallard resume --at 93 --with 94`", "Change no rate limit");
-    assertFalse(expired.contains(prolong), expired);
+    runFailing(status)
+        .prints("`mallard resume --at 93 --with 94`", "Change no rate limit")
+        .omits(prolong);
   }
 
   @Test
@@ -342,15 +331,15 @@ final class RecoverCommandsTest {
     run("council call TokenBridge.setPaused 94 true" + admin);
     forger.deliver(List.of(forger.payout(2, coins(1))), 2);
     String cancel = "council propose TokenBridge.cancelRange 94 ";
-    assertContains(runFailing(cancel + "0 0" + validator(0)), "matches no waiting payout");
-    assertContains(run(cancel + "2 9 --dry-run" + validator(0)), "no waiting payout yet");
-    assertContains(run(cancel + "1 1" + validator(0)), "it cancels payout 1 from chain 94");
-    assertContains(run("council approve 1" + validator(1)), "it cancels payout 1 from chain 94");
+    runFailing(cancel + "0 0" + validator(0)).prints("matches no waiting payout");
+    run(cancel + "2 9 --dry-run" + validator(0)).prints("no waiting payout yet");
+    run(cancel + "1 1" + validator(0)).prints("it cancels payout 1 from chain 94");
+    run("council approve 1" + validator(1)).prints("it cancels payout 1 from chain 94");
 
     run("council propose TokenBridge.prolongPause 94" + validator(0));
-    assertFalse(run("council approve 2" + validator(1)).contains("is paused"));
+    run("council approve 2" + validator(1)).omits("is paused");
     origin.advanceTime(DAY);
-    assertContains(run("council approve 2" + holder), pauseEnd());
+    run("council approve 2" + holder).prints(pauseEnd());
   }
 
   private String pauseEnd() throws Exception {
@@ -374,7 +363,7 @@ final class RecoverCommandsTest {
         coins(2),
         deposit.encodeFunctionCall());
     assertEquals(coins(10), origin.bridge.escrowed(NATIVE, source.id).send());
-    assertContains(runFailing("audit"), "short of the wrapped supply");
+    runFailing("audit").prints("short of the wrapped supply");
   }
 
   @Test
@@ -384,23 +373,18 @@ final class RecoverCommandsTest {
     forger.deliver(List.of(forger.payout(2, coins(1))), 2);
     run("council call Outbox.announceReplacement 94" + admin);
     origin.advanceTime(DAY.multipliedBy(8));
-    String status = runFailing("recover status --from 94");
-    assertContains(status, "Next: pause payouts");
-    assertFalse(status.contains("prolongPause"), status);
+    runFailing("recover status --from 94").prints("Next: pause payouts").omits("prolongPause");
     run("council call TokenBridge.cancel 1" + admin);
-    assertContains(
-        runFailing("recover status --from 94"),
-        "Payouts are not held",
-        "pause payouts, although that restarts the notice");
+    runFailing("recover status --from 94")
+        .prints("Payouts are not held", "pause payouts, although that restarts the notice");
   }
 
   @Test
   void responseToAForgedTransferIsNotCountedAsARefund() throws Exception {
     Inbox.Entry tooMuch = forger.payout(2, coins(11));
     forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);
-    String status = runFailing("recover status --from 94");
-    assertFalse(status.contains("refund"), status);
-    String audit = runFailing("audit");
+    runFailing("recover status --from 94").omits("refund");
+    String audit = runFailing("audit").text();
     assertContains(audit, "difference");
     assertFalse(audit.lines().anyMatch(line -> line.matches(" +difference +[-0.]*[1-9].*")), audit);
   }
@@ -422,61 +406,52 @@ final class RecoverCommandsTest {
                 genuine.payload)),
         2);
     String pause = "pause --at 94 --with 93";
-    assertContains(
-        runFailing("recover status --from 94"),
-        "in flight to chain 94: 1",
-        pause,
-        "only after payouts on chain 94 are paused");
+    runFailing("recover status --from 94")
+        .prints("in flight to chain 94: 1", pause, "only after payouts on chain 94 are paused");
 
     run(pause + admin);
-    assertContains(
-        runFailing("recover status --from 94"),
-        "so that they can be cancelled: `mallard deliver 93-94-",
-        "TokenBridge.prolongPause 93 --at 94");
+    runFailing("recover status --from 94")
+        .prints(
+            "so that they can be cancelled: `mallard deliver 93-94-",
+            "TokenBridge.prolongPause 93 --at 94");
     String snapshot = source.rpc.ask("evm_snapshot");
     source.advanceTime(DAY.multipliedBy(8));
-    String lapsed = runFailing("recover status --from 94");
-    assertContains(
-        lapsed, "Payouts on chain 94 are not held", "only after payouts on chain 94 are paused");
-    assertFalse(lapsed.contains("mallard deliver"), lapsed);
+    Result lapsed =
+        runFailing("recover status --from 94")
+            .prints("Payouts on chain 94 are not held", "only after payouts on chain 94 are paused")
+            .omits("mallard deliver");
     String stop = "pause --at 94 --with 93 --contract Inbox";
-    assertContains(lapsed, stop, "TokenBridge.setLimit TOKEN 93 1 1 --at 94");
+    lapsed.prints(stop, "TokenBridge.setLimit TOKEN 93 1 1 --at 94");
     run(stop + admin);
     Instant end =
         Instant.ofEpochSecond(source.inbox.pausedUntil(origin.id).send().longValueExact());
-    assertContains(
-        runFailing("recover status --from 94"),
-        "Deliveries are stopped only until " + end,
-        "Delay forged refunds without a pause");
+    runFailing("recover status --from 94")
+        .prints("Deliveries are stopped only until " + end, "Delay forged refunds without a pause");
     source.rpc.order("evm_revert", snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
     run(REPORT + holder);
-    assertContains(
-        runFailing("recover status --from 94"),
-        "on chain 94, as a refund: forged payout 1: 3 C93 (token 0x",
-        "`mallard council propose TokenBridge.cancel 1 --at 94`");
+    runFailing("recover status --from 94")
+        .prints(
+            "on chain 94, as a refund: forged payout 1: 3 C93 (token 0x",
+            "`mallard council propose TokenBridge.cancel 1 --at 94`");
   }
 
   @Test
   void councilCommandsExplainCallsThatVersion2Rejects() throws Exception {
     String propose = "council propose ";
-    assertContains(
-        runFailing(propose + "Inbox.setAdmin " + SAVINGS + validator(0)), "give its role away");
-    assertContains(
-        runFailing(propose + "Inbox.prolongPause 94" + validator(0)), "TokenBridge.prolongPause");
-    assertContains(
-        runFailing(propose + "Outbox.prolongPause 94" + validator(0)), "no role can prolong");
-    assertContains(
-        runFailing(propose + "Outbox.setBridge " + SAVINGS + validator(0)),
-        "a TokenBridge that differs");
-    assertContains(
-        runFailing(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0)),
-        "the on-chain state requires `Outbox.open 94 " + source.outbox.getContractAddress());
-    assertContains(runFailing("council call Outbox.announceReplacement 94" + admin), "would fail");
-    String offered = run("council show");
-    assertContains(offered, "There are no proposals", "Inbox.reanchor CHAIN [COUNT SEQUENCE]");
-    assertFalse(offered.contains("setAdmin"), offered);
+    runFailing(propose + "Inbox.setAdmin " + SAVINGS + validator(0)).prints("give its role away");
+    runFailing(propose + "Inbox.prolongPause 94" + validator(0)).prints("TokenBridge.prolongPause");
+    runFailing(propose + "Outbox.prolongPause 94" + validator(0)).prints("no role can prolong");
+    runFailing(propose + "Outbox.setBridge " + SAVINGS + validator(0))
+        .prints("a TokenBridge that differs");
+    runFailing(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0))
+        .prints(
+            "the on-chain state requires `Outbox.open 94 " + source.outbox.getContractAddress());
+    runFailing("council call Outbox.announceReplacement 94" + admin).prints("would fail");
+    run("council show")
+        .prints("There are no proposals", "Inbox.reanchor CHAIN [COUNT SEQUENCE]")
+        .omits("setAdmin");
 
     run(propose + "StakeRegistry.admit " + SAVINGS + " true" + validator(0));
     run("council approve 1" + validator(1));
@@ -493,12 +468,10 @@ final class RecoverCommandsTest {
     assertEquals(BigInteger.ZERO, origin.outbox.replacementOf(source.id).send().component1());
     run("council call Outbox.announceReplacement 94" + admin);
     origin.advanceTime(DAY.multipliedBy(31));
-    assertContains(
-        runFailing("recover status --from 94"), "stream is stuck", "call Inbox.renewTable 94");
-    assertContains(
-        runFailing("council call Inbox.renewTable 94" + admin), "epoch 1, which has expired");
+    runFailing("recover status --from 94").prints("stream is stuck", "call Inbox.renewTable 94");
+    runFailing("council call Inbox.renewTable 94" + admin).prints("epoch 1, which has expired");
     source.advanceTime(DAY.multipliedBy(31));
-    assertContains(runFailing("recover status --from 93"), "Outbox.announceReplacement 93 --at 94");
+    runFailing("recover status --from 93").prints("Outbox.announceReplacement 93 --at 94");
     newEpoch(5);
     run("council call Inbox.renewTable 94" + admin);
     assertEquals(BigInteger.TWO, origin.inbox.stream(source.id).send().component3());
@@ -507,8 +480,7 @@ final class RecoverCommandsTest {
   /** Gives the administrator role back to test account 0, by impersonating the council. */
   private void restoreAdminRole() throws Exception {
     String council = origin.outbox.admin().send();
-    String data =
-        origin.outbox.setAdmin(Wallet.testCredentials(0).getAddress()).encodeFunctionCall();
+    String data = origin.outbox.setAdmin(Accounts.address(0)).encodeFunctionCall();
     origin.rpc.order("anvil_impersonateAccount", council);
     origin.rpc.order("anvil_setBalance", council, "0xde0b6b3a7640000");
     for (var contract : List.of(origin.outbox, origin.inbox, origin.bridge)) {
@@ -533,7 +505,7 @@ final class RecoverCommandsTest {
   }
 
   private static BridgeKey account(int account) {
-    return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+    return Accounts.key(account);
   }
 
   private void redeem(int amount) throws Exception {
@@ -558,7 +530,7 @@ final class RecoverCommandsTest {
    * Submits a proposal directly to the council contract, asserts that {@code council approve}
    * rejects it, and returns the command's output.
    */
-  private String approvalError(String data) throws Exception {
+  private Result approvalError(String data) throws Exception {
     Council council =
         Council.load(
             origin.outbox.admin().send(),
@@ -568,7 +540,7 @@ final class RecoverCommandsTest {
     byte[] call = Numeric.hexStringToByteArray(data);
     origin.send(origin.key(0), council, council.propose(origin.inbox.getContractAddress(), call));
     BigInteger id = council.count().send();
-    String output = runFailing("council approve " + id + validator(1));
+    Result output = runFailing("council approve " + id + validator(1));
     assertFalse(council.agrees(id, origin.key(1).address().toHex()).send());
     return output;
   }
@@ -577,22 +549,16 @@ final class RecoverCommandsTest {
     return " --yes --key " + origin.keystore(index);
   }
 
-  private String run(String command) {
-    return TestCli.run(arguments(command));
+  private Result run(String command) {
+    return mallard(arguments(command)).succeeds();
   }
 
-  private String runFailing(String command) {
-    assertNotEquals(0, TestCli.execute(arguments(command)), command);
-    return TestCli.output(arguments(command));
+  private Result runFailing(String command) {
+    assertNotEquals(0, mallard(arguments(command)).code(), command);
+    return mallard(arguments(command));
   }
 
   private String[] arguments(String command) {
     return (command + " --dir " + network.folder().root()).split(" ", -1);
-  }
-
-  private static void assertContains(String output, String... parts) {
-    for (String part : parts) {
-      assertTrue(output.contains(part), () -> "no '" + part + "' in:\n" + output);
-    }
   }
 }

@@ -1,12 +1,14 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Council;
+import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -76,12 +78,10 @@ final class RecoverCouncilTest {
 
   /** Runs one round of {@code --wait} with a validator's key, and returns its output. */
   private String protect(int validator) {
-    try (WaitingRecovery waiting =
-        new WaitingRecovery(
-            "--from 96 --dir "
-                + network.folder().root()
-                + " --key "
-                + origin.keystore(validator))) {
+    String line = "recover run --wait --interval 1 --yes --from 96 --dir";
+    try (RunningCommand waiting =
+        new RunningCommand(
+            words(line, network.folder().root(), "--key", origin.keystore(validator)))) {
       return waiting.awaitOutput("Next:");
     }
   }

@@ -2,8 +2,9 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,8 +24,11 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Cli;
+import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
@@ -72,8 +76,8 @@ final class RecoverRunTest {
     origin = new RecoveryChain(bridge.a.file());
     source = new RecoveryChain(bridge.b.file());
     forger = new Forger(source, origin, List.of(VALIDATOR));
-    admin = " --key " + TestCli.account(temp, "admin", HolderChains.ADMIN);
-    bridge.deliver(bridge.transfer("--from 71 --amount 10")).expect(0);
+    admin = " --key " + Accounts.keystore(temp, "admin", HolderChains.ADMIN);
+    bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
     forger.deliver(forger.pending(), 1);
     chains.save();
   }
@@ -88,24 +92,18 @@ final class RecoverRunTest {
     chains.a.asAdmin(
         origin.bridge, origin.bridge.setLimit(NATIVE, source.id, BigInteger.ONE, BigInteger.ONE));
     forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
-    assertContains(
-        run("recover run --dry-run --accept reorg" + admin),
-        "pause the",
-        "cancel 1",
-        "Permanent: the signers are slashed");
-    assertContains(TestCli.runFailing(words("recover run" + admin)), "no terminal");
-    String export =
-        " --export " + exports + " --account " + HolderChains.address(HolderChains.ADMIN);
-    String output = TestCli.output(words("recover run --yes --confirm slash" + export));
+    run("recover run --dry-run --accept reorg" + admin)
+        .prints("pause the", "cancel 1", "Permanent: the signers are slashed");
+    mallard(words("recover run" + admin)).fails("no terminal");
+    String export = " --export " + exports + " --account " + Accounts.address(HolderChains.ADMIN);
+    String output = mallard(words("recover run --yes --confirm slash" + export)).text();
     assertContains(output, "\"slash\" on chain 72 was left out: any account can take it");
     // A Safe's first exported step ends the command.
     assertTrue(output.indexOf("\"slash\"") < output.indexOf("\"pause\""), output);
     assertFalse(origin.bridge.isPaused(source.id).send());
 
-    assertContains(
-        TestCli.runFailing(words("recover run --yes --accept reorg" + admin)),
-        "--confirm slash",
-        "--confirm cancel");
+    mallard(words("recover run --yes --accept reorg" + admin))
+        .fails("--confirm slash", "--confirm cancel");
     assertTrue(origin.bridge.isPaused(source.id).send());
     assertTrue(origin.outbox.isUnderNotice(source.id).send());
     assertEquals(tokens(1), escrow());
@@ -113,13 +111,12 @@ final class RecoverRunTest {
 
     bridge
         .run("recover run --confirm slash,cancel --accept reorg")
-        .expect(0, "Next: cancel the forged payouts", "(the administrator of chain 71, before ");
+        .succeeds("Next: cancel the forged payouts", "(the administrator of chain 71, before ");
     assertTrue(isSlashed());
     assertEquals(tokens(1), escrow());
-    JsonReport.assertHas(
-        JsonReport.of(0, words("recover run --yes --confirm cancel" + admin)),
-        "/ok=false",
-        "/streams/1/steps/0/action='replace_validators'");
+    mallard(words("recover run --yes --confirm cancel" + admin), "--json")
+        .succeeds()
+        .has("/ok=false", "/streams/1/steps/0/action='replace_validators'");
     assertEquals(tokens(10), escrow());
   }
 
@@ -137,12 +134,12 @@ final class RecoverRunTest {
       String both = " --node " + running.url() + " --node " + halted.url();
       for (String command : List.of("recover report", "recover run --confirm slash")) {
         for (String nodes : List.of("", both)) {
-          bridge.run(command + nodes).expect(1, "--accept reorg");
+          bridge.run(command + nodes).fails("--accept reorg");
           assertFalse(isSlashed());
         }
       }
-      bridge.run("recover report --dry-run --accept reorg" + both).expect(0);
-      bridge.run("recover report --node " + running.url()).expect(0);
+      bridge.run("recover report --dry-run --accept reorg" + both).succeeds();
+      bridge.run("recover report --node " + running.url()).succeeds();
       assertTrue(isSlashed());
     }
   }
@@ -157,12 +154,10 @@ final class RecoverRunTest {
             "--wait --dry-run",
             "--interval 5",
             "--wait --interval 0")) {
-      assertEquals(2, TestCli.execute(words("recover run " + options + admin)), options);
+      mallard(words("recover run " + options + admin)).expect(2);
     }
-    assertContains(
-        TestCli.runFailing(words("recover run --wait --yes --evidence missing" + admin)),
-        "is not a folder");
-    assertContains(run("recover run --wait --yes" + admin), "No stream needs a recovery");
+    mallard(words("recover run --wait --yes --evidence missing" + admin)).fails("is not a folder");
+    run("recover run --wait --yes" + admin).prints("No stream needs a recovery");
   }
 
   @Test
@@ -199,8 +194,8 @@ final class RecoverRunTest {
     try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
       Path file = temp.resolve("b.toml");
       Files.writeString(file, direct.withRpc(URI.create(proxy.url())).toToml());
-      try (WaitingRecovery waiting =
-          new WaitingRecovery("--chain " + bridge.a.file() + " --chain " + file + admin)) {
+      try (RunningCommand waiting =
+          startWaiting("--chain " + bridge.a.file() + " --chain " + file + admin)) {
         waiting.awaitOutput("Later: keep payouts held");
         awaitProlongation(waiting);
         awaitProlongation(waiting);
@@ -225,7 +220,7 @@ final class RecoverRunTest {
     forger.deliver(forger.pending(), 3);
     source.rpc.order("evm_revert", snapshot);
     pause(chains.a, origin, source);
-    try (WaitingRecovery waiting = startWaiting(bridge, admin)) {
+    try (RunningCommand waiting = startWaiting(bridge, admin)) {
       waiting.awaitOutput("keep payouts held");
       for (int messages = 0; messages < 3; messages++) {
         sendMessage();
@@ -233,7 +228,7 @@ final class RecoverRunTest {
       forger.deliver(forger.pending(), 4);
       waiting.awaitOutput("the chains show no forgery");
       awaitProlongation(waiting);
-      bridge.run("recover report --accept reorg").expect(0, "done: slash");
+      bridge.run("recover report --accept reorg").succeeds("done: slash");
       awaitProlongation(waiting);
       chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
       waiting.awaitOutput("No stream needs a recovery");
@@ -248,7 +243,7 @@ final class RecoverRunTest {
     pause(chains.b, source, origin);
     BigInteger end = source.bridge.pausedUntil(origin.id).send();
     advance(Duration.ofDays(3));
-    try (WaitingRecovery waiting = startWaiting(bridge, admin)) {
+    try (RunningCommand waiting = startWaiting(bridge, admin)) {
       assertContains(waiting.awaitOutput("Next:"), "only while the opposite stream's forgers");
     }
     assertEquals(end, source.bridge.pausedUntil(origin.id).send());
@@ -258,12 +253,12 @@ final class RecoverRunTest {
   void waitingRefusesAKeyThatCannotProlong(@TempDir Path temp) throws Exception {
     pause(chains.a, origin, source);
     forger.deliver(List.of(forger.noOpMessage(2)), 2);
-    String other = " --key " + TestCli.account(temp, "other", HolderChains.OTHER);
-    try (WaitingRecovery waiting = startWaiting(bridge, other)) {
+    String other = " --key " + Accounts.keystore(temp, "other", HolderChains.OTHER);
+    try (RunningCommand waiting = startWaiting(bridge, other)) {
       waiting.awaitOutput("--accept cannot-prolong");
-      waiting.awaitFailure();
+      waiting.awaitEnd().fails();
     }
-    try (WaitingRecovery waiting = startWaiting(bridge, other + " --accept cannot-prolong")) {
+    try (RunningCommand waiting = startWaiting(bridge, other + " --accept cannot-prolong")) {
       assertContains(waiting.awaitOutput("Next:"), "cannot prolong the pause on chain 71");
     }
 
@@ -273,8 +268,8 @@ final class RecoverRunTest {
       proxy.setRules(List.of(DialectRules.http(_ -> true, 403, "gone")));
       Path file = temp.resolve("b.toml");
       Files.writeString(file, direct.withRpc(URI.create(proxy.url())).toToml());
-      try (WaitingRecovery waiting =
-          new WaitingRecovery("--chain " + bridge.a.file() + " --chain " + file + other)) {
+      try (RunningCommand waiting =
+          startWaiting("--chain " + bridge.a.file() + " --chain " + file + other)) {
         waiting.awaitOutput("could not be checked");
       }
     }
@@ -288,11 +283,11 @@ final class RecoverRunTest {
         RecoveryChain to = new RecoveryChain(old.a.file());
         RecoveryChain from = new RecoveryChain(old.b.file())) {
       Forger signer = new Forger(from, to, List.of(VALIDATOR));
-      old.deliver(old.transfer("--from 71 --amount 10")).expect(0);
+      old.deliver(old.transfer("--from 71 --amount 10")).succeeds();
       signer.deliver(signer.pending(), 1);
       old.transfer("--from 72 --amount 3 --token " + old.b.wrapped(old.a, NATIVE));
       // This genuine arrival has the refund's index, token, amount and recipient.
-      String holder = HolderChains.address(HolderChains.HOLDER);
+      String holder = Accounts.address(HolderChains.HOLDER);
       BigInteger zero = BigInteger.ZERO;
       BigInteger deadline =
           arrivalExpires ? ChainTime.newest(to.client).add(BigInteger.valueOf(3_600)) : zero;
@@ -306,10 +301,8 @@ final class RecoverRunTest {
       signer.deliver(List.of(expiredCopy(signer.pending().getFirst())), 2);
 
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
-      assertContains(
-          TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1))),
-          "done: deliver",
-          "done: call TokenBridge.cancel " + (arrivalExpires ? 1 : 2));
+      mallard(old.readOnlyCommand((command + admin).split(" ", -1)))
+          .succeeds("done: deliver", "done: call TokenBridge.cancel " + (arrivalExpires ? 1 : 2));
       assertEquals(
           tokens(arrivalExpires ? 0 : 3), from.bridge.delayed(BigInteger.ONE).send().component5());
     }
@@ -337,19 +330,18 @@ final class RecoverRunTest {
           1);
 
       // The refund exceeds the escrow, so the Inbox keeps the response.
-      old.deliver("71-72-2").expect(0);
-      assertContains(
-          TestCli.runFailing(old.readOnlyCommand("recover", "status", "--from", "72")),
-          "chain 72 keeps the refund of the forged transfer 72-71-1: 5 native");
-      JsonReport.assertHas(
-          JsonReport.of(1, old.readOnlyCommand("recover", "status", "--from", "72")),
-          "/streams/0/keptRefunds/0/amount='" + tokens(5) + "'");
-      old.run("retry 72-71-1").expect(1, "EscrowExceeded", "it would pay the forgers");
+      old.deliver("71-72-2").succeeds();
+      mallard(old.readOnlyCommand("recover", "status", "--from", "72"))
+          .fails("chain 72 keeps the refund of the forged transfer 72-71-1: 5 native");
+      mallard(old.readOnlyCommand("recover", "status", "--from", "72"), "--json")
+          .fails()
+          .has("/streams/0/keptRefunds/0/amount='" + tokens(5) + "'");
+      old.run("retry 72-71-1").fails("EscrowExceeded", "it would pay the forgers");
       // The malformed copy's refund can never be paid, so it needs no pause.
-      old.run("retry 71-72-2").expect(1, "MalformedTransfer");
-      old.run("retry 72-71-2").expect(1, "a transfer is refunded instead");
+      old.run("retry 71-72-2").fails("MalformedTransfer");
+      old.run("retry 72-71-2").fails("a transfer is refunded instead");
 
-      String holder = HolderChains.address(HolderChains.HOLDER);
+      String holder = Accounts.address(HolderChains.HOLDER);
       BigInteger zero = BigInteger.ZERO;
       chains.b.send(
           HolderChains.HOLDER,
@@ -358,21 +350,21 @@ final class RecoverRunTest {
           from.bridge.send(
               NATIVE, to.id, holder, tokens(3), zero, zero, new byte[0], holder, zero));
       for (String id : List.of("72-71-1", "71-72-1")) {
-        old.run("retry " + id).expect(1, "it would pay the forgers", "Pause payouts");
+        old.run("retry " + id).fails("it would pay the forgers", "Pause payouts");
       }
       chains.b.asAdmin(from.bridge, from.bridge.setPaused(to.id, true));
       advance(Duration.ofDays(6).plusHours(1));
-      old.run("retry 72-71-1").expect(1, "it would pay the forgers", "Prolong the pause");
+      old.run("retry 72-71-1").fails("it would pay the forgers", "Prolong the pause");
       chains.b.asAdmin(from.bridge, from.bridge.prolongPause(to.id));
-      old.run("retry 72-71-1").expect(0, "done: retry the refund of a forged copy of 72-71-1");
+      old.run("retry 72-71-1").succeeds("done: retry the refund of a forged copy of 72-71-1");
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
-      String report = TestCli.run(old.readOnlyCommand((command + admin).split(" ", -1)));
-      assertContains(report, "done: call TokenBridge.cancel 1");
-      assertFalse(report.contains("keeps the refund"), report);
+      mallard(old.readOnlyCommand((command + admin).split(" ", -1)))
+          .succeeds("done: call TokenBridge.cancel 1")
+          .omits("keeps the refund");
     }
   }
 
-  private void awaitProlongation(WaitingRecovery waiting) throws Exception {
+  private void awaitProlongation(RunningCommand waiting) throws Exception {
     BigInteger end = origin.bridge.pausedUntil(source.id).send();
     advance(Duration.ofDays(3));
     waiting.await(() -> origin.bridge.pausedUntil(source.id).send().compareTo(end) > 0);
@@ -387,7 +379,7 @@ final class RecoverRunTest {
     long delivered = bridge.b.delivered(bridge.a);
 
     try (SteppedWatcher watcher = watcher(data);
-        WaitingRecovery waiting = startWaiting(bridge, " --node " + bridge.node.url() + admin)) {
+        RunningCommand waiting = startWaiting(bridge, " --node " + bridge.node.url() + admin)) {
       waiting.awaitOutput("a person must act: pause payouts, so that the forgers' refunds wait");
       assertContains(poll(watcher).getOrDefault("deadline", ""), "mallard pause --at 72");
       assertEquals(delivered, bridge.b.delivered(bridge.a));
@@ -410,33 +402,31 @@ final class RecoverRunTest {
       assertTrue(poll(watcher).containsKey("forgery"));
       sendMessage();
       run("recover status");
-      assertContains(
-          TestCli.runFailing(words("recover status" + evidence)), "FORGED", "Next: pause payouts");
+      mallard(words("recover status" + evidence)).fails("FORGED", "Next: pause payouts");
 
-      assertContains(run(step), "done: pause", "Next: new validators bond");
+      run(step).prints("done: pause", "Next: new validators bond");
       for (int week = 0; week < 5; week++) {
         advance(Duration.ofHours(150));
         boolean hasExpired = week == 4;
         assertEquals(
             !hasExpired, poll(watcher).getOrDefault("deadline", "").contains("held only until"));
-        assertContains(
-            run(step), hasExpired ? "done: resume" : "done: call TokenBridge.prolongPause");
+        run(step).prints(hasExpired ? "done: resume" : "done: call TokenBridge.prolongPause");
       }
       advance(Duration.ofDays(42));
       assertContains(poll(watcher).getOrDefault("deadline", ""), "re-anchor the Inbox");
       String reanchor = "council call Inbox.reanchor 72 --at 71 --yes" + admin;
       startEpoch(source, VALIDATOR);
-      assertContains(TestCli.runFailing(words(reanchor)), "nothing to rewind", "--evidence");
-      assertContains(TestCli.runFailing(words(reanchor + evidence)), "signed a forgery");
+      mallard(words(reanchor)).fails("nothing to rewind", "--evidence");
+      mallard(words(reanchor + evidence)).fails("signed a forgery");
       String renew = reanchor.replace("reanchor", "renewTable");
-      assertContains(TestCli.runFailing(words(renew + evidence)), "signed a forgery");
+      mallard(words(renew + evidence)).fails("signed a forgery");
 
       replaceValidator();
-      assertContains(
-          run(step),
-          "its entries after number 2 become void",
-          "done: call Inbox.reanchor 72 2 2",
-          "the Inbox agrees");
+      run(step)
+          .prints(
+              "its entries after number 2 become void",
+              "done: call Inbox.reanchor 72 2 2",
+              "the Inbox agrees");
       Map<String, String> alerts = poll(watcher);
       assertFalse(
           alerts.containsKey("forgery") || alerts.containsKey("deadline"), alerts::toString);
@@ -462,7 +452,7 @@ final class RecoverRunTest {
 
   /** Lets a new validator outweigh the signer. The cap on new stake admits one wei a week. */
   private void replaceValidator() throws Exception {
-    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(HolderChains.OTHER));
+    BridgeKey key = Accounts.key(HolderChains.OTHER);
     // The destination's clock stands still meanwhile, so that its announcement does not lapse.
     for (int bond = 1; bond <= 21; bond++) {
       new Registration(
@@ -537,15 +527,19 @@ final class RecoverRunTest {
     return source.registry.isSlashed(VALIDATOR.address().toHex()).send();
   }
 
-  private String run(String command) {
-    return TestCli.run(words(command));
+  private Result run(String command) {
+    return mallard(words(command)).succeeds();
   }
 
   private String[] words(String command) {
     return bridge.readOnlyCommand(command.split(" ", -1));
   }
 
-  private WaitingRecovery startWaiting(HolderBridge on, String options) {
-    return new WaitingRecovery(String.join(" ", on.files("--chain")) + options);
+  private RunningCommand startWaiting(HolderBridge on, String options) {
+    return startWaiting(String.join(" ", on.files("--chain")) + options);
+  }
+
+  private static RunningCommand startWaiting(String options) {
+    return new RunningCommand(Cli.words("recover run --wait --interval 1 --yes " + options));
   }
 }

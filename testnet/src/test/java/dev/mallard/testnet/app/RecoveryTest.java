@@ -3,12 +3,13 @@ package dev.mallard.testnet.app;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
 import static dev.mallard.testnet.app.RecoveryChain.coins;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.process.ChildProcess;
@@ -59,8 +60,8 @@ final class RecoveryTest {
             NetworkPlan.of(folder, "1/1").withNotice(NOTICE), line -> {}, begun -> {});
     origin = new RecoveryChain(folder, network.state().sides().get(ORIGIN).chainId());
     source = new RecoveryChain(folder, network.state().sides().get(SOURCE).chainId());
-    guardian = TestCli.account(temp, "guardian", 0);
-    thirdParty = TestCli.account(temp, "anybody", 3);
+    guardian = Accounts.keystore(temp, "guardian", 0);
+    thirdParty = Accounts.keystore(temp, "anybody", 3);
   }
 
   @Test
@@ -96,29 +97,28 @@ final class RecoveryTest {
     assertEquals(BigInteger.ZERO, origin.client.balance(Forger.ACCOUNT));
 
     run("transfer --amount 1 --wait --from " + origin.id);
-    String holder = Wallet.testCredentials(NetworkPlan.USER).getAddress();
+    String holder = Accounts.address(NetworkPlan.USER);
     assertEquals(coins(1), source.wrapped(origin).balanceOf(holder).send());
     assertTrue(
         originNode.isAlive(), "the origin chain's node ran throughout, on the same data directory");
     run("recover status");
     NetworkFolder folder = network.folder();
-    TestCli.run(
-        "audit",
-        folder.chainFile(origin.id.longValueExact()).toString(),
-        folder.chainFile(source.id.longValueExact()).toString());
+    mallard(
+            "audit",
+            folder.chainFile(origin.id.longValueExact()).toString(),
+            folder.chainFile(source.id.longValueExact()).toString())
+        .succeeds();
   }
 
   private void stopTheForgery() throws Exception {
     assertNext("mallard pause --at " + origin.id);
-    assertContains(
-        recover(" --confirm slash --accept reorg --key " + guardian), "done: pause", "done: slash");
+    recover(" --confirm slash --accept reorg --key " + guardian)
+        .prints("done: pause", "done: slash");
     assertTrue(source.registry.isSlashed(source.key(0).address().toHex()).send());
     assertNext("propose TokenBridge.cancel 1");
     // The validator's node runs meanwhile, with the same key.
-    assertContains(
-        recover(" --confirm cancel --key " + origin.keystore(0)),
-        "done: propose TokenBridge.cancel 1",
-        "done: propose Outbox.announceReplacement");
+    recover(" --confirm cancel --key " + origin.keystore(0))
+        .prints("done: propose TokenBridge.cancel 1", "done: propose Outbox.announceReplacement");
     await(
         "any account executes both proposals",
         () -> {
@@ -131,12 +131,13 @@ final class RecoveryTest {
   private void replaceTheValidators() throws Exception {
     assertNext("new validators bond");
     NetworkState.Node node = network.addNode(SOURCE, BigInteger.TWO);
-    TestCli.run(
-        words(
-            "validator join --bond 0.000000000000000002 --fund 10 --yes --key "
-                + thirdParty
-                + " --config "
-                + node.config()));
+    mallard(
+            words(
+                "validator join --bond 0.000000000000000002 --fund 10 --yes --key "
+                    + thirdParty
+                    + " --config "
+                    + node.config()))
+        .succeeds();
     network.restartNode(SOURCE, node.index());
     await("the new node starts an epoch", () -> source.registry.isActive(node.key()).send());
   }
@@ -150,15 +151,18 @@ final class RecoveryTest {
     String reanchor = "council propose Inbox.reanchor " + source.id + asValidator();
     await(
         "the new epoch is final",
-        () -> TestCli.execute(words(reanchor + " --dry-run" + dir())) == 0);
+        () -> mallard(words(reanchor + " --dry-run" + dir())).code() == 0);
     String despite = " --accept stream-diverged";
     executeProposal(propose(limit(10) + despite), despite);
     await(
         "the council re-anchors, and the Inbox is rewound",
-        () -> recover(" --confirm reanchor --key " + origin.keystore(0)).contains("done: unwind"));
+        () ->
+            recover(" --confirm reanchor --key " + origin.keystore(0))
+                .text()
+                .contains("done: unwind"));
   }
 
-  private String recover(String options) {
+  private Result recover(String options) {
     return run("recover run --yes --from " + source.id + options);
   }
 
@@ -178,12 +182,12 @@ final class RecoveryTest {
   }
 
   private int propose(String call) {
-    String output = run("council propose " + call + asValidator());
+    String output = run("council propose " + call + asValidator()).text();
     return Integer.parseInt(output.replaceFirst("(?s).*recorded it as proposal ([0-9]+).*", "$1"));
   }
 
   private void executeProposal(int proposal, String options) {
-    await("proposal " + proposal, () -> run("council show " + proposal).contains("ready:"));
+    await("proposal " + proposal, () -> run("council show " + proposal).text().contains("ready:"));
     run("council approve " + proposal + options + " --yes --key " + thirdParty);
   }
 
@@ -200,7 +204,7 @@ final class RecoveryTest {
   }
 
   private String status() {
-    return TestCli.output(words("recover status --from " + source.id + dir()));
+    return mallard(words("recover status --from " + source.id + dir())).text();
   }
 
   private void assertNext(String step) {
@@ -209,8 +213,8 @@ final class RecoveryTest {
         status.lines().anyMatch(line -> line.contains("Next:") && line.contains(step)), status);
   }
 
-  private String run(String command) {
-    return TestCli.run(words(command + dir()));
+  private Result run(String command) {
+    return mallard(words(command + dir())).succeeds();
   }
 
   private String dir() {

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,7 +74,7 @@ final class ReleasedNodesTest {
     release.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = "--dir=" + folder.root();
-    TestCli.run("testnet", "up", "--stakes=1/1", dir);
+    mallard("testnet up --stakes=1/1", dir).succeeds();
     try (LocalNetwork network = LocalNetwork.view(folder)) {
       Side a = network.state().sides().getFirst();
       Side b = network.state().sides().getLast();

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,7 +70,7 @@ final class ReleasedWatcherTest {
                   .anyMatch(alert ->
                       alert.path("kind").asString().equals("no_quorum")
                           && alert.path("chain").asString().equals("31452")));
-      TestCli.assertContains(watcher.alert("forgery").orElseThrow(), "entries up to 2");
+      assertContains(watcher.alert("forgery").orElseThrow(), "entries up to 2");
       assertTrue(watcher.alert("forged_payouts").isPresent(), watcher.status()::toString);
     }
 

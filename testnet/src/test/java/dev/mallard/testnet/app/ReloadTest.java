@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -63,11 +64,10 @@ final class ReloadTest {
 
     String stuck = network.transfer(A, C, 1);
     a.await("the warning", () -> a.health("remote-missing").isPresent());
-    assertContains(TestCli.output(a.command("doctor")), "chain " + C + " is connected");
-    assertContains(TestCli.output(a.command("check", "--live")), "chain " + C + " is connected");
+    mallard(a.command("doctor")).prints("chain " + C + " is connected");
+    mallard(a.command("check", "--live")).prints("chain " + C + " is connected");
     for (Node node : onA) {
-      assertContains(
-          TestCli.run(node.command("remote", "add", network.file(C))), "chain " + C + " is served");
+      mallard(node.command("remote", "add", network.file(C))).succeeds("chain " + C + " is served");
     }
     c.awaitStatus(stuck, "delivered");
     a.awaitStatus(network.transfer(C, A, 1), "delivered");
@@ -83,17 +83,17 @@ final class ReloadTest {
     String waiting = network.transfer(B, A, 1);
     for (Node node : onA) {
       node.edit(retired.url(), next.url());
-      TestCli.run(node.command("reload"));
+      mallard(node.command("reload")).succeeds();
     }
     a.awaitStatus(waiting, "delivered");
     c.awaitStatus(network.transfer(A, C, 1), "delivered");
 
-    assertContains(TestCli.run(a.command("remote", "remove", C)), "chain " + C + " is removed");
+    mallard(a.command("remote", "remove", C)).succeeds("chain " + C + " is removed");
     b.awaitStatus(network.transfer(A, B, 1), "delivered");
     assertEquals(2, a.get("/v1/peers").path("peers").size());
     assertTrue(a.health("remote-missing").isPresent());
     String held = network.transfer(A, C, 1);
-    TestCli.run(a.command("remote", "add", network.file(C)));
+    mallard(a.command("remote", "add", network.file(C))).succeeds();
     c.awaitStatus(held, "delivered");
     assertEquals(
         2,
@@ -105,16 +105,14 @@ final class ReloadTest {
 
   private void refusesBadSettings(Node node, DialectProxy rpc) throws IOException {
     String good = node.edit(rpc.url(), network.newRpc(B).url());
-    assertContains(
-        TestCli.runFailing(node.command("reload")), "keeps its previous", "cannot be read");
+    mallard(node.command("reload")).fails("keeps its previous", "cannot be read");
     Files.writeString(node.config(), good + "[delivery]\ntakeover-blocks = 5\n");
-    assertContains(
-        TestCli.runFailing(node.command("reload")), "delivery.takeover-blocks needs a restart");
-    assertContains(TestCli.runFailing(node.command("remote", "remove", C)), "keeps the change");
+    mallard(node.command("reload")).fails("delivery.takeover-blocks needs a restart");
+    mallard(node.command("remote", "remove", C)).fails("keeps the change");
     Files.writeString(node.config(), good + "[index]\nhistory = 1\n");
-    assertContains(TestCli.output(node.command("reload")), "keeps its previous", "index.history");
+    mallard(node.command("reload")).prints("keeps its previous", "index.history");
     Files.writeString(node.config(), good + "[");
-    assertEquals(ExitCode.CONFIG, TestCli.execute(node.command("reload")));
+    mallard(node.command("reload")).expect(ExitCode.CONFIG);
     Files.writeString(node.config(), good);
     node.awaitStatus(network.transfer(B, A, 1), "delivered");
   }
@@ -125,10 +123,10 @@ final class ReloadTest {
       Files.writeString(node.home.resolve("api.token"), token);
       if (token.startsWith("b")) {
         for (String command : List.of("doctor", "status")) {
-          assertContains(TestCli.output(node.command(command)), "refuses", "`mallard reload`");
+          mallard(node.command(command)).prints("refuses", "`mallard reload`");
         }
       }
-      TestCli.run(node.command("reload"));
+      mallard(node.command("reload")).succeeds();
       assertTrue(
           node.api().withHeader("authorization", "Bearer " + token).getOrThrow("/v1/status").length
               > 0);
@@ -144,11 +142,11 @@ final class ReloadTest {
     network.deploy(A, B, C);
     Node a = network.join(A, B);
     a.start();
-    TestCli.run(a.command("remote", "add", network.file(C)));
-    TestCli.run(a.command("remote", "remove", B));
+    mallard(a.command("remote", "add", network.file(C))).succeeds();
+    mallard(a.command("remote", "remove", B)).succeeds();
     assertTrue(a.view().serves(new StreamId(new RsmId(A), new RsmId(C))));
     assertFalse(a.view().serves(new StreamId(new RsmId(A), new RsmId(B))));
-    assertContains(TestCli.output(a.command("remote", "remove", C)), "is the only remote chain");
+    mallard(a.command("remote", "remove", C)).prints("is the only remote chain");
   }
 
   @Test
@@ -170,9 +168,9 @@ final class ReloadTest {
         b.awaitStatus(network.transfer(A, B, 1), "delivered");
 
         a.edit(retired.url().toString(), wrongKey.url().toString());
-        assertContains(TestCli.runFailing(a.command("reload")), "the signer cannot be used");
+        mallard(a.command("reload")).fails("the signer cannot be used");
         a.edit(wrongKey.url().toString(), next.url().toString());
-        TestCli.run(a.command("reload"));
+        mallard(a.command("reload")).succeeds();
       }
       b.awaitStatus(network.transfer(A, B, 1), "delivered");
       a.awaitStatus(network.transfer(B, A, 1), "delivered");
@@ -194,7 +192,7 @@ final class ReloadTest {
     assertContains(b.health("stream-cannot-deliver").orElseThrow().remedy(), "raise fee-wei-max");
 
     b.edit("fee-wei-max = 1000\n", "");
-    TestCli.run(b.command("reload"));
+    mallard(b.command("reload")).succeeds();
     b.awaitStatus(message, "delivered");
   }
 
@@ -209,28 +207,28 @@ final class ReloadTest {
     String[] remove = a.command("remote", "remove", C);
 
     Files.setPosixFilePermissions(a.config(), PosixFilePermissions.fromString("rw-r--r--"));
-    TestCli.run(add);
+    mallard(add).succeeds();
     assertEquals(
         "rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(a.config())));
     assertTrue(Files.exists(copy) && Files.exists(secret));
     Path otherNode = Files.copy(a.config(), a.home.resolve("other.toml"));
-    TestCli.run(remove);
+    mallard(remove).succeeds();
     assertTrue(Files.exists(copy), "another configuration lists it");
     Files.delete(otherNode);
-    TestCli.run(remove);
+    mallard(remove).succeeds();
     assertFalse(Files.exists(copy) || Files.exists(secret));
     assertTrue(Files.exists(network.file(C)));
 
-    TestCli.run(add);
+    mallard(add).succeeds();
     Files.writeString(copy, Files.readString(copy) + "# A note.\n");
-    TestCli.run(remove);
+    mallard(remove).succeeds();
     assertTrue(Files.exists(copy), "the operator has edited it");
 
     Files.delete(copy);
     Files.delete(secret);
     Files.copy(network.file(C), copy);
-    TestCli.run(a.command("remote", "add", copy));
-    TestCli.run(remove);
+    mallard(a.command("remote", "add", copy)).succeeds();
+    mallard(remove).succeeds();
     assertTrue(Files.exists(copy), "the operator has put it there");
   }
 
@@ -257,7 +255,7 @@ final class ReloadTest {
 
     rpc.setRules(List.of());
     a.edit("\\[chain]", "[chain]\ntip-wei-min = 5");
-    TestCli.run(a.command("reload"));
+    mallard(a.command("reload")).succeeds();
     network.awaitBlocks(A, 6);
     assertTrue(a.health("stream-halted").isPresent());
   }
@@ -309,7 +307,7 @@ final class ReloadTest {
     rpc.setRules(List.of());
 
     a.edit("(?m)^bridge = .*\n", "");
-    TestCli.run(a.command("reload"));
+    mallard(a.command("reload")).succeeds();
     assertFalse(a.health("settings").isPresent());
     a.awaitStatus(network.transfer(B, A, 2_000), "payout-delayed");
   }

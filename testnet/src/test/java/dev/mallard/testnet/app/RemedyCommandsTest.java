@@ -4,22 +4,21 @@ import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.JsonReport.assertHas;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.fixture.RawAmounts;
 import dev.mallard.testnet.app.HolderBridge.Side;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
@@ -54,24 +53,15 @@ final class RemedyCommandsTest extends HolderTestBase {
         .toArray(String[]::new);
   }
 
-  private Result execute(String... arguments) {
-    StringWriter out = new StringWriter();
-    PrintWriter both = new PrintWriter(out);
-    int code =
-        MallardTestnet.commandLineFor(arguments).setOut(both).setErr(both).execute(arguments);
-    RawAmounts.assertNone(out.toString(), arguments);
-    return new Result(code, out.toString());
-  }
-
   private String key(int account) throws IOException {
     Path key = chains.folder.resolve(account + ".json");
     return Files.exists(key)
         ? key.toString()
-        : TestCli.account(chains.folder, "" + account, account);
+        : Accounts.keystore(chains.folder, "" + account, account);
   }
 
   private Result runAs(int account, HolderBridge bridge, String line) throws IOException {
-    return execute(arguments(bridge, line + " --yes --key " + key(account)));
+    return mallard(arguments(bridge, line + " --yes --key " + key(account)));
   }
 
   /**
@@ -93,58 +83,57 @@ final class RemedyCommandsTest extends HolderTestBase {
     String first = bridge.transfer("--amount 1.5 --recipient " + address(OTHER));
     bridge.transfer("--amount 2");
     String last = bridge.transfer("--amount 3");
-    runAs(ADMIN, bridge, "pause --at 72 --dry-run").expect(0, "pause the TokenBridge for chain 71");
+    runAs(ADMIN, bridge, "pause --at 72 --dry-run").succeeds("pause the TokenBridge for chain 71");
     assertEquals(List.of(false, false, false), paused(bridge.b, bridge.a));
     runAs(ADMIN, bridge, "pause --at 72")
-        .expect(0, "is paused for chain 71" + (major == 1 ? ", for at most" : " until 20"));
+        .succeeds("is paused for chain 71" + (major == 1 ? ", for at most" : " until 20"));
     assertEquals(List.of(true, false, false), paused(bridge.b, bridge.a));
     assertEquals(List.of(false, false, false), paused(bridge.a, bridge.b));
     BigInteger nonce = chains.b.nonce(ADMIN);
-    runAs(ADMIN, bridge, "pause --with 71").expect(0, "is paused for chain 71");
+    runAs(ADMIN, bridge, "pause --with 71").succeeds("is paused for chain 71");
     assertEquals(nonce, chains.b.nonce(ADMIN));
 
-    bridge.deliver(last).expect(0);
+    bridge.deliver(last).succeeds();
     bridge
         .run("release " + first)
-        .expect(1, "Payout 1 on chain 72 cannot be released: the bridge is paused");
-    assertHas(
-        JsonReport.of(0, arguments(bridge, "release --list")),
-        "/payouts/0/amount='1500000000000000000'",
-        "/payouts/0/recipient='" + address(OTHER) + "'",
-        "/payouts/0/ready=false",
-        "/payouts/2/number='3'");
+        .fails("Payout 1 on chain 72 cannot be released: the bridge is paused");
+    mallard(arguments(bridge, "release --list"), "--json")
+        .succeeds()
+        .has(
+            "/payouts/0/amount='1500000000000000000'",
+            "/payouts/0/recipient='" + address(OTHER) + "'",
+            "/payouts/0/ready=false",
+            "/payouts/2/number='3'");
     runAs(ADMIN, bridge, "resume --accept no-evidence")
-        .expect(0, "no pause to end on chain 71", "is not paused for chain 71");
-    execute(arguments(bridge, "release --list"))
-        .expect(0, "from chain 71: 1.5 W (token 0x", "  ready");
+        .succeeds("no pause to end on chain 71", "is not paused for chain 71");
+    mallard(arguments(bridge, "release --list"))
+        .succeeds("from chain 71: 1.5 W (token 0x", "  ready");
 
-    bridge.run("release --dry-run").expect(0, "release payout 3");
-    bridge.run("release " + last).expect(0, "release payout 3");
+    bridge.run("release --dry-run").succeeds("release payout 3");
+    bridge.run("release " + last).succeeds("release payout 3");
     assertEquals(tokens(3), wrappedBalance(bridge));
-    bridge.run("release").expect(0, "release payout 1 to " + address(OTHER), "release payout 2");
+    bridge.run("release").succeeds("release payout 1 to " + address(OTHER), "release payout 2");
     assertEquals(tokens(5), wrappedBalance(bridge));
-    bridge.run("release").expect(0, "No payout is waiting.");
-    bridge.run("release " + last).expect(1, "was paid or cancelled");
+    bridge.run("release").succeeds("No payout is waiting.");
+    bridge.run("release " + last).fails("was paid or cancelled");
     runAs(ADMIN, bridge, "pause --at 72")
-        .expect(1, "the last pause was too recent: the next may begin at 20");
+        .fails("the last pause was too recent: the next may begin at 20");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void pausesEveryContractThatTheKeyGuards(int major) throws Exception {
     HolderBridge bridge = version(major);
-    bridge
-        .run("pause")
-        .expect(1, "the guardian of the TokenBridge of chain 71 is " + address(ADMIN));
+    bridge.run("pause").fails("the guardian of the TokenBridge of chain 71 is " + address(ADMIN));
     chains.b.asAdmin(
         bridge.b.inbox(), bridge.b.inbox().setGuardian(bridge.b.registry().getContractAddress()));
-    runAs(ADMIN, bridge, "pause --at 72 --contract inbox").expect(1, "a contract: have it call");
+    runAs(ADMIN, bridge, "pause --at 72 --contract inbox").fails("a contract: have it call");
     runAs(ADMIN, bridge, "pause --contract Outbox,inbox,token-bridge")
-        .expect(0, "Not paused for chain 71");
+        .succeeds("Not paused for chain 71");
     assertEquals(List.of(true, true, true), paused(bridge.a, bridge.b));
     assertEquals(List.of(true, false, true), paused(bridge.b, bridge.a));
-    bridge.run("resume").expect(1, "give its keystore");
-    runAs(ADMIN, bridge, "resume --contract Outbox").expect(0);
+    bridge.run("resume").fails("give its keystore");
+    runAs(ADMIN, bridge, "resume --contract Outbox").succeeds();
     assertEquals(List.of(true, true, false), paused(bridge.a, bridge.b));
   }
 
@@ -154,7 +143,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     ChainFile.read(v2.a.file())
         .withRpc(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
         .write(unreachable);
-    execute(
+    mallard(
             "pause",
             "--chain",
             unreachable.toString(),
@@ -163,7 +152,7 @@ final class RemedyCommandsTest extends HolderTestBase {
             "--yes",
             "--key",
             key(ADMIN))
-        .expect(1, "chain 71: could not reach the RPC endpoint");
+        .fails("chain 71: could not reach the RPC endpoint");
     assertEquals(List.of(true, false, false), paused(v2.b, v2.a));
   }
 
@@ -175,7 +164,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(100)).getEpochSecond());
     chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().setPaused(chains.a.id, true));
     chains.b.rpc.order("evm_setTime", now.getEpochSecond());
-    runAs(ADMIN, bridge, "pause --at 72 --contract Outbox").expect(0, "the chain is idle");
+    runAs(ADMIN, bridge, "pause --at 72 --contract Outbox").succeeds("the chain is idle");
     chains.b.advanceTime(Duration.ofDays(1));
     assertEquals(List.of(false, false, true), paused(bridge.b, bridge.a));
   }
@@ -188,20 +177,20 @@ final class RemedyCommandsTest extends HolderTestBase {
     chains.b.asAdmin(
         bridge.b.bridge(),
         bridge.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
-    bridge.deliver(bridge.transfer("--amount 2")).expect(0);
-    bridge.run("release").expect(0, "the rate limit delays the payout until 20");
+    bridge.deliver(bridge.transfer("--amount 2")).succeeds();
+    bridge.run("release").succeeds("the rate limit delays the payout until 20");
     chains.b.advanceTime(Duration.ofDays(7));
     String redirect = "release 1 --at 72 --to " + address(OTHER);
     runAs(OTHER, bridge, redirect)
-        .expect(1, "only the recipient may redirect the payout to another account");
+        .fails("only the recipient may redirect the payout to another account");
     String registry = ChainFile.read(bridge.b.file()).registry().toHex();
-    bridge.run("release 1 --at 72 --to " + registry).expect(1, "--accept recipient-not-allowed");
+    bridge.run("release 1 --at 72 --to " + registry).fails("--accept recipient-not-allowed");
     if (major == 2) {
       chains.b.rpc.order("anvil_setCode", address(OTHER), "0x00");
-      bridge.run(redirect).expect(1, "--accept recipient-is-a-contract");
+      bridge.run(redirect).fails("--accept recipient-is-a-contract");
       redirect += " --accept recipient-is-a-contract";
     }
-    bridge.run(redirect).expect(0);
+    bridge.run(redirect).succeeds();
     assertEquals(tokens(2), chains.b.balance(token, OTHER));
   }
 
@@ -214,9 +203,9 @@ final class RemedyCommandsTest extends HolderTestBase {
   void anIdleChainDoesNotLiftTheGasLimitOfUnselectedPayouts(String code) throws Exception {
     String id = delayOnAnIdleChain(code, "2").getFirst();
 
-    v2.run("release").expect(0, "the chain is idle", "warning: did not release payout 1");
-    v2.run("release").expect(0, "needs more than 1000000 gas");
-    v2.run("release " + id).expect(0, "release payout 1");
+    v2.run("release").succeeds("the chain is idle", "warning: did not release payout 1");
+    v2.run("release").succeeds("needs more than 1000000 gas");
+    v2.run("release " + id).succeeds("release payout 1");
   }
 
   /** Anyone can send the account a token whose transfers burn gas. */
@@ -225,9 +214,9 @@ final class RemedyCommandsTest extends HolderTestBase {
     String id = delayOnAnIdleChain("0x6001620c00005260206000f3", "2").getFirst();
 
     String remedy = "1000000 gas: to pay for that, run `mallard release 1 --at 72`";
-    v2.run("claim").expect(0, "the chain is idle", remedy);
-    v2.run("claim").expect(0, remedy);
-    v2.run("claim " + id).expect(0, "release payout 1");
+    v2.run("claim").succeeds("the chain is idle", remedy);
+    v2.run("claim").succeeds(remedy);
+    v2.run("claim " + id).succeeds("release payout 1");
   }
 
   @Test
@@ -237,12 +226,12 @@ final class RemedyCommandsTest extends HolderTestBase {
     List<String> ids = delayOnAnIdleChain(code, "2", "1.5");
 
     v2.run("release")
-        .expect(0, "done: release payout 2", " (it needs more than 1000000 gas: to pay");
+        .succeeds("done: release payout 2", " (it needs more than 1000000 gas: to pay");
 
-    v2.run("release " + ids.getLast()).expect(1, "No payout is waiting");
+    v2.run("release " + ids.getLast()).fails("No payout is waiting");
     String cost =
         v2.run("release " + ids.getFirst())
-            .expect(0, "release payout 1")
+            .succeeds("release payout 1")
             .find("pays about ([.0-9]+)");
     // The release takes over a million gas, at a price of at least 1 gwei.
     assertTrue(Double.parseDouble(cost) > 0.001, cost);
@@ -259,7 +248,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     List<String> ids = new ArrayList<>();
     for (String amount : amounts) {
       ids.add(v2.transfer("--accept destination-stalled --amount " + amount));
-      v2.deliver(ids.getLast()).expect(0);
+      v2.deliver(ids.getLast()).succeeds();
     }
     chains.b.rpc.order("anvil_setCode", token, code);
     chains.b.rpc.order("evm_setTime", now.getEpochSecond());
@@ -298,27 +287,26 @@ final class RemedyCommandsTest extends HolderTestBase {
     String kept = send(bridge, OutboxEntry.KEEP);
     String late = send(bridge, OutboxEntry.KEEP);
     String lost = send(bridge, 0);
-    bridge.run("retry " + kept).expect(1, "has not been delivered");
-    bridge.deliver(lost).expect(0, "failed");
-    assertHas(
-        JsonReport.of(0, arguments(bridge, "message " + kept)),
-        "/outcome='failed'",
-        "/stages/0/stage='sent'");
+    bridge.run("retry " + kept).fails("has not been delivered");
+    bridge.deliver(lost).succeeds("failed");
+    mallard(arguments(bridge, "message " + kept), "--json")
+        .succeeds()
+        .has("/outcome='failed'", "/stages/0/stage='sent'");
     BigInteger nonce = chains.b.nonce(HOLDER);
-    bridge.run("retry " + kept).expect(1, "cannot be retried");
-    bridge.run("retry " + lost).expect(1, "the Inbox has not kept it");
+    bridge.run("retry " + kept).fails("cannot be retried");
+    bridge.run("retry " + lost).fails("the Inbox has not kept it");
 
     chains.b.rpc.order("anvil_setCode", APP, COUNTING_CODE);
-    bridge.run("retry --dry-run " + kept).expect(0, "retry message " + kept);
+    bridge.run("retry --dry-run " + kept).succeeds("retry message " + kept);
     assertEquals(nonce, chains.b.nonce(HOLDER));
-    bridge.run("retry " + kept).expect(0, "done: retry message");
-    bridge.run("retry " + kept).expect(0, "nothing to retry");
+    bridge.run("retry " + kept).succeeds("done: retry message");
+    bridge.run("retry " + kept).succeeds("nothing to retry");
     assertEquals(1, calls(bridge.b, APP));
 
-    runAs(ADMIN, bridge, "pause --at 72 --contract Inbox").expect(0);
-    bridge.run("retry " + late).expect(1, "the bridge is paused");
+    runAs(ADMIN, bridge, "pause --at 72 --contract Inbox").succeeds();
+    bridge.run("retry " + late).fails("the bridge is paused");
     chains.b.advanceTime(Duration.ofDays(31));
-    bridge.run("retry " + late).expect(1, "the Inbox kept it only until 20");
+    bridge.run("retry " + late).fails("the Inbox kept it only until 20");
   }
 
   @ParameterizedTest
@@ -326,10 +314,10 @@ final class RemedyCommandsTest extends HolderTestBase {
   void failedResponseIsRetriedByItsMessageId(int major) throws Exception {
     HolderBridge bridge = version(major);
     String id = sendWithFailedResponse(bridge);
-    bridge.run("retry " + id).expect(1, "the response to " + id, "cannot be retried");
+    bridge.run("retry " + id).fails("the response to " + id, "cannot be retried");
     chains.a.rpc.order("anvil_setCode", address(OTHER), COUNTING_CODE);
-    bridge.run("retry " + id).expect(0, "done: retry the response to " + id);
-    bridge.run("retry " + id).expect(0, "nothing to retry");
+    bridge.run("retry " + id).succeeds("done: retry the response to " + id);
+    bridge.run("retry " + id).succeeds("nothing to retry");
     assertEquals(1, calls(bridge.a, address(OTHER)));
   }
 
@@ -337,8 +325,8 @@ final class RemedyCommandsTest extends HolderTestBase {
     chains.b.rpc.order("anvil_setCode", APP, COUNTING_CODE);
     String id = send(bridge, OutboxEntry.RECEIPT | OutboxEntry.ANSWER);
     chains.a.rpc.order("anvil_setCode", address(OTHER), REVERTING_CODE);
-    bridge.deliver(id).expect(0, "executed");
-    bridge.deliver(bridge.b.lastMessageId(bridge.a)).expect(0);
+    bridge.deliver(id).succeeds("executed");
+    bridge.deliver(bridge.b.lastMessageId(bridge.a)).succeeds();
     return id;
   }
 
@@ -346,14 +334,14 @@ final class RemedyCommandsTest extends HolderTestBase {
   void aMessageToTheGatewayIsLeftToItsOwnRetry() throws Exception {
     chains.b.rpc.order("anvil_setCode", APP, COUNTING_CODE);
     String id = send(v2, 0);
-    v2.deliver(id).expect(0, "executed");
+    v2.deliver(id).succeeds("executed");
     Path file =
         Files.writeString(
             chains.folder.resolve("gateway.toml"),
             Files.readString(v2.b.file()) + "gateway = \"" + APP + "\"\n");
     chains
         .run("retry " + id, List.of("--chain", v2.a.file().toString(), "--chain", file.toString()))
-        .expect(1, "mallard gateway retry " + id);
+        .fails("mallard gateway retry " + id);
   }
 
   @Test
@@ -362,9 +350,9 @@ final class RemedyCommandsTest extends HolderTestBase {
     String transfer = "transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN);
     for (String line :
         List.of(transfer, "status", "validator status", "council show", "message 71-72-1")) {
-      execute((line + both).split(" ", -1)).expect(1, "a second deployment on chain 71");
+      mallard(line + both).fails("a second deployment on chain 71");
     }
-    assertHas(JsonReport.of(0, arguments(v2, "status")), "/streams/0/sent=0");
+    mallard(arguments(v2, "status"), "--json").succeeds().has("/streams/0/sent=0");
   }
 
   @Test
@@ -372,10 +360,11 @@ final class RemedyCommandsTest extends HolderTestBase {
     String one = "0x" + "b1".repeat(20);
     String two = "0x" + "b2".repeat(20);
     String send = "key send " + one + " " + two + " --amount 1.000001";
-    runAs(ADMIN, v2, send + " --dry-run").expect(0, "send 1.000001 native tokens to 0x");
+    runAs(ADMIN, v2, send + " --dry-run").succeeds("send 1.000001 native tokens to 0x");
     assertEquals(BigInteger.ZERO, chains.a.client.balance(one));
 
-    JsonNode report = JsonReport.of(0, arguments(v2, send + " --yes --key " + key(ADMIN)));
+    JsonNode report =
+        mallard(arguments(v2, send + " --yes --key " + key(ADMIN)), "--json").succeeds().json();
     assertHas(
         report,
         "/transfers/0/chain=71",
@@ -395,58 +384,58 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(amount, chains.b.client.balance(one));
 
     String rpc = " --rpc " + ChainFile.read(v2.a.file()).rpc();
-    execute((send + rpc + " --yes --key " + key(ADMIN)).split(" ", -1)).expect(0);
+    mallard(send + rpc + " --yes --key " + key(ADMIN)).succeeds();
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
     assertEquals(amount, chains.b.client.balance(one));
 
-    runAs(ADMIN, v2, send + rpc).expect(1, "chain 71 is named twice");
-    runAs(ADMIN, v2, "key send " + one + " --amount 99999999999").expect(1, "and needs about");
+    runAs(ADMIN, v2, send + rpc).fails("chain 71 is named twice");
+    runAs(ADMIN, v2, "key send " + one + " --amount 99999999999").fails("and needs about");
     runAs(ADMIN, v2, "key send " + one + " " + v2.a.bridge().getContractAddress() + " --amount 1")
-        .expect(1, "is a contract");
+        .fails("is a contract");
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
   }
 
   @Test
   void badInputGetsAClearErrorMessage() throws Exception {
-    runAs(ADMIN, v2, "pause --at 73").expect(1, "--at 73 is not one of the known chains: 71, 72");
-    runAs(ADMIN, v2, "pause --at 72 --with 73").expect(1, "not connected to chain 73");
+    runAs(ADMIN, v2, "pause --at 73").fails("--at 73 is not one of the known chains: 71, 72");
+    runAs(ADMIN, v2, "pause --at 72 --with 73").fails("not connected to chain 73");
     runAs(ADMIN, v2, "pause --at 72 --with 72").expect(2, "the same chain");
     runAs(ADMIN, v2, "pause --contract Registry").expect(2, "write TokenBridge, Inbox or Outbox");
-    runAs(ADMIN, v2, "pause --chain " + v1.a.file()).expect(1, "a second deployment on chain 71");
-    execute(arguments(v2, "pause --key " + key(ADMIN))).expect(1, "add --yes");
+    runAs(ADMIN, v2, "pause --chain " + v1.a.file()).fails("a second deployment on chain 71");
+    mallard(arguments(v2, "pause --key " + key(ADMIN))).fails("add --yes");
     assertEquals(List.of(false, false, false), paused(v2.a, v2.b));
     v2.run("release 1").expect(2, "name one with --at");
     v2.run("release one").expect(2, "is not a valid message ID");
     v2.run("release --to " + address(OTHER)).expect(2, "--to needs a payout's number");
     v2.run("release --json").expect(2, "--json requires --list");
-    v2.run("release --list").expect(0, "--key has no effect with --list");
-    v2.run("retry 71-72-9").expect(1, "has not been sent");
-    v2.run("retry 71-73-1").expect(1, "give the file of chain 73");
+    v2.run("release --list").succeeds("--key has no effect with --list");
+    v2.run("retry 71-72-9").fails("has not been sent");
+    v2.run("retry 71-73-1").fails("give the file of chain 73");
 
     Path swapped = chains.folder.resolve("swapped.toml");
     ChainFile.read(v2.a.file()).withRpc(chains.b.anvil.rpcUrl()).write(swapped);
-    execute("release", "--list", "--chain", swapped.toString()).expect(1, "serves chain 72");
+    mallard("release --list", "--chain", swapped.toString()).fails("serves chain 72");
   }
 
   @Test
   void reportsOfTheChainsAreJson() throws Exception {
     v2.transfer("--amount 1");
-    JsonNode status = JsonReport.of(0, arguments(v2, "status --chain " + v2.a.file()));
+    JsonNode status =
+        mallard(arguments(v2, "status --chain " + v2.a.file()), "--json").succeeds().json();
     assertHas(status, "/streams/0/source=71", "/streams/0/inFlight=1", "/nodes=[]");
     assertEquals(2, status.path("streams").size(), "a copy of a chain's file is no third chain");
-    assertHas(JsonReport.of(1, arguments(v2, "message 71-72-9")), "/known=false");
-    assertHas(
-        JsonReport.of(0, arguments(v1, "validator status")),
-        "/chains/1/chain=72",
-        "/chains/1/contractsVersion='1.0'",
-        "/chains/1/validators/0/stake='10'");
-    assertHas(
-        JsonReport.of(0, "probe", "--rpc", chains.a.anvil.rpcUrl().toString()),
-        "/ok=true",
-        "/chain=71",
-        "/profile/finality/value='node'");
-    assertHas(
-        JsonReport.of(0, "key", "show", key(OTHER), "--chain", v2.b.file().toString()),
-        "/balances/0/balance='" + chains.b.client.balance(address(OTHER)) + "'");
+    mallard(arguments(v2, "message 71-72-9"), "--json").fails().has("/known=false");
+    mallard(arguments(v1, "validator status"), "--json")
+        .succeeds()
+        .has(
+            "/chains/1/chain=72",
+            "/chains/1/contractsVersion='1.0'",
+            "/chains/1/validators/0/stake='10'");
+    mallard("probe", "--rpc", chains.a.anvil.rpcUrl().toString(), "--json")
+        .succeeds()
+        .has("/ok=true", "/chain=71", "/profile/finality/value='node'");
+    mallard("key show", key(OTHER), "--chain", v2.b.file().toString(), "--json")
+        .succeeds()
+        .has("/balances/0/balance='" + chains.b.client.balance(address(OTHER)) + "'");
   }
 }

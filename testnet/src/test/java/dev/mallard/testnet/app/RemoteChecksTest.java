@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.fixture.StubHttpServer;
@@ -41,14 +42,15 @@ final class RemoteChecksTest {
     Path home = Files.createDirectory(temp.resolve("node"));
     ValidatorKeys.generate(new SecureRandom()).save(home, new SecureRandom());
     List<Integer> ports = FreePorts.pick(2);
-    TestCli.run(
-        "init",
-        "--chain=" + local.path,
-        "--remote=" + remote.path,
-        Choices.rpc(local.path),
-        "--endpoint=127.0.0.1:" + ports.getFirst(),
-        "--api-port=" + ports.getLast(),
-        "--dir=" + home);
+    mallard(
+            "init",
+            "--chain=" + local.path,
+            "--remote=" + remote.path,
+            Choices.rpc(local.path),
+            "--endpoint=127.0.0.1:" + ports.getFirst(),
+            "--api-port=" + ports.getLast(),
+            "--dir=" + home)
+        .succeeds();
     config = home.resolve("node.toml");
     text = Files.readString(config).replaceAll("(?m)^chain-files.*$", "");
   }
@@ -109,7 +111,7 @@ final class RemoteChecksTest {
   }
 
   private List<String> rows(String name) {
-    String output = TestCli.output("check", "--live", "--json", "--config=" + config);
+    String output = mallard("check --live --json", "--config=" + config).text();
     return JsonMapper.shared()
         .readTree(output.substring(output.indexOf('{')))
         .path("checks")

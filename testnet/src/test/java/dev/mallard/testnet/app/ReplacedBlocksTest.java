@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -97,8 +98,7 @@ final class ReplacedBlocksTest {
     }
 
     assertDepositIsRefused("a reorg of finalized blocks on chain " + a.id);
-    assertContains(
-        TestCli.runFailing(bridge.auditCommand()), "DIFFERS", "a reorg of finalized blocks");
+    mallard(bridge.auditCommand()).fails("DIFFERS", "a reorg of finalized blocks");
   }
 
   @ParameterizedTest
@@ -107,10 +107,8 @@ final class ReplacedBlocksTest {
     replaceTheBlockOfADeliveredTransfer(a, blocksLater);
 
     assertDepositIsRefused(OTHER_BLOCK);
-    assertContains(
-        TestCli.runFailing(bridge.auditCommand()), "MISMATCH: chain " + a.id, OTHER_BLOCK);
-    assertContains(
-        TestCli.runFailing(transfer(a, "--sender", HOLDER, "--recipient", HOLDER)), OTHER_BLOCK);
+    mallard(bridge.auditCommand()).fails("MISMATCH: chain " + a.id, OTHER_BLOCK);
+    mallard(transfer(a, "--sender", HOLDER, "--recipient", HOLDER)).fails(OTHER_BLOCK);
   }
 
   @Test
@@ -118,12 +116,10 @@ final class ReplacedBlocksTest {
     replaceTheBlockOfADeliveredTransfer(a, 0);
 
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
-    assertContains(TestCli.run(back), OTHER_BLOCK, "sent " + b.id + "-" + a.id);
+    mallard(back).succeeds(OTHER_BLOCK, "sent " + b.id + "-" + a.id);
     reportHalt(b, HALT);
-    assertContains(
-        TestCli.runFailing(
-            transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b), "--node", nodeUrl())),
-        HALT);
+    mallard(transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b), "--node", nodeUrl()))
+        .fails(HALT);
 
     reset();
     assertDepositIsRefused(HALT, "--node", nodeUrl());
@@ -137,7 +133,7 @@ final class ReplacedBlocksTest {
 
     long block = b.rpc.blockNumber();
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
-    assertContains(TestCli.runFailing(back), OTHER_BLOCK, "The tokens may never arrive");
+    mallard(back).fails(OTHER_BLOCK, "The tokens may never arrive");
     assertEquals(block, b.rpc.blockNumber(), "no transaction was sent");
 
     // A node's RPCs are not the holder's choice, so its quote only shows the finding.
@@ -147,16 +143,17 @@ final class ReplacedBlocksTest {
               b.file().id(), a.file().id(), BridgeAddress.fromHex(bridge.token(b)), BigInteger.ONE);
       assertFalse(guide.quote(exit).warnings().stream().anyMatch(Quote.Warning::isFatal));
     }
-    TestCli.run(
-        transfer(
-            b, "--key", b.key, "--yes", "--token", bridge.token(b), "--accept=stream-diverged"));
+    mallard(
+            transfer(
+                b, "--key", b.key, "--yes", "--token", bridge.token(b), "--accept=stream-diverged"))
+        .succeeds();
   }
 
   @Test
   void haltWithoutAReorgOnlyWarns() {
     reportHalt(a, "the disk is full");
-    assertContains(TestCli.run(deposit("--node", nodeUrl())), "the disk is full", "sent " + a.id);
-    assertContains(TestCli.run(bridge.auditCommand("--node", nodeUrl())), "Warning: the node at");
+    mallard(deposit("--node", nodeUrl())).succeeds("the disk is full", "sent " + a.id);
+    mallard(bridge.auditCommand("--node", nodeUrl())).succeeds("Warning: the node at");
   }
 
   @Test
@@ -164,23 +161,21 @@ final class ReplacedBlocksTest {
     String fork = a.rpc.ask("evm_snapshot");
     bridge.transfer(a, 100, HOLDER);
     a.rpc.order("evm_revert", fork);
-    assertContains(
-        TestCli.run(bridge.auditCommand()),
-        "Not checked: whether the bridge nodes of chain " + a.id);
+    mallard(bridge.auditCommand())
+        .succeeds("Not checked: whether the bridge nodes of chain " + a.id);
 
     reportHalt(a, HALT + "\u001b[2J");
     assertDepositIsRefused(HALT + "?[2J", "--node", nodeUrl());
-    assertContains(TestCli.runFailing(bridge.auditCommand("--node", nodeUrl())), "MISMATCH", HALT);
+    mallard(bridge.auditCommand("--node", nodeUrl())).fails("MISMATCH", HALT);
 
     reportHalt(a, "");
-    assertFalse(
-        TestCli.run(bridge.auditCommand("--node", nodeUrl())).contains("nodes of chain " + a.id));
-    TestCli.run(deposit("--node", nodeUrl()));
+    mallard(bridge.auditCommand("--node", nodeUrl())).succeeds().omits("nodes of chain " + a.id);
+    mallard(deposit("--node", nodeUrl())).succeeds();
 
     status = "<html>";
     assertDepositIsRefused("returned no status", "--node", nodeUrl());
-    TestCli.run(deposit("--node", nodeUrl(), "--accept", "stream-unchecked"));
-    assertContains(TestCli.run(bridge.auditCommand("--node", nodeUrl())), "Warning: the node at");
+    mallard(deposit("--node", nodeUrl(), "--accept", "stream-unchecked")).succeeds();
+    mallard(bridge.auditCommand("--node", nodeUrl())).succeeds("Warning: the node at");
   }
 
   @Test
@@ -190,7 +185,7 @@ final class ReplacedBlocksTest {
     for (int entries = 1; entries <= 3; entries++) {
       String before = b.rpc.ask("evm_snapshot");
       bridge.relayAsNodesDo(a, entries);
-      assertFalse(TestCli.run(bridge.auditCommand()).contains("not checked for a reorg"));
+      mallard(bridge.auditCommand()).succeeds().omits("not checked for a reorg");
       b.rpc.order("evm_revert", before);
     }
   }
@@ -203,7 +198,7 @@ final class ReplacedBlocksTest {
     bridge.relayAsNodesDo(a, 1, Epoch.FIRST);
 
     assertEquals(2, b.inbox().stream(a.id).send().component3().intValueExact());
-    assertFalse(TestCli.run(bridge.auditCommand()).contains("not checked for a reorg"));
+    mallard(bridge.auditCommand()).succeeds().omits("not checked for a reorg");
   }
 
   @Test
@@ -215,18 +210,15 @@ final class ReplacedBlocksTest {
       Path file = temp.resolve("b.toml");
       Files.writeString(file, b.file().withRpc(URI.create(proxy.url())).toToml());
 
-      assertContains(
-          TestCli.run("audit", a.path.toString(), file.toString()), "not checked for a reorg");
-      assertContains(
-          TestCli.run(
-              "transfer",
-              "--amount=0.001",
+      mallard("audit", a.path.toString(), file.toString()).succeeds("not checked for a reorg");
+      mallard(
+              "transfer --amount=0.001",
               "--chain=" + a.path,
               "--chain=" + file,
               "--key",
               a.key,
-              "--yes"),
-          "not checked for a reorg");
+              "--yes")
+          .succeeds("not checked for a reorg");
     }
   }
 
@@ -267,7 +259,7 @@ final class ReplacedBlocksTest {
     String fork = from.rpc.ask("evm_snapshot");
     bridge.transfer(from, 100, HOLDER);
     bridge.relayAsNodesDo(from, 1);
-    TestCli.run(bridge.auditCommand());
+    mallard(bridge.auditCommand()).succeeds();
     var certified = from.rpc.block("latest").orElseThrow();
 
     from.rpc.order("evm_revert", fork);
@@ -283,15 +275,12 @@ final class ReplacedBlocksTest {
 
   private void assertDepositIsRefused(String reason, String... options) throws IOException {
     long block = a.rpc.blockNumber();
-    assertContains(TestCli.runFailing(deposit(options)), reason);
+    mallard(deposit(options)).fails(reason);
     assertEquals(block, a.rpc.blockNumber(), "no transaction was sent");
   }
 
   private String[] deposit(String... options) {
-    return transfer(
-        a,
-        Stream.concat(Stream.of("--key", a.key, "--yes"), Stream.of(options))
-            .toArray(String[]::new));
+    return transfer(a, words("--key", a.key, "--yes", options));
   }
 
   private String[] transfer(SetupChain from, String... options) {

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.ChainNetwork.words;
 import static dev.mallard.testnet.app.RecoveryChain.COIN;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,6 +19,7 @@ import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.Geth;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;
@@ -29,7 +30,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,7 +123,7 @@ final class RepricedApplicationsTest {
     assertEquals(120_000, beforeTheFork.at("/pools/0/links/0/arrivalGas").intValue());
     assertEquals(1, beforeTheFork.at("/pools/0/warnings").size());
     assertTrue(beforeTheFork.get("ok").booleanValue());
-    TestCli.run(onBoth("gas-pool", "list", running.getContractAddress(), "--at", A));
+    mallard(onBoth("gas-pool", "list", running.getContractAddress(), "--at", A)).succeeds();
     assertFalse(status("gas-pool").get("ok").booleanValue());
 
     assertEquals(ZERO, buy(A, running));
@@ -143,8 +143,8 @@ final class RepricedApplicationsTest {
     runOnBoth("gas-pool", "arrival-gas", 120_000, "--to", B);
     deployPool(A);
     assertEquals(AMOUNT, buy(A, running));
-    assertContains(TestCli.output("gas-pool", "arrival-gas", "119999"), "not between");
-    assertContains(TestCli.output("gas-pool", "arrival-gas", "120000"), "name it with --to");
+    mallard("gas-pool arrival-gas 119999").prints("not between");
+    mallard("gas-pool arrival-gas 120000").prints("name it with --to");
   }
 
   @Test
@@ -154,9 +154,9 @@ final class RepricedApplicationsTest {
     ChainFile file = file(A);
     file.with(file.applications().withGasPool(BridgeAddress.fromHex(address)))
         .write(network.file(A));
-    String[] key = {"--key", TestCli.account(folder, "sponsor", 0), "--yes"};
+    String[] key = {"--key", Accounts.keystore(folder, "sponsor", 0), "--yes"};
     String unlist = "mallard gas-pool unlist " + address;
-    assertContains(TestCli.runFailing(with(sale(A), key)), unlist);
+    mallard(with(sale(A), key)).fails(unlist);
     assertEquals(List.of(), file(B).applications().gasPools());
 
     GasPool old = chain(A).client.load(GasPool::load, address);
@@ -166,11 +166,11 @@ final class RepricedApplicationsTest {
             old,
             ZERO,
             old.setOffer(chain(B).id, COIN, BigInteger.valueOf(Integer.MAX_VALUE).shiftLeft(1)));
-    assertContains(TestCli.runFailing(onBoth("gas-pool", "status")), unlist);
-    assertContains(TestCli.runFailing(with(onBoth("gas-pool", "arrival-gas"), key)), unlist);
+    mallard(onBoth("gas-pool", "status")).fails(unlist);
+    mallard(with(onBoth("gas-pool", "arrival-gas"), key)).fails(unlist);
 
     runOnBoth("gas-pool", "withdraw", "--amount=all", "--at", A);
-    TestCli.run(onBoth("gas-pool", "unlist", address, "--at", A));
+    mallard(onBoth("gas-pool", "unlist", address, "--at", A)).succeeds();
     GasPool replacement = deployPool(A);
     assertNotEquals(address, replacement.getContractAddress());
     assertEquals(AMOUNT, buy(A, replacement));
@@ -245,7 +245,7 @@ final class RepricedApplicationsTest {
 
   /** Sets up a sale, and returns the source's pool. */
   private GasPool deployPool(long from) throws IOException {
-    network.asAdmin((Object[]) sale(from));
+    network.asAdmin(sale(from));
     return chain(from)
         .client
         .load(GasPool::load, file(from).applications().gasPools().getFirst().toHex());
@@ -307,11 +307,11 @@ final class RepricedApplicationsTest {
   }
 
   private JsonNode status(String command) {
-    return JsonMapper.shared().readTree(TestCli.output(onBoth(command, "status", "--json")));
+    return JsonMapper.shared().readTree(mallard(onBoth(command, "status", "--json")).text());
   }
 
   private void runOnBoth(Object... command) {
-    network.asAdmin((Object[]) onBoth(command));
+    network.asAdmin(onBoth(command));
   }
 
   private String[] onBoth(Object... command) {
@@ -319,7 +319,7 @@ final class RepricedApplicationsTest {
   }
 
   private static String[] with(String[] command, String... options) {
-    return Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new);
+    return words(command, List.of(options));
   }
 
   private Gateway gateway(long id) throws IOException {

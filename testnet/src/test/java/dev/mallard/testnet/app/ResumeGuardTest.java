@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TWO;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,6 +13,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.watch.evidence.DataFolder;
 import java.io.IOException;
@@ -51,8 +52,8 @@ final class ResumeGuardTest {
     origin = new RecoveryChain(bridge.a.file());
     source = new RecoveryChain(bridge.b.file());
     forger = new Forger(source, origin, List.of(HolderBridge.VALIDATOR));
-    guardian = TestCli.account(temp, "guardian", HolderChains.ADMIN);
-    bridge.deliver(bridge.transfer("--from 71 --amount 10")).expect(0);
+    guardian = Accounts.keystore(temp, "guardian", HolderChains.ADMIN);
+    bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
     bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
     chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
     forger.deliver(forger.pending(), 2);
@@ -74,7 +75,7 @@ final class ResumeGuardTest {
     assertRefused(resume(""), "1 payout that chain 72 does not confirm could be released: 3");
 
     chains.a.asAdmin(origin.bridge, origin.bridge.cancel(TWO.add(ONE)));
-    TestCli.run(resume(""));
+    mallard(resume("")).succeeds();
     assertFalse(origin.bridge.isPaused(source.id).send());
   }
 
@@ -86,12 +87,11 @@ final class ResumeGuardTest {
     chains.a.asAdmin(origin.inbox, origin.inbox.setPaused(source.id, true));
     assertRefused(resume(""), "did not send");
     assertTrue(origin.inbox.isPaused(source.id).send());
-    TestCli.run(resume("--contract Inbox --dry-run"));
+    mallard(resume("--contract Inbox --dry-run")).succeeds();
 
-    assertContains(
-        TestCli.run(resume("--contract TokenBridge --despite-forgery")), "warning: a forgery");
+    mallard(resume("--contract TokenBridge --despite-forgery")).succeeds("warning: a forgery");
     assertFalse(origin.bridge.isPaused(source.id).send());
-    assertContains(TestCli.runFailing(resume("--contract Inbox")), "is not contained");
+    mallard(resume("--contract Inbox")).fails("is not contained");
   }
 
   @Test
@@ -113,14 +113,14 @@ final class ResumeGuardTest {
             copy.fee,
             copy.payload);
     forger.deliver(List.of(expired), 3);
-    assertContains(TestCli.runFailing(resumeSource), "1 refund", "recover status --from 72");
+    mallard(resumeSource).fails("1 refund", "recover status --from 72");
 
-    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
-    assertContains(TestCli.runFailing(resumeSource), "1 refund");
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds();
+    mallard(resumeSource).fails("1 refund");
     assertTrue(source.bridge.isPaused(origin.id).send());
 
     chains.b.asAdmin(source.bridge, source.bridge.cancel(ONE));
-    TestCli.run(resumeSource);
+    mallard(resumeSource).succeeds();
     assertFalse(source.bridge.isPaused(origin.id).send());
   }
 
@@ -161,13 +161,10 @@ final class ResumeGuardTest {
     assertRefused(resume("--evidence " + folder), "1 forged payout", remedy);
     String unchecked = " --accept stream-unchecked,no-evidence";
     assertRefused(command("--chain " + bridge.a.file() + unchecked), "1 forged payout");
-    assertContains(
-        TestCli.runFailing(("recover status --from 72 " + files()).split(" ", -1)),
-        "forged payout 2");
+    mallard("recover status --from 72 " + files()).fails("forged payout 2");
 
-    TestCli.run(
-        ("recover unwind --from 72 --yes --key " + guardian + " " + files()).split(" ", -1));
-    TestCli.run(resume("--evidence " + folder));
+    mallard("recover unwind --from 72 --yes --key " + guardian + " " + files()).succeeds();
+    mallard(resume("--evidence " + folder)).succeeds();
   }
 
   @Test
@@ -183,7 +180,7 @@ final class ResumeGuardTest {
       assertRefused(command(files + " --despite-forgery --accept no-evidence"), UNCHECKED);
       assertRefused(
           command(files + " --accept stream-unchecked --evidence " + folder), "a watcher's proof");
-      TestCli.run(command(files + " --accept stream-unchecked,no-evidence --dry-run"));
+      mallard(command(files + " --accept stream-unchecked,no-evidence --dry-run")).succeeds();
     }
   }
 
@@ -191,14 +188,14 @@ final class ResumeGuardTest {
   void onlyAWatchersFolderShowsThatNoEntryCameEarly(@TempDir Path folder) throws Exception {
     assertRefused(resume(""), "--evidence", "--accept no-evidence");
     assertRefused(resume("--despite-forgery --accept stream-unchecked"), "--accept no-evidence");
-    TestCli.run(resume("--accept no-evidence --dry-run"));
+    mallard(resume("--accept no-evidence --dry-run")).succeeds();
 
     writeProof(folder);
     assertRefused(resume("--accept no-evidence --evidence " + folder), "a watcher's proof stands");
     DataFolder data = new DataFolder(folder);
     data.dismiss(
         data.evidence(new StreamId(new RsmId(72), new RsmId(71))).getFirst(), Instant.EPOCH);
-    TestCli.run(resume("--evidence " + folder));
+    mallard(resume("--evidence " + folder)).succeeds();
     assertFalse(origin.bridge.isPaused(source.id).send());
   }
 
@@ -220,7 +217,7 @@ final class ResumeGuardTest {
     assertRefused(call.split(" ", -1), "--accept no-evidence");
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
     assertRefused((call + " --accept no-evidence").split(" ", -1), "did not send");
-    TestCli.run((call + " --despite-forgery").split(" ", -1));
+    mallard(call + " --despite-forgery").succeeds();
     assertFalse(origin.bridge.isPaused(source.id).send());
   }
 
@@ -237,9 +234,9 @@ final class ResumeGuardTest {
       forgeAndPause(old, from, to);
       String[] resume = command(String.join(" ", old.files("--chain")));
 
-      assertContains(TestCli.runFailing(resume), "pay stored forgeries");
+      mallard(resume).fails("pay stored forgeries");
       chains.a.asAdmin(to.bridge, to.bridge.setLimit(NATIVE, from.id, ONE, ONE));
-      TestCli.run(resume);
+      mallard(resume).succeeds();
     }
   }
 
@@ -252,9 +249,9 @@ final class ResumeGuardTest {
       chains.a.asAdmin(to.bridge, to.bridge.setLimit(NATIVE, from.id, ONE, ONE));
       String files = String.join(" ", old.files("--chain"));
 
-      assertContains(TestCli.runFailing(command(files)), "no rewind can void");
+      mallard(command(files)).fails("no rewind can void");
       assertTrue(to.bridge.isPaused(from.id).send());
-      TestCli.run(command(files + " --despite-forgery"));
+      mallard(command(files + " --despite-forgery")).succeeds();
     }
   }
 
@@ -285,7 +282,7 @@ final class ResumeGuardTest {
   }
 
   private void assertRefused(String[] command, String... reasons) throws Exception {
-    assertContains(TestCli.runFailing(command), reasons);
+    mallard(command).fails(reasons);
     assertTrue(origin.bridge.isPaused(source.id).send());
   }
 

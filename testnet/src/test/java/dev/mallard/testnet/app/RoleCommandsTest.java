@@ -1,13 +1,11 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.bridge.evm.admin.CouncilClient;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.port.EvmPlanner;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.config.input.Eip55;
@@ -15,6 +13,7 @@ import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -39,7 +38,7 @@ import org.web3j.abi.datatypes.Address;
 final class RoleCommandsTest {
   private static final BridgeAddress UNUSED = BridgeAddress.fromHex("0x" + "ab".repeat(20));
   private static final String CHECKSUMMED = Eip55.checksummed(UNUSED);
-  private static final String FUNDED = Wallet.testCredentials(1).getAddress();
+  private static final String FUNDED = Accounts.address(1);
   private static final String FORCE = " --allow-unverified";
 
   @TempDir private Path folder;
@@ -55,30 +54,27 @@ final class RoleCommandsTest {
   void bothRolesChangeHands(String version) throws Exception {
     deploy(version);
     installSafe(2);
-    assertContains(TestCli.runFailing(set("admin " + CHECKSUMMED)), "first epoch");
+    mallard(set("admin " + CHECKSUMMED)).fails("first epoch");
     activate();
 
-    TestCli.run(set("guardian " + FUNDED + " --contract TokenBridge"));
+    mallard(set("guardian " + FUNDED + " --contract TokenBridge")).succeeds();
     assertEquals(FUNDED, chain.bridge().guardian().send());
     assertEquals(chain.admin().address(), chain.inbox().guardian().send());
-    assertContains(
-        TestCli.run(set("admin " + CHECKSUMMED + " --dry-run")),
-        "a 2-of-3 Safe owned by 0x",
-        "remains the guardian",
-        "Permanent: ");
+    mallard(set("admin " + CHECKSUMMED + " --dry-run"))
+        .succeeds("a 2-of-3 Safe owned by 0x", "remains the guardian", "Permanent: ");
     assertEquals(Set.of(chain.admin().address()), chain.deployed().admins());
 
-    assertHas(JsonReport.of(0, set("admin " + UNUSED.toHex())), "/isComplete=true");
+    mallard(set("admin " + UNUSED.toHex()), "--json").succeeds().has("/isComplete=true");
     assertEquals(Set.of(UNUSED.toHex()), chain.deployed().admins());
-    assertContains(TestCli.run(set("admin " + CHECKSUMMED)), "is " + CHECKSUMMED);
-    assertContains(
-        TestCli.runFailing(set("guardian " + FUNDED)), "its administrator, the contract");
-    assertHas(
-        JsonReport.of(0, show()),
-        "/roles/0/role='admin'",
-        "/roles/0/account='" + CHECKSUMMED + "'",
-        "/roles/1/contracts=['TokenBridge']",
-        "/roles/2/contracts=['Inbox','Outbox']");
+    mallard(set("admin " + CHECKSUMMED)).succeeds("is " + CHECKSUMMED);
+    mallard(set("guardian " + FUNDED)).fails("its administrator, the contract");
+    mallard(show(), "--json")
+        .succeeds()
+        .has(
+            "/roles/0/role='admin'",
+            "/roles/0/account='" + CHECKSUMMED + "'",
+            "/roles/1/contracts=['TokenBridge']",
+            "/roles/2/contracts=['Inbox','Outbox']");
   }
 
   @Test
@@ -96,28 +92,27 @@ final class RoleCommandsTest {
             folder.resolve("second.toml"),
             chain.file().toToml().replace("id = " + chain.id, "id = 5"));
     assertUsageError("guardian " + FUNDED + " --chain " + second, "name one with --at");
-    assertFalse(TestCli.runFailing(set("guardian " + UNUSED.toHex())).contains(CHECKSUMMED));
-    assertContains(TestCli.runFailing(set("admin " + FUNDED)), "has sent no transaction");
-    assertContains(
-        TestCli.runFailing(set("admin " + Eip55.checksummed(chain.file().inbox()) + FORCE)),
-        "the bridge's own contracts");
+    mallard(set("guardian " + UNUSED.toHex())).fails().omits(CHECKSUMMED);
+    mallard(set("admin " + FUNDED)).fails("has sent no transaction");
+    mallard(set("admin " + Eip55.checksummed(chain.file().inbox()) + FORCE))
+        .fails("the bridge's own contracts");
     for (int threshold : List.of(0, 4)) {
       installSafe(threshold);
-      assertContains(TestCli.runFailing(set("admin " + CHECKSUMMED)), "not a Safe");
+      mallard(set("admin " + CHECKSUMMED)).fails("not a Safe");
     }
     // Contracts that stop, revert, and hit an invalid opcode.
     for (String code : List.of("0x00", "0x60006000fd", "0xfe")) {
       chain.rpc.order("anvil_setCode", UNUSED.toHex(), code);
-      assertContains(TestCli.runFailing(set("admin " + CHECKSUMMED)), "not a Safe");
+      mallard(set("admin " + CHECKSUMMED)).fails("not a Safe");
     }
     assertEquals(nonce, chain.admin().nonce());
 
-    assertContains(TestCli.run(set("guardian " + CHECKSUMMED + FORCE)), "Warning: ");
+    mallard(set("guardian " + CHECKSUMMED + FORCE)).succeeds("Warning: ");
     assertEquals(UNUSED.toHex(), chain.outbox().guardian().send());
 
     chain.send(chain.inbox(), chain.inbox().setAdmin(BridgeAddress.ZERO.toHex()));
-    assertContains(TestCli.run(show()), "administrator (Inbox): none");
-    assertContains(TestCli.runFailing(set("guardian " + FUNDED)), "has no administrator");
+    mallard(show()).succeeds("administrator (Inbox): none");
+    mallard(set("guardian " + FUNDED)).fails("has no administrator");
   }
 
   @Test
@@ -152,17 +147,14 @@ final class RoleCommandsTest {
                 folder.resolve("validator.json"),
                 BridgeKeystore.encrypt(chain.validator, password, 2, new SecureRandom()))
             .toString();
-    assertContains(TestCli.run(show()), "the validators' council");
-    assertContains(
-        TestCli.runFailing(set("admin " + chain.admin().address(), validator)),
-        "give its role away");
+    mallard(show()).succeeds("the validators' council");
+    mallard(set("admin " + chain.admin().address(), validator)).fails("give its role away");
 
-    assertHas(
-        JsonReport.of(75, set("guardian " + FUNDED, validator)),
-        "/isComplete=false",
-        "/steps/2/proposal=3");
+    mallard(set("guardian " + FUNDED, validator), "--json")
+        .isUnfinished()
+        .has("/isComplete=false", "/steps/2/proposal=3");
     chain.advanceTime(Duration.ofHours(26));
-    assertHas(JsonReport.of(0, set("guardian " + FUNDED)), "/isComplete=true");
+    mallard(set("guardian " + FUNDED), "--json").succeeds().has("/isComplete=true");
     for (TokenBridge contract : chain.deployed().guarded().values()) {
       assertEquals(FUNDED, contract.guardian().send());
     }
@@ -173,12 +165,9 @@ final class RoleCommandsTest {
     chain.deploy(2);
     activate();
     chain.send(chain.bridge(), chain.bridge().setAdmin(FUNDED));
-    assertContains(
-        TestCli.runFailing(set("admin " + CHECKSUMMED + FORCE)),
-        "different administrators",
-        "until it is funded",
-        "can link the gateway");
-    assertContains(TestCli.run(show()), "administrator (TokenBridge)", "administrator (Gateway)");
+    mallard(set("admin " + CHECKSUMMED + FORCE))
+        .fails("different administrators", "until it is funded", "can link the gateway");
+    mallard(show()).succeeds("administrator (TokenBridge)", "administrator (Gateway)");
     assertEquals(Set.of(FUNDED, UNUSED.toHex()), chain.deployed().admins());
   }
 
@@ -188,8 +177,8 @@ final class RoleCommandsTest {
     String call = "council call --yes --chain " + chain.path + " --key " + chain.key + " Inbox.";
     for (String function : List.of("setGuardian ", "setAdmin ")) {
       String line = call + function + CHECKSUMMED;
-      assertEquals(1, TestCli.execute(line.split(" ", -1)));
-      TestCli.run((line + " --allow-unverified").split(" ", -1));
+      mallard(line).fails();
+      mallard(line + " --allow-unverified").succeeds();
     }
     assertEquals(UNUSED.toHex(), chain.inbox().guardian().send());
     assertEquals(UNUSED.toHex(), chain.inbox().admin().send());
@@ -233,7 +222,6 @@ final class RoleCommandsTest {
   }
 
   private void assertUsageError(String arguments, String reason) {
-    assertContains(TestCli.output(set(arguments)), reason);
-    assertEquals(2, TestCli.execute(set(arguments)));
+    mallard(set(arguments)).expect(2, reason);
   }
 }

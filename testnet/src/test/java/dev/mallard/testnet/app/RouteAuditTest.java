@@ -3,7 +3,8 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.RouteChains.HOLDER;
 import static dev.mallard.testnet.app.RouteChains.address;
 import static dev.mallard.testnet.app.RouteChains.send;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.TWO;
@@ -28,6 +29,8 @@ import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import io.vertx.core.json.JsonObject;
@@ -65,7 +68,7 @@ final class RouteAuditTest {
   private static final long C = 7_323;
   private static final BigInteger COIN = RecoveryChain.COIN;
   private static final BigInteger MILLION = TEN.pow(6);
-  private static final String ISSUER = RouteChains.key(0).address().toHex();
+  private static final String ISSUER = Accounts.key(0).address().toHex();
 
   private static RouteChains net;
 
@@ -128,17 +131,17 @@ final class RouteAuditTest {
   }
 
   /** Runs a command with the files of the first two chains. */
-  private String command(String name, String... options) throws IOException {
-    return TestCli.output(words(name, options));
+  private Result command(String name, String... options) throws IOException {
+    return mallard(words(name, options));
   }
 
   /** Runs the audit, checks its exit code and its JSON verdict, and returns its text. */
-  private String auditExiting(int code, String... options) throws IOException {
-    assertEquals(code, TestCli.execute(words("audit", options)));
-    JsonObject json = new JsonObject(command("audit --json", options));
+  private Result auditExiting(int code, String... options) throws IOException {
+    mallard(words("audit", options)).expect(code);
+    JsonObject json = new JsonObject(command("audit --json", options).text());
     assertEquals(code == 0, json.getBoolean("ok"));
-    String text = command("audit", options);
-    json.getJsonArray("unverified").forEach(one -> assertContains(text, "UNVERIFIED: " + one));
+    Result text = command("audit", options);
+    json.getJsonArray("unverified").forEach(one -> text.prints("UNVERIFIED: " + one));
     return text;
   }
 
@@ -197,15 +200,23 @@ final class RouteAuditTest {
     send(lock, six, HOLDER, COIN.multiply(TEN));
     net.deliver(A, B);
     assertHonest();
-    assertContains(
-        command("audit"),
-        A + "-" + B + "-" + failed + " has failed, and awaits a rejection",
-        "payout 1 of " + A + "-" + B + "-" + failed.add(ONE) + ": 10 RT to " + HOLDER + ", due at",
-        "holds 19.999999 ",
-        "issuer " + ISSUER,
-        "which this audit does not cover",
-        "Verdict: every token is fully backed");
-    assertContains(command("audit", "--json"), "awaitingRejection", "\"forged\"");
+    command("audit")
+        .prints(
+            A + "-" + B + "-" + failed + " has failed, and awaits a rejection",
+            "payout 1 of "
+                + A
+                + "-"
+                + B
+                + "-"
+                + failed.add(ONE)
+                + ": 10 RT to "
+                + HOLDER
+                + ", due at",
+            "holds 19.999999 ",
+            "issuer " + ISSUER,
+            "which this audit does not cover",
+            "Verdict: every token is fully backed");
+    command("audit", "--json").prints("awaitingRejection", "\"forged\"");
 
     // Any account can reject a transfer that was never sent.
     RouteChains.reject(six, lock, failed, refused, TWO);
@@ -218,9 +229,7 @@ final class RouteAuditTest {
     six.send(ZERO, six.wrapper().release(ONE));
     assertHonest();
     assertEquals(before.add(COIN), RouteChains.balance(lock, HOLDER));
-    String recovery = command("recover status");
-    assertContains(recovery, "the Inbox agrees with the Outbox");
-    assertFalse(recovery.contains("Next:") || recovery.contains("issuer"), recovery);
+    command("recover status").prints("the Inbox agrees with the Outbox").omits("Next:", "issuer");
   }
 
   @Test
@@ -243,14 +252,17 @@ final class RouteAuditTest {
             + Forger.ACCOUNT,
         "has waiting payouts that the records on chain " + A + " contradict: 10 RT",
         A + "-" + B + "-" + paid + " (both paid and refunded)");
-    assertContains(
-        command("recover status"),
-        "Route " + address(six).toHex() + " on chain " + B + " needs its issuer: pause its link",
-        "cancel 1 forged payout");
-    JsonReport.assertHas(
-        JsonReport.of(1, words("recover status", "--from=" + A)),
-        "/routes/0/forgedPayouts=[1]",
-        "/routes/0/isSafe=false");
+    command("recover status")
+        .prints(
+            "Route "
+                + address(six).toHex()
+                + " on chain "
+                + B
+                + " needs its issuer: pause its link",
+            "cancel 1 forged payout");
+    mallard(words("recover status", "--from=" + A), "--json")
+        .fails()
+        .has("/routes/0/forgedPayouts=[1]", "/routes/0/isSafe=false");
   }
 
   @Test
@@ -261,14 +273,15 @@ final class RouteAuditTest {
       six.send(ZERO, six.wrapper().handOver(address(next).toHex()));
     }
     net.forge(lock, six, List.of(RouteChains.transfer(lock, COIN)));
-    assertFalse(JsonReport.of(1, words("recover status", "--from=" + A)).has("routes"));
+    assertFalse(
+        mallard(words("recover status", "--from=" + A), "--json").fails().json().has("routes"));
   }
 
   @Test
   void anUnreadableRouteFailsTheRecoveryStatusOfAHealthyStream() throws Exception {
     link(lock, six);
     String[] status = words("recover status");
-    TestCli.run(status);
+    mallard(status).succeeds();
 
     DialectProxy rpc = net.network.newRpc(B);
     rpc.setRules(
@@ -277,8 +290,7 @@ final class RouteAuditTest {
                 ? DialectProxy.error(-32_000, "no such data")
                 : null));
     file(B).withRpc(URI.create(rpc.url())).write(folder.resolve(B + ".toml"));
-    assertContains(
-        TestCli.runFailing(status), "the Inbox agrees with the Outbox", "it could not be read");
+    mallard(status).fails("the Inbox agrees with the Outbox", "it could not be read");
   }
 
   @Test
@@ -288,9 +300,9 @@ final class RouteAuditTest {
     setBalance(lock, COIN.subtract(TEN));
     String value = A + ":" + address(lock).toHex() + ":10@" + B;
 
-    assertContains(command("audit"), "MISMATCH: route", "but owes 1 ", value);
-    assertContains(
-        command("audit", "--acknowledge-shortfall=" + value), "Verdict: both streams are genuine");
+    command("audit").prints("MISMATCH: route", "but owes 1 ", value);
+    command("audit", "--acknowledge-shortfall=" + value)
+        .prints("Verdict: both streams are genuine");
   }
 
   @Test
@@ -318,7 +330,7 @@ final class RouteAuditTest {
         A + "-" + B + "-" + delayed, report.routes().getLast().waiting().getFirst().transfer());
 
     setBalance(reserve, rest.subtract(TEN));
-    assertContains(command("audit"), "MISMATCH: route " + account, B + ":" + account + ":10@" + A);
+    command("audit").prints("MISMATCH: route " + account, B + ":" + account + ":10@" + A);
   }
 
   @Test
@@ -327,29 +339,29 @@ final class RouteAuditTest {
     send(lock, six, ISSUER, COIN);
     send(lock, six, ISSUER, COIN);
     net.deliver(A, B);
-    assertContains(
-        auditExiting(69, "--route-records=1"),
-        "UNVERIFIED: route " + address(lock).toHex(),
-        "--route-records all",
-        "Verdict: none for the token routes named above",
-        "TokenBridge's tokens are fully backed");
+    auditExiting(69, "--route-records=1")
+        .prints(
+            "UNVERIFIED: route " + address(lock).toHex(),
+            "--route-records all",
+            "Verdict: none for the token routes named above",
+            "TokenBridge's tokens are fully backed");
     auditExiting(0, "--route-records=all");
-    assertEquals(2, TestCli.execute(words("audit", "--route-records=0")));
+    mallard(words("audit", "--route-records=0")).expect(2);
 
     // An acknowledged loss may be among the unchecked records.
     String acknowledgement = "--acknowledge-shortfall=" + A + ":" + address(lock).toHex() + ":20";
     auditExiting(69, "--route-records=1", acknowledgement);
     setBalance(lock, COIN);
-    String text = auditExiting(1, "--route-records=1");
-    assertContains(text, "MISMATCH: route", "but owes 2 ", "the audit failed for the token routes");
-    assertFalse(text.contains("--acknowledge-shortfall"), text);
+    auditExiting(1, "--route-records=1")
+        .prints("MISMATCH: route", "but owes 2 ", "the audit failed for the token routes")
+        .omits("--acknowledge-shortfall");
     auditExiting(1, "--route-records=1", acknowledgement);
   }
 
   @Test
   void dustPayoutsCannotMakeAForgedPayoutPass() throws Exception {
     link(lock, six);
-    RouteChains.setRoles(six, BridgeAddress.ZERO, RouteChains.key(5).address());
+    RouteChains.setRoles(six, BridgeAddress.ZERO, Accounts.key(5).address());
     six.send(ZERO, six.wrapper().setLimit(lock.chain().number(), ZERO, ZERO));
     Bytes dust = RouteChains.transfer(lock, MILLION.pow(2));
     net.forge(lock, six, List.of(RouteChains.transfer(lock, COIN), dust));
@@ -364,7 +376,7 @@ final class RouteAuditTest {
         List.of(2L),
         report.routes().getLast().waiting().stream().map(RouteReport.Waiting::id).toList());
     assertContains(String.join("\n", report.unverified()), address(six).toHex(), "--route-records");
-    assertContains(command("audit", "--route-records=all"), "FORGED payout 1 of");
+    command("audit", "--route-records=all").prints("FORGED payout 1 of");
   }
 
   @Test
@@ -436,10 +448,8 @@ final class RouteAuditTest {
       assertEquals(List.of(), report.shortfalls());
       assertEquals(2, report.unverified().size(), report.unverified()::toString);
       report.unverified().forEach(one -> assertContains(one, "balanceOf reverts", "deadbeef"));
-      String text = auditExiting(69);
-      assertContains(text, "holds an unknown amount");
-      assertFalse(text.contains("  shortfall"), text);
-      assertContains(command("route status"), "Unverified: the balance of", "balanceOf reverts");
+      Result text = auditExiting(69).prints("holds an unknown amount").omits("  shortfall");
+      command("route status").prints("Unverified: the balance of", "balanceOf reverts");
       assertContains(
           watcherAlerts().getOrDefault("unaudited", "no alert"),
           "the TokenBridge",
@@ -449,7 +459,7 @@ final class RouteAuditTest {
       // A token that never recovers can be written off, so that the audit passes again.
       listed.clear();
       String writeOff = "--acknowledge-shortfall " + A + ":" + address + ":" + COIN + "@" + B;
-      assertContains(text, writeOff);
+      text.prints(writeOff);
       auditExiting(0, writeOff.replace(' ', '='));
     }
   }
@@ -506,7 +516,7 @@ final class RouteAuditTest {
     lock.link(six, TEN, ONE);
     String peer = address(lock).toHex();
     six.send(ZERO, six.wrapper().link(lock.chain().number(), peer, TEN, true, TEN, ONE));
-    RouteChains.setRoles(lock, BridgeAddress.ZERO, RouteChains.key(5).address());
+    RouteChains.setRoles(lock, BridgeAddress.ZERO, Accounts.key(5).address());
     TestRoute firstLock = deploy(A, RouteMode.LOCK, 18);
     TestRoute secondLock = deploy(B, RouteMode.LOCK, 18);
     BigInteger decimals = BigInteger.valueOf(18);
@@ -537,7 +547,7 @@ final class RouteAuditTest {
         "does not link it yet",
         address(six).toHex() + " on chain " + B + " has no verifier");
     assertContains(String.join("\n", report.unverified()), "is not a listed route there");
-    assertContains(command("audit"), "the audit failed for the token routes named above");
+    command("audit").prints("the audit failed for the token routes named above");
   }
 
   @Test

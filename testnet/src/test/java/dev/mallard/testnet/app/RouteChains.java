@@ -1,16 +1,15 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Accounts.key;
 import static java.math.BigInteger.ZERO;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;
@@ -47,10 +46,6 @@ final class RouteChains implements AutoCloseable {
         network.connect(ids[i], ids[j]);
       }
     }
-  }
-
-  static BridgeKey key(int account) {
-    return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
   }
 
   RecoveryChain chain(long id) {

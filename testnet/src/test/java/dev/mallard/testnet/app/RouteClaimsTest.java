@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -17,17 +17,17 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -86,15 +86,13 @@ final class RouteClaimsTest {
   void aFailedTransferIsRefundedOnceOnRequest() throws IOException {
     link(RouteMode.ERC7802, ZERO);
     String id = send();
-    assertContains(awaitStatus(id, "failed"), "rate limit", "refunds only on request");
+    awaitStatus(id, "failed").prints("rate limit", "refunds only on request");
 
-    assertContains(asHolder("claim", id), "reject " + id, "which pays the refund");
-    assertContains(awaitStatus(id, "refunded"), "refund: paid");
+    asHolder("claim", id).prints("reject " + id, "which pays the refund");
+    awaitStatus(id, "refunded").prints("refund: paid");
     assertEquals(ZERO, locked());
 
-    String repeated = asHolder("claim", id);
-    assertContains(repeated, id + " is refunded to");
-    assertFalse(repeated.contains("reject"), repeated);
+    asHolder("claim", id).prints(id + " is refunded to").omits("reject");
   }
 
   @Test
@@ -104,38 +102,34 @@ final class RouteClaimsTest {
     String id = send();
     awaitStatus(id, "payout-delayed");
     String route = destination.contract().address().toHex();
-    assertContains(read("release", "--list"), "Payout " + id, "1 RT", "to " + BOB.toHex(), route);
-    assertContains(refusedClaim(id, folder), "cannot be released", "mallard claim " + id);
+    read("release", "--list").prints("Payout " + id, "1 RT", "to " + BOB.toHex(), route);
+    refusedClaim(id, folder).prints("cannot be released", "mallard claim " + id);
     node.await(
         "the outcome on a node without the listing",
         () -> node.get("/v1/messages/" + id).has("outcome"));
     assertEquals("unknown", node.get("/v1/messages/" + id).path("status").asString());
-    assertContains(
-        read("message", id, "--json", "--node", "http://127.0.0.1:" + node.apiPort),
-        "payout-delayed",
-        source.contract().address().toHex() + '"');
+    read("message", id, "--json", "--node", "http://127.0.0.1:" + node.apiPort)
+        .prints("payout-delayed", source.contract().address().toHex() + '"');
     Path offline = folder.resolve("b.toml");
     destination
         .chain()
         .file()
         .withRpc(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
         .write(offline);
-    assertContains(
-        TestCli.run(
-            ChainNetwork.words(
-                "message",
-                id,
-                "--node",
-                "http://127.0.0.1:" + node.apiPort,
-                "--chain",
-                network.file(A),
-                "--chain",
-                offline)),
-        "status: unknown");
+    mallard(
+            "message",
+            id,
+            "--node",
+            "http://127.0.0.1:" + node.apiPort,
+            "--chain",
+            network.file(A),
+            "--chain",
+            offline)
+        .succeeds("status: unknown");
 
     setPaused(destination, source, false);
     asHolder("release", id);
-    assertContains(read("message", id), "status: delivered", "payout: paid");
+    read("message", id).prints("status: delivered", "payout: paid");
     assertEquals(TEN.pow(6), destination.chain().balance(destination.custody().token(), BOB));
   }
 
@@ -148,18 +142,18 @@ final class RouteClaimsTest {
     setPaused(source, destination, true);
     awaitStatus(id, "payout-delayed");
     destination.send(ZERO, destination.wrapper().cancel(ONE));
-    assertContains(read("message", id), "status: cancelled", "refunds only on request");
+    read("message", id).prints("status: cancelled", "refunds only on request");
 
     asHolder("claim");
     await(id, "refund: delayed");
-    assertContains(refusedClaim(id, folder), "cannot be released", "mallard claim " + id);
+    refusedClaim(id, folder).prints("cannot be released", "mallard claim " + id);
     source.send(ZERO, source.wrapper().cancel(ONE));
-    assertContains(asHolder("claim"), "reject " + id);
+    asHolder("claim").prints("reject " + id);
     await(id, "refund: delayed");
 
     setPaused(source, destination, false);
     asHolder("claim");
-    assertContains(read("message", id), "refund: paid");
+    read("message", id).prints("refund: paid");
     assertEquals(ZERO, locked());
   }
 
@@ -178,18 +172,16 @@ final class RouteClaimsTest {
     List<String> ids = List.of(send(holder), send(), send(), send());
     awaitStatus(ids.getLast(), "payout-delayed");
     setPaused(destination, source, false);
-    String key = TestCli.account(folder, "holder", 0);
-    assertContains(asHolder("claim", ids.getFirst()), "cancel the payout", "reject ");
+    String key = Accounts.keystore(folder, "holder", 0);
+    asHolder("claim", ids.getFirst()).prints("cancel the payout", "reject ");
 
     String id = ids.get(1);
-    String first = unfinishedClaim(id, key);
+    String first = unfinishedClaim(id, key).text();
     assertEquals(!isOf050, first.contains("done: record "), first);
-    assertFalse(unfinishedClaim(id, key).contains("done: "));
-    assertContains(
-        TestCli.runFailing(ChainNetwork.words(withChains("release", id, "--key", key, "--yes"))),
-        "mallard claim " + id);
+    unfinishedClaim(id, key).omits("done: ");
+    mallard(withChains("release", id, "--key", key, "--yes")).fails("mallard claim " + id);
     network.advanceTime(Duration.ofDays(7).plusSeconds(1));
-    assertContains(asHolder("claim", id), "cancel the payout of " + id, "reject " + id);
+    asHolder("claim", id).prints("cancel the payout of " + id, "reject " + id);
     await(id, "refund: paid");
     assertEquals(AMOUNT.shiftLeft(1), locked());
 
@@ -206,28 +198,22 @@ final class RouteClaimsTest {
     unfinishedClaim(ids.getLast(), key);
   }
 
-  private static String unfinishedClaim(String id, String key) {
-    String said =
-        TestCli.runUnfinished(ChainNetwork.words(withChains("claim", id, "--key", key, "--yes")));
-    assertContains(said, "Its recipient can cancel it now", "mallard claim " + id);
-    assertContains(read("message", id), "status: payout-delayed");
+  private static Result unfinishedClaim(String id, String key) {
+    Result said = mallard(withChains("claim", id, "--key", key, "--yes")).isUnfinished();
+    said.prints("Its recipient can cancel it now", "mallard claim " + id);
+    read("message", id).prints("status: payout-delayed");
     return said;
   }
 
   @Test
   void anAccountWithoutGasIsToldHowToBuyIt(@TempDir Path folder) throws IOException {
     String id = failedTransfer();
-    String key = TestCli.account(folder, "newcomer", 77);
-    String[] claim = ChainNetwork.words(withChains("claim", id, "--key", key, "--yes"));
-    String withoutPool = TestCli.runFailing(claim);
-    assertContains(withoutPool, "mallard key send");
-    assertFalse(withoutPool.contains("--only-gas"), withoutPool);
+    String key = Accounts.keystore(folder, "newcomer", 77);
+    String[] claim = words(withChains("claim", id, "--key", key, "--yes"));
+    mallard(claim).fails("mallard key send").omits("--only-gas");
     try (ListedContracts listed = new ListedContracts(network, A, B)) {
       listed.pools(A, B);
-      assertContains(
-          TestCli.runFailing(claim),
-          "mallard transfer --only-gas 0.",
-          "--from " + A + " --to " + B);
+      mallard(claim).fails("mallard transfer --only-gas 0.", "--from " + A + " --to " + B);
     }
   }
 
@@ -236,15 +222,14 @@ final class RouteClaimsTest {
     link(RouteMode.ERC7802, ZERO);
     ListedApplications listing = ChainFile.read(network.file(B)).applications();
     new ListingFile(network.file(B)).write(ListedApplications.NONE);
-    assertContains(asHolder("claim"), "no open claim");
+    asHolder("claim").prints("no open claim");
 
     new ListingFile(network.file(B)).write(listing);
     awaitStatus(send(), "failed");
     new ListingFile(network.file(B)).write(ListedApplications.NONE);
-    String key = TestCli.account(folder, "admin", 0);
-    assertContains(
-        TestCli.runFailing(ChainNetwork.words(withChains("claim", "--key", key, "--yes"))),
-        source.contract().address().toHex() + " on chain " + A + " was not checked");
+    String key = Accounts.keystore(folder, "admin", 0);
+    mallard(withChains("claim", "--key", key, "--yes"))
+        .fails(source.contract().address().toHex() + " on chain " + A + " was not checked");
   }
 
   @Test
@@ -265,9 +250,9 @@ final class RouteClaimsTest {
               return null;
             },
             folder);
-    assertContains(
-        network.asAdmin("claim", id, "--chain", network.file(A), "--chain", file),
-        id + " is paid to");
+    network
+        .asAdmin("claim", id, "--chain", network.file(A), "--chain", file)
+        .prints(id + " is paid to");
     assertTrue(isReleased.get());
   }
 
@@ -281,9 +266,7 @@ final class RouteClaimsTest {
 
   @Test
   void aDryRunDoesNotReportARejection() throws IOException {
-    String shown = asHolder("claim", failedTransfer(), "--dry-run");
-    assertContains(shown, "reject ");
-    assertFalse(shown.contains("pays the refund"), shown);
+    asHolder("claim", failedTransfer(), "--dry-run").prints("reject ").omits("pays the refund");
   }
 
   @Test
@@ -292,9 +275,7 @@ final class RouteClaimsTest {
     String id = failedTransfer();
     BigInteger remote = destination.chain().number();
     source.send(ZERO, source.wrapper().setLimit(remote, ZERO, ZERO));
-    String refused = refusedClaim(id, folder);
-    assertContains(refused, "rate limit", "issuer");
-    assertFalse(refused.contains("reject " + id), refused);
+    refusedClaim(id, folder).prints("rate limit", "issuer").omits("reject " + id);
 
     source.send(ZERO, source.wrapper().setLimit(remote, CAPACITY, ONE));
     asHolder("claim", id);
@@ -308,11 +289,9 @@ final class RouteClaimsTest {
         TestRoute _ = destination) {
       corruptRecord(broken);
       String id = failedTransfer();
-      String key = TestCli.account(folder, "holder", 0);
-      assertContains(
-          TestCli.runFailing(ChainNetwork.words(withChains("claim", "--key", key, "--yes"))),
-          "route " + broken.contract().address().toHex(),
-          "reject " + id);
+      String key = Accounts.keystore(folder, "holder", 0);
+      mallard(withChains("claim", "--key", key, "--yes"))
+          .fails("route " + broken.contract().address().toHex(), "reject " + id);
       await(id, "refund: paid");
     }
   }
@@ -327,11 +306,8 @@ final class RouteClaimsTest {
         TestRoute.deploy(network.file(B), RouteMode.RESERVE, BridgeAddress.ZERO, 0)) {
       String address = broken.contract().address().toHex();
       Path file = withoutLogs(B, address, folder);
-      assertContains(
-          TestCli.runFailing(
-              ChainNetwork.words("release", "--list", "--chain", network.file(A), "--chain", file)),
-          "route " + address,
-          "Payout " + id);
+      mallard("release --list", "--chain", network.file(A), "--chain", file)
+          .fails("route " + address, "Payout " + id);
     }
   }
 
@@ -339,18 +315,16 @@ final class RouteClaimsTest {
   void aTokenBridgeTransferArrivesWithoutTheSourcesLogs(@TempDir Path folder) throws IOException {
     link(RouteMode.ERC7802, CAPACITY);
     String id = network.transfer(A, B, 1);
-    String hash = sendingHash(awaitStatus(id, "delivered"));
+    String hash = sendingHash(awaitStatus(id, "delivered").text());
     Path file = withoutLogs(A, source.chain().file().outbox().toHex(), folder);
-    assertContains(
-        TestCli.run(
-            ChainNetwork.words(
-                "transfer",
-                "--follow=" + hash,
-                "--wait",
-                "--timeout=5",
-                "--chain=" + file,
-                "--chain=" + network.file(B))),
-        "executed");
+    mallard(
+            "transfer",
+            "--follow=" + hash,
+            "--wait",
+            "--timeout=5",
+            "--chain=" + file,
+            "--chain=" + network.file(B))
+        .succeeds("executed");
   }
 
   /** Returns a copy of a chain's file whose RPC refuses to search one contract's logs. */
@@ -397,24 +371,21 @@ final class RouteClaimsTest {
   void aWaitEndsAtOnceIfTheDestinationsFileLacksTheRoute(@TempDir Path folder) throws IOException {
     link(RouteMode.ERC7802, CAPACITY);
     String id = send();
-    String hash = sendingHash(awaitStatus(id, "delivered"));
+    String hash = sendingHash(awaitStatus(id, "delivered").text());
     Path unlisted = folder.resolve("b.toml");
     destination.chain().file().with(ListedApplications.NONE).write(unlisted);
 
-    assertContains(
-        TestCli.runFailing(
-            ChainNetwork.words(
-                "transfer",
-                "--follow",
-                hash,
-                "--wait",
-                "--timeout=5",
-                "--chain",
-                network.file(A),
-                "--chain",
-                unlisted)),
-        "delivered, but its outcome is unknown",
-        "is not listed");
+    mallard(
+            "transfer",
+            "--follow",
+            hash,
+            "--wait",
+            "--timeout=5",
+            "--chain",
+            network.file(A),
+            "--chain",
+            unlisted)
+        .fails("delivered, but its outcome is unknown", "is not listed");
   }
 
   @Test
@@ -422,24 +393,17 @@ final class RouteClaimsTest {
     link(RouteMode.ERC7802, ZERO);
     String issuer = destination.chain().wallet().address();
     destination.send(ZERO, destination.wrapper().setRoles(issuer, issuer, issuer));
-    String hash = sendingHash(awaitStatus(send(), "payout-delayed"));
-    String[] follow = ChainNetwork.words(withChains("transfer", "--follow", hash, "--wait"));
-    StringWriter out = new StringWriter();
-    var waiting =
-        CompletableFuture.supplyAsync(() -> TestCli.run(out, follow), Thread::startVirtualThread);
-    awaitProgress(waiting, out, "verifier confirms it");
-    byte[] cause = callView(destination.wrapper().causeOf(ONE));
-    destination.send(ZERO, destination.wrapper().confirm(List.of(ONE), List.of(cause)));
-    awaitProgress(waiting, out, "confirmed; waiting until a node releases it");
-    asHolder("release");
+    String hash = sendingHash(awaitStatus(send(), "payout-delayed").text());
+    String[] follow = words(withChains("transfer", "--follow", hash, "--wait"));
+    try (RunningCommand waiting = new RunningCommand(follow)) {
+      waiting.awaitOutput("verifier confirms it");
+      byte[] cause = callView(destination.wrapper().causeOf(ONE));
+      destination.send(ZERO, destination.wrapper().confirm(List.of(ONE), List.of(cause)));
+      waiting.awaitOutput("confirmed; waiting until a node releases it");
+      asHolder("release");
 
-    assertContains(waiting.get(), "executed");
-  }
-
-  /** Waits until a command prints a text, and fails at once if the command ends without it. */
-  private static void awaitProgress(Future<?> command, StringWriter out, String text) {
-    node.await("the progress " + text, () -> command.isDone() || out.toString().contains(text));
-    assertContains(out.toString(), text);
+      waiting.awaitEnd().succeeds("executed");
+    }
   }
 
   /** Returns the first transaction in the output of {@code mallard message}. */
@@ -479,25 +443,25 @@ final class RouteClaimsTest {
     return source.chain().balance(BridgeAddress.ZERO, source.contract().address());
   }
 
-  private static String awaitStatus(String id, String status) {
+  private static Result awaitStatus(String id, String status) {
     return await(id, "status: " + status);
   }
 
-  private static String await(String id, String line) {
-    node.await(id + " to show " + line, () -> read("message", id).contains(line));
+  private static Result await(String id, String line) {
+    node.await(id + " to show " + line, () -> read("message", id).text().contains(line));
     return read("message", id);
   }
 
-  private static String read(Object... arguments) {
-    return TestCli.run(ChainNetwork.words(withChains(arguments)));
+  private static Result read(Object... arguments) {
+    return mallard(withChains(arguments)).succeeds();
   }
 
-  private static String refusedClaim(String id, Path folder) throws IOException {
-    String key = TestCli.account(folder, "holder", 0);
-    return TestCli.runFailing(ChainNetwork.words(withChains("claim", id, "--key", key, "--yes")));
+  private static Result refusedClaim(String id, Path folder) throws IOException {
+    String key = Accounts.keystore(folder, "holder", 0);
+    return mallard(withChains("claim", id, "--key", key, "--yes")).fails();
   }
 
-  private static String asHolder(Object... arguments) {
+  private static Result asHolder(Object... arguments) {
     return network.asAdmin(withChains(arguments));
   }
 

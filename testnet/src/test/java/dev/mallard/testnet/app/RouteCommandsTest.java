@@ -3,8 +3,9 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,7 +19,8 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -70,7 +72,7 @@ final class RouteCommandsTest {
   static void start(@TempDir Path folder) throws Exception {
     chains = new HolderChains(folder, 0);
     bridge = new HolderBridge(chains, false);
-    admin = TestCli.account(folder, "admin", ADMIN);
+    admin = Accounts.keystore(folder, "admin", ADMIN);
     original = files();
     chains.save();
   }
@@ -91,19 +93,18 @@ final class RouteCommandsTest {
   void aDeployedRouteCarriesATransferAndARepeatSendsNothing() throws Exception {
     BigInteger nonce = chains.a.nonce(ADMIN);
     asIssuer(NATIVE_ROUTE + " --limit 10 --dry-run")
-        .expect(
-            0, "Permanent: the contract locks the native token", "link chain 72", "opens the link");
+        .succeeds(
+            "Permanent: the contract locks the native token", "link chain 72", "opens the link");
     assertEquals(nonce, chains.a.nonce(ADMIN));
     assertEquals(original, files());
 
     asIssuer(NATIVE_ROUTE + " --limit 10")
-        .expect(
-            0,
+        .succeeds(
             "The route is linked",
             "whose amounts have 6 decimals",
             "10 CN at once",
             "new fingerprint");
-    bridge.deliver(bridge.sendByRoute(tokens(2))).expect(0);
+    bridge.deliver(bridge.sendByRoute(tokens(2))).succeeds();
     JsonNode minting = status("route").at("/routes/0/at/1");
     assertEquals(
         BigInteger.valueOf(2_000_000), chains.b.balance(minting.get("token").asString(), HOLDER));
@@ -112,15 +113,14 @@ final class RouteCommandsTest {
     List<BigInteger> nonces = nonces();
     String repeat = NATIVE_ROUTE + " --limit 10";
     assertAll(
-        () -> asIssuer(repeat).expect(0),
-        () -> asIssuer(NATIVE_ROUTE + " --limit 99").expect(1, "route limit"),
-        () -> asIssuer(repeat + " --limit-refill-hours 48").expect(1, "route limit"),
-        () -> asIssuer(repeat + " --verifier " + VERIFIER).expect(1, "route roles"),
-        () -> asIssuer(repeat + " --guardian " + GUARDIAN).expect(1, "route roles"),
-        () -> asIssuer("route deploy --route CN --limit 99").expect(1, "route limit"),
-        () -> asIssuer("route deploy --route CN --issuer " + GUARDIAN).expect(1));
-    asIssuer("route deploy --lock 71=native --reserve 72=1 --limit 1")
-        .expect(1, "cannot be replaced");
+        () -> asIssuer(repeat).succeeds(),
+        () -> asIssuer(NATIVE_ROUTE + " --limit 99").fails("route limit"),
+        () -> asIssuer(repeat + " --limit-refill-hours 48").fails("route limit"),
+        () -> asIssuer(repeat + " --verifier " + VERIFIER).fails("route roles"),
+        () -> asIssuer(repeat + " --guardian " + GUARDIAN).fails("route roles"),
+        () -> asIssuer("route deploy --route CN --limit 99").fails("route limit"),
+        () -> asIssuer("route deploy --route CN --issuer " + GUARDIAN).fails());
+    asIssuer("route deploy --lock 71=native --reserve 72=1 --limit 1").fails("cannot be replaced");
     assertEquals(nonces, nonces());
   }
 
@@ -140,7 +140,7 @@ final class RouteCommandsTest {
       assertTrue(cli.run(line, () -> Interrupter.Point.AFTER_INCLUSION).isKilled());
       assertEquals(original, files());
       cli.ageRecords(Duration.ofDays(2));
-      cli.run(line).expect(0);
+      cli.run(line).succeeds();
     }
     assertEquals(
         before.stream().map(BigInteger.valueOf(3)::add).toList(),
@@ -153,30 +153,29 @@ final class RouteCommandsTest {
     String rebasing = TokenFixtures.deploy(folder, chains.a.client, "Staked");
     List<BigInteger> nonces = nonces();
     asIssuer("route deploy --new 71 --new 72 --name N --symbol N --limit 1")
-        .expect(1, "only new tokens");
+        .fails("only new tokens");
     asIssuer("route deploy --reserve 71=1 --new 72 --name N --symbol N --limit 1")
-        .expect(1, "only new tokens");
-    asIssuer(NATIVE_ROUTE).expect(1, "--limit");
+        .fails("only new tokens");
+    asIssuer(NATIVE_ROUTE).fails("--limit");
     asIssuer("route limit").expect(2, "--limit");
-    asIssuer(NATIVE_ROUTE + " --limit 0").expect(1, "needs a verifier");
+    asIssuer(NATIVE_ROUTE + " --limit 0").fails("needs a verifier");
     asIssuer(NATIVE_ROUTE + " --limit 0 --verifier 72=" + address(OTHER))
-        .expect(1, "no verifier on chain 71", "needs a verifier");
-    asIssuer(NATIVE_ROUTE + " --limit 71=5").expect(1, "no --limit applies to chain 72");
-    asIssuer(NATIVE_ROUTE + " --limit 0.0000001").expect(1, "only 6 decimals");
+        .fails("no verifier on chain 71", "needs a verifier");
+    asIssuer(NATIVE_ROUTE + " --limit 71=5").fails("no --limit applies to chain 72");
+    asIssuer(NATIVE_ROUTE + " --limit 0.0000001").fails("only 6 decimals");
     asIssuer(NATIVE_ROUTE + " --limit 1 --issuer 0x" + "12".repeat(20))
-        .expect(1, "can act as the issuer");
-    asIssuer("route deploy --lock 71=native --limit 1").expect(1, "two or more chains");
-    asIssuer("route deploy --lock 71=native --new 72 --limit 1").expect(1, "--name and --symbol");
+        .fails("can act as the issuer");
+    asIssuer("route deploy --lock 71=native --limit 1").fails("two or more chains");
+    asIssuer("route deploy --lock 71=native --new 72 --limit 1").fails("--name and --symbol");
     asIssuer("route deploy --lock 71=native --lock 72=native --limit 1")
         .expect(2, "only one chain");
     asIssuer("route deploy --lock 71=native --new 71 --limit 1").expect(2, "two options name");
-    asIssuer("route deploy --lock 71=native --new 73 --limit 1").expect(1, "the file of chain 73");
+    asIssuer("route deploy --lock 71=native --new 73 --limit 1").fails("the file of chain 73");
     asIssuer("route deploy --lock 71=native --new 72=37 --limit 1").expect(2, "between 0 and 36");
     asIssuer("route deploy --lock native --new 72 --limit 1").expect(2, "CHAIN=TOKEN");
     asIssuer("route deploy --lock 71=" + address(OTHER) + " --new 72 --limit 1")
-        .expect(1, "not a contract");
-    asIssuer("route deploy --new 72 --limit 1 --lock 71=" + rebasing)
-        .expect(1, "sharesOf(address)");
+        .fails("not a contract");
+    asIssuer("route deploy --new 72 --limit 1 --lock 71=" + rebasing).fails("sharesOf(address)");
     assertEquals(nonces, nonces());
     assertEquals(original, files());
   }
@@ -186,7 +185,7 @@ final class RouteCommandsTest {
     String deploy = "route deploy --lock 71=native --limit 1 --mint 72=";
     String fake = "0x" + "fa".repeat(20);
     chains.b.rpc.order("anvil_setCode", fake, ALWAYS_ONE);
-    asIssuer(deploy + fake + ":xerc20").expect(1, "not an ERC-20 token");
+    asIssuer(deploy + fake + ":xerc20").fails("not an ERC-20 token");
     // Returns the word 1 for the selectors of ERC-20 and xERC20, and accepts any other call.
     StringBuilder lenient = new StringBuilder("0x60003560e01c6000");
     for (String view :
@@ -201,11 +200,10 @@ final class RouteCommandsTest {
       lenient.append("8163").append(Hash.sha3String(view), 2, 10).append("1417");
     }
     chains.b.rpc.order("anvil_setCode", fake, lenient + "60016000526020026000f3");
-    asIssuer(deploy + fake).expect(1, "fallback function");
-    asIssuer(deploy + bridge.b.wrapped(bridge.a, HolderBridge.NATIVE))
-        .expect(1, "implements none of");
+    asIssuer(deploy + fake).fails("fallback function");
+    asIssuer(deploy + bridge.b.wrapped(bridge.a, HolderBridge.NATIVE)).fails("implements none of");
     asIssuer(deploy + IssuerTokens.xErc20(bridge.b.file(), 18).address().toHex() + ":erc7802")
-        .expect(1, "does not implement erc7802, but xerc20");
+        .fails("does not implement erc7802, but xerc20");
   }
 
   @Test
@@ -226,11 +224,11 @@ final class RouteCommandsTest {
       BridgeAddress route = listed(bridge.b).routes().getFirst();
       String call = grant.getValue().replace("ROUTE", Eip55.checksummed(route));
       deployed.expect(0, call);
-      read("route status").expect(1, "minting rights: missing", call);
+      read("route status").fails("minting rights: missing", call);
 
       token.allow(route, tokens(1));
       assertEquals(token.mode().word(), status("route").at("/routes/0/at/1/mode").asString());
-      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+      bridge.deliver(bridge.sendByRoute(tokens(1))).succeeds();
       assertEquals(1, token.balanceOf(BridgeAddress.fromHex(address(HOLDER))).signum());
     }
   }
@@ -246,43 +244,43 @@ final class RouteCommandsTest {
             + role
             + FunctionEncoder.encodeConstructor(List.of(route));
     chains.b.client.transact(Wallet.open(chains.b.client, ADMIN), token, BigInteger.ZERO, call);
-    read("route status").expect(0, "minting rights: granted");
+    read("route status").succeeds("minting rights: granted");
   }
 
   @Test
   void aReserveIsFundedOnceWhateverItHasPaid() throws Exception {
     String deploy = "route deploy --lock 71=native --limit 10 --reserve 72=";
-    asIssuer(deploy + 5).expect(0, "send 5 native tokens", "a reserve cannot be withdrawn");
-    bridge.deliver(bridge.sendByRoute(tokens(2))).expect(0);
+    asIssuer(deploy + 5).succeeds("send 5 native tokens", "a reserve cannot be withdrawn");
+    bridge.deliver(bridge.sendByRoute(tokens(2))).succeeds();
     List<BigInteger> nonces = nonces();
-    asIssuer(deploy + 5).expect(0);
+    asIssuer(deploy + 5).succeeds();
     assertEquals(nonces, nonces());
-    asIssuer(deploy + 9).expect(0, "send 4 native tokens");
-    read("route status").expect(0, "holds 7 native tokens; 2 native tokens may leave");
+    asIssuer(deploy + 9).succeeds("send 4 native tokens");
+    read("route status").succeeds("holds 7 native tokens; 2 native tokens may leave");
   }
 
   @Test
   void theVerifierAndTheGuardianAreToppedUpOnEachChain() throws Exception {
     String deploy = NATIVE_ROUTE + " --limit 0" + ROLES;
-    asIssuer(deploy + " --dry-run").expect(0, "has no gas on chain 72: add --fund AMOUNT");
+    asIssuer(deploy + " --dry-run").succeeds("has no gas on chain 72: add --fund AMOUNT");
     asIssuer(deploy + " --fund=-1").expect(2, "negative");
     String funded = deploy + " --fund 2 --fund 72=3";
     Result planned =
-        asIssuer(funded + " --dry-run").expect(0, "top up the verifier " + VERIFIER + " to 3");
+        asIssuer(funded + " --dry-run").succeeds("top up the verifier " + VERIFIER + " to 3");
     assertFalse(planned.text().contains("has no gas"), planned.text());
     chains.a.rpc.order("anvil_setBalance", GUARDIAN, "0x" + tokens(1).toString(16));
 
-    asIssuer(funded).expect(0, "send 1 native token to the guardian", "The route is linked");
+    asIssuer(funded).succeeds("send 1 native token to the guardian", "The route is linked");
     assertEquals(List.of(tokens(2), tokens(2), tokens(3), tokens(3)), roleBalances());
     List<BigInteger> nonces = nonces();
-    asIssuer(funded).expect(0, "The route is linked");
+    asIssuer(funded).succeeds("The route is linked");
     assertEquals(nonces, nonces());
 
-    asIssuer(deploy + " --fund 4 --dry-run").expect(0, "to the guardian", "The route is linked");
+    asIssuer(deploy + " --fund 4 --dry-run").succeeds("to the guardian", "The route is linked");
 
-    asIssuer("route roles --guardian " + VERIFIER).expect(0);
+    asIssuer("route roles --guardian " + VERIFIER).succeeds();
     asIssuer("route deploy --route CN --fund 4")
-        .expect(0, "to the guardian and verifier " + VERIFIER);
+        .succeeds("to the guardian and verifier " + VERIFIER);
     assertEquals(List.of(tokens(2), tokens(4), tokens(3), tokens(4)), roleBalances());
   }
 
@@ -293,26 +291,27 @@ final class RouteCommandsTest {
         Map.of(71L, TestSafe.create(chains.a.client), 72L, TestSafe.create(chains.b.client));
     String safe = safes.get(71L).address;
     String deploy = "route deploy --lock 71=native --reserve 72=5 --limit 0 --fund 2" + ROLES;
-    asIssuer(deploy + " --issuer " + safe).expect(75, "not complete yet", "must finish the set-up");
+    asIssuer(deploy + " --issuer " + safe)
+        .isUnfinished("not complete yet", "must finish the set-up");
     assertEquals(Collections.nCopies(4, BigInteger.ZERO), roleBalances());
 
     String export = deploy + " --yes --export " + batches + " --account " + safe;
     Set<Path> executed = new HashSet<>();
     for (String step : List.of("- link chain", "- open the link")) {
-      read("route status").expect(1);
-      read(export).expect(75, step, "not complete yet");
-      read(export).expect(75, "is outstanding");
+      read("route status").fails();
+      read(export).isUnfinished(step, "not complete yet");
+      read(export).isUnfinished("is outstanding");
       try (Stream<Path> written = Files.list(batches)) {
         for (Path file : written.filter(executed::add).toList()) {
           safes.get(JsonMapper.shared().readTree(file).get("chainId").asLong()).execute(file);
         }
       }
     }
-    read(export).expect(0, "The route is linked");
+    read(export).succeeds("The route is linked");
     assertEquals(Collections.nCopies(4, tokens(2)), roleBalances());
     asIssuer(
             NATIVE_ROUTE + " --limit 1 --fund 1 --dry-run --accept second-route --guardian " + safe)
-        .expect(0, "which is a contract");
+        .succeeds("which is a contract");
   }
 
   private static List<BigInteger> roleBalances() throws IOException {
@@ -326,49 +325,48 @@ final class RouteCommandsTest {
   @Test
   void aGuardianPausesAndCancelsAndOnlyTheIssuerResumes() throws Exception {
     asIssuer(NATIVE_ROUTE + " --limit 0 --verifier " + address(OTHER))
-        .expect(
-            0,
+        .succeeds(
             "Every chain of the route has a verifier",
             "release-budget",
             "mallard watch --rpc",
             "SECONDS --daily-allowance 0x");
     String first = bridge.sendByRoute(tokens(1));
     bridge.sendByRoute(tokens(2));
-    bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
-    read("route status").expect(0, "the payout of " + first + " awaits the verifier: 1 CN");
-    read("message " + first).expect(0, "payout: delayed until the route's verifier confirms it");
+    bridge.deliver(bridge.sendByRoute(tokens(3))).succeeds();
+    read("route status").succeeds("the payout of " + first + " awaits the verifier: 1 CN");
+    read("message " + first).succeeds("payout: delayed until the route's verifier confirms it");
 
-    bridge.run("route pause").expect(1, "only the route's issuer or guardian");
-    bridge.run("route cancel " + first).expect(1, "cannot be cancelled");
-    asIssuer("route roles --guardian " + address(HOLDER)).expect(0, "mallard route list 0x");
-    bridge.run("route pause --route cn --at 72").expect(0);
-    read("route status").expect(0, "chain 72 has paused");
-    bridge.run("route resume --accept no-evidence").expect(1, "only the issuer");
-    bridge.run("route cancel " + first).expect(0);
-    bridge.run("route cancel " + first).expect(1, "no payout of");
+    bridge.run("route pause").fails("only the route's issuer or guardian");
+    bridge.run("route cancel " + first).fails("cannot be cancelled");
+    asIssuer("route roles --guardian " + address(HOLDER)).succeeds("mallard route list 0x");
+    bridge.run("route pause --route cn --at 72").succeeds();
+    read("route status").succeeds("chain 72 has paused");
+    bridge.run("route resume --accept no-evidence").fails("only the issuer");
+    bridge.run("route cancel " + first).succeeds();
+    bridge.run("route cancel " + first).fails("no payout of");
     assertEquals(2, status("route").at("/routes/0/at/1/waiting").asInt());
-    asIssuer("route resume --accept no-evidence").expect(0, "2 waiting payouts");
-    bridge.run("route cancel --all-from 71").expect(0);
+    asIssuer("route resume --accept no-evidence").succeeds("2 waiting payouts");
+    bridge.run("route cancel --all-from 71").succeeds();
     assertEquals(0, status("route").at("/routes/0/at/1/waiting").asInt());
 
-    asIssuer("route roles --verifier none").expect(1, "first raise it");
-    asIssuer("route limit --limit 71=7").expect(0, "7 CN at once");
-    asIssuer("route roles --verifier none --at 72").expect(0, "no verifier on chain 72");
-    asIssuer("route limit --limit 0 --at 72").expect(1, "needs a verifier");
+    asIssuer("route roles --verifier none").fails("first raise it");
+    asIssuer("route limit --limit 71=7").succeeds("7 CN at once");
+    asIssuer("route roles --verifier none --at 72").succeeds("no verifier on chain 72");
+    asIssuer("route limit --limit 0 --at 72").fails("needs a verifier");
     asIssuer("route arrival-gas 100 --to 72").expect(2);
-    asIssuer("route arrival-gas 300000 --to 72").expect(0);
+    asIssuer("route arrival-gas 300000 --to 72").succeeds();
     assertEquals(300_000, status("route").at("/routes/0/at/0/links/0/arrivalGas").asInt());
   }
 
   @Test
   void aForgeryIsReportedAndKeepsARoutePaused() throws Exception {
-    asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
-    asIssuer(SALE).expect(0);
-    asIssuer("route pause").expect(0);
-    asIssuer("route resume").expect(1, "--accept no-evidence");
+    asIssuer(NATIVE_ROUTE + " --limit 1").succeeds();
+    asIssuer(SALE).succeeds();
+    asIssuer("route pause").succeeds();
+    asIssuer("route resume").fails("--accept no-evidence");
     asIssuer("route resume --accept no-evidence", List.of("--chain", bridge.b.file().toString()))
-        .expect(1, "--accept stream-unchecked");
-    asIssuer("gas-pool pause --at 72").expect(0);
+        .fails("--accept stream-unchecked");
+    asIssuer("gas-pool pause --at 72").succeeds();
     try (RecoveryChain source = new RecoveryChain(bridge.a.file());
         RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
       Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
@@ -376,52 +374,53 @@ final class RouteCommandsTest {
     }
     String sign = "stream 71-72 may be forged: the Inbox accepted 1 entry, but the Outbox sent 0";
     assertAll(
-        () -> read("route status").expect(1, "Route CN: broken", sign),
-        () -> read("gas-pool status").expect(1, sign),
-        () -> bridge.run("release 71-72-1").expect(1, "chain 72 has accepted", "a forgery"),
-        () -> bridge.run("release 71-72-2").expect(1, "check the ID"));
+        () -> read("route status").fails("Route CN: broken", sign),
+        () -> read("gas-pool status").fails(sign),
+        () -> bridge.run("release 71-72-1").fails("chain 72 has accepted", "a forgery"),
+        () -> bridge.run("release 71-72-2").fails("check the ID"));
     for (String resume : List.of("route resume --at 72", "gas-pool resume --at 72")) {
-      asIssuer(resume + " --accept no-evidence,stream-unchecked").expect(1, "did not send");
-      asIssuer(resume + " --despite-forgery").expect(0, "done: resume");
+      asIssuer(resume + " --accept no-evidence,stream-unchecked").fails("did not send");
+      asIssuer(resume + " --despite-forgery").succeeds("done: resume");
     }
   }
 
   @Test
   void aPauseReachesOneChainWhileTheOtherIsUnreachable() throws Exception {
-    asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
+    asIssuer(NATIVE_ROUTE + " --limit 1").succeeds();
     String text = Files.readString(bridge.a.file());
     String closed = "http://127.0.0.1:" + FreePorts.pick(1).getFirst();
     Files.writeString(bridge.a.file(), text.replaceFirst("http://127[.]0[.]0[.]1:\\d+", closed));
-    asIssuer("route pause").expect(1, "chain 71 could not be read", "done: pause");
-    read("route status").expect(1, "chain 72 has paused", "chain 71 could not be read");
+    asIssuer("route pause").fails("chain 71 could not be read", "done: pause");
+    read("route status").fails("chain 72 has paused", "chain 71 could not be read");
   }
 
   @Test
   void listingFindsThePeersAndUnlistingRestoresTheFiles() throws Exception {
-    asIssuer(NATIVE_ROUTE + " --limit 1").expect(0);
-    asIssuer(SALE).expect(0);
+    asIssuer(NATIVE_ROUTE + " --limit 1").succeeds();
+    asIssuer(SALE).succeeds();
     Map<Path, String> complete = files();
     String route = listed(bridge.b).routes().getFirst().toHex();
     String pool = listed(bridge.a).gasPools().getFirst().toHex();
     String delayed = bridge.sendByRoute(tokens(1).add(BigInteger.TEN.pow(17)));
-    bridge.deliver(delayed).expect(0);
-    read("route unlist " + route + " --at 72").expect(0);
-    JsonReport.assertHas(
-        JsonReport.of(0, bridge.readOnlyCommand("message", delayed)), "/status='unknown'");
-    read("gas-pool unlist " + pool + " --at 71").expect(0);
+    bridge.deliver(delayed).succeeds();
+    read("route unlist " + route + " --at 72").succeeds();
+    mallard(bridge.readOnlyCommand("message", delayed), "--json")
+        .succeeds()
+        .has("/status='unknown'");
+    read("gas-pool unlist " + pool + " --at 71").succeeds();
     assertEquals(original, files());
-    read("route unlist " + route).expect(1, "do not list");
-    read("route list " + pool + " --at 71").expect(1, "not a release's token route");
-    read("gas-pool list " + route + " --at 72").expect(1, "not a release's gas pool");
-    read("route list " + route + " --dry-run").expect(0, "Holders trust");
+    read("route unlist " + route).fails("do not list");
+    read("route list " + pool + " --at 71").fails("not a release's token route");
+    read("gas-pool list " + route + " --at 72").fails("not a release's gas pool");
+    read("route list " + route + " --dry-run").succeeds("Holders trust");
     assertEquals(original, files());
-    read("gas-pool list " + pool).expect(0);
-    read("route list " + route).expect(0);
+    read("gas-pool list " + pool).succeeds();
+    read("route list " + route).succeeds();
     assertEquals(complete, files());
 
-    asIssuer("gateway deploy " + bridge.a.file(), List.of()).expect(0);
-    read("route status").expect(0);
-    read("gas-pool status").expect(0);
+    asIssuer("gateway deploy " + bridge.a.file(), List.of()).succeeds();
+    read("route status").succeeds();
+    read("gas-pool status").succeeds();
   }
 
   @Test
@@ -434,16 +433,16 @@ final class RouteCommandsTest {
       mint.send(
           BigInteger.ZERO,
           mint.wrapper().setRoles(address(OTHER), HolderBridge.NATIVE, HolderBridge.NATIVE));
-      asIssuer("route deploy --route RT --limit 1").expect(1, "can create any amount");
+      asIssuer("route deploy --route RT --limit 1").fails("can create any amount");
       assertEquals(List.of(), lock.contract().linkedChains());
       asIssuer("route deploy --route RT --limit 72=1 --issuer 72=" + address(OTHER))
-          .expect(0, "The route is linked");
+          .succeeds("The route is linked");
     }
   }
 
   @Test
   void aDeployedPoolSellsGasAndARepeatPaysNothing() throws Exception {
-    asIssuer(SALE).expect(0, "is set up", "Permanent: the pool trusts");
+    asIssuer(SALE).succeeds("is set up", "Permanent: the pool trusts");
     GasPool pool =
         chains.a.client.load(GasPool::load, listed(bridge.a).gasPools().getFirst().toHex());
     String newcomer = "0x" + "be".repeat(20);
@@ -453,32 +452,32 @@ final class RouteCommandsTest {
         pool,
         tokens(1),
         pool.buy(chains.b.id, newcomer, amount, amount.shiftLeft(1), BigInteger.ZERO));
-    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds();
     assertEquals(amount, chains.b.client.balance(newcomer));
-    read("gas-pool status").expect(0, "4.9 native tokens available", "0.2 native tokens held");
+    read("gas-pool status").succeeds("4.9 native tokens available", "0.2 native tokens held");
 
     List<BigInteger> nonces = nonces();
-    asIssuer(SALE).expect(0);
-    asIssuer(SALE.replace("--rate 2", "--rate 3")).expect(1, "gas-pool rate");
-    asIssuer(SALE.replace("--daily-max 1", "--daily-max 0.5")).expect(1, "gas-pool caps");
-    asIssuer("gas-pool withdraw --at 71 --amount all").expect(1, "has 0 native tokens to withdraw");
+    asIssuer(SALE).succeeds();
+    asIssuer(SALE.replace("--rate 2", "--rate 3")).fails("gas-pool rate");
+    asIssuer(SALE.replace("--daily-max 1", "--daily-max 0.5")).fails("gas-pool caps");
+    asIssuer("gas-pool withdraw --at 71 --amount all").fails("has 0 native tokens to withdraw");
     bridge
         .run("gas-pool withdraw --at 71 --amount 1 --pool " + pool.getContractAddress())
-        .expect(1, "only the sponsor");
+        .fails("only the sponsor");
     assertEquals(nonces, nonces());
-    asIssuer("gas-pool withdraw --at 72 --amount all").expect(0, "now has 0 native tokens");
-    read("gas-pool status").expect(1, "cannot pay the largest purchase");
-    asIssuer(SALE).expect(1, "is empty");
-    asIssuer("gas-pool fund --at 72 --amount 2").expect(0, "now has 2 native tokens");
-    asIssuer("gas-pool pause").expect(0);
+    asIssuer("gas-pool withdraw --at 72 --amount all").succeeds("now has 0 native tokens");
+    read("gas-pool status").fails("cannot pay the largest purchase");
+    asIssuer(SALE).fails("is empty");
+    asIssuer("gas-pool fund --at 72 --amount 2").succeeds("now has 2 native tokens");
+    asIssuer("gas-pool pause").succeeds();
     assertEquals(List.of("true", "true"), status("gas-pool").findValuesAsString("paused"));
-    asIssuer("gas-pool resume --at 72 --accept no-evidence").expect(0);
+    asIssuer("gas-pool resume --at 72 --accept no-evidence").succeeds();
     assertEquals(List.of("true", "false"), status("gas-pool").findValuesAsString("paused"));
   }
 
   @Test
   void aRefundThatAPauseHasStoppedIsRetried() throws Exception {
-    asIssuer(SALE).expect(0);
+    asIssuer(SALE).succeeds();
     GasPool pool =
         chains.a.client.load(GasPool::load, listed(bridge.a).gasPools().getFirst().toHex());
     BigInteger amount = tokens(1).divide(BigInteger.TEN);
@@ -488,21 +487,21 @@ final class RouteCommandsTest {
         tokens(1),
         pool.buy(chains.b.id, address(OTHER), amount, tokens(1), BigInteger.ZERO));
     String purchase = bridge.a.lastMessageId(bridge.b);
-    asIssuer("gas-pool pause").expect(0);
+    asIssuer("gas-pool pause").succeeds();
     bridge.deliver(purchase);
     bridge.deliver(bridge.b.lastMessageId(bridge.a));
-    asIssuer("gas-pool resume --accept no-evidence").expect(0);
+    asIssuer("gas-pool resume --accept no-evidence").succeeds();
     BigInteger before = chains.a.client.balance(address(OTHER));
-    bridge.run("retry " + purchase).expect(0);
+    bridge.run("retry " + purchase).succeeds();
     assertEquals(before.add(amount.shiftLeft(1)), chains.a.client.balance(address(OTHER)));
   }
 
   @Test
   void theOppositeSaleSharesThePoolsAndKeepsTheFirstCaps() throws Exception {
-    asIssuer(SALE).expect(0);
+    asIssuer(SALE).succeeds();
     asIssuer(
             "gas-pool deploy --from 72 --to 71 --rate 0.5 --purchase-max 0.3 --daily-max 3 --fund 4")
-        .expect(0);
+        .succeeds();
     JsonNode pools = status("gas-pool");
     assertEquals(
         List.of(tokens(3).toString(), tokens(1).toString()), pools.findValuesAsString("dailyMax"));
@@ -514,21 +513,21 @@ final class RouteCommandsTest {
     asIssuer(SALE.replace("0.1", "2")).expect(2, "exceeds --daily-max");
     asIssuer(SALE.replace("--rate 2", "--rate 0")).expect(2, "greater than 0");
     asIssuer(SALE.replace("72", "71")).expect(2, "the same chain");
-    asIssuer(SALE).expect(0);
+    asIssuer(SALE).succeeds();
     String rate = "gas-pool rate --from 71 --to 72 --rate ";
-    asIssuer(rate + 2).expect(0, "has this setting already");
-    asIssuer(rate + 0.5).expect(1, "--allow-jump");
-    asIssuer("gas-pool rate --from 72 --to 71 --rate 2").expect(1, "check --from and --to");
+    asIssuer(rate + 2).succeeds("has this setting already");
+    asIssuer(rate + 0.5).fails("--allow-jump");
+    asIssuer("gas-pool rate --from 72 --to 71 --rate 2").fails("check --from and --to");
     assertEquals(1, status("gas-pool").at("/pools").findValues("offer").size());
     // The chain's clock begins in the past.
     BigInteger lag = ChainTime.now(chains.a.client).subtract(ChainTime.newest(chains.a.client));
     chains.a.advanceTime(Duration.ofHours(13).plusSeconds(lag.longValue()));
-    asIssuer(rate + 2).expect(0, "done: sell");
+    asIssuer(rate + 2).succeeds("done: sell");
     chains.a.advanceTime(Duration.ofHours(25));
-    read("gas-pool status").expect(1, "expired at");
-    asIssuer(rate + "5 --allow-jump").expect(0, "done: sell");
-    read("gas-pool status").expect(0, "costs more than the cap");
-    asIssuer("gas-pool caps --at 71 --with 72 --purchase-max 1 --daily-max 10").expect(0);
+    read("gas-pool status").fails("expired at");
+    asIssuer(rate + "5 --allow-jump").succeeds("done: sell");
+    read("gas-pool status").succeeds("costs more than the cap");
+    asIssuer("gas-pool caps --at 71 --with 72 --purchase-max 1 --daily-max 10").succeeds();
     assertEquals(0, status("gas-pool").at("/pools/0/warnings").size());
   }
 
@@ -545,7 +544,7 @@ final class RouteCommandsTest {
   }
 
   private static JsonNode status(String command) {
-    return JsonMapper.shared().readTree(read(command + " status --json").expect(0).text());
+    return JsonMapper.shared().readTree(read(command + " status --json").succeeds().text());
   }
 
   private static ListedApplications listed(HolderBridge.Side side) throws IOException {

@@ -3,8 +3,8 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -20,7 +20,8 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class RouteCreationTest {
   static void start(@TempDir Path folder) throws Exception {
     chains = new HolderChains(folder, 0);
     bridge = new HolderBridge(chains, false);
-    admin = TestCli.account(folder, "admin", ADMIN);
+    admin = Accounts.keystore(folder, "admin", ADMIN);
     chains.save();
   }
 
@@ -100,11 +101,11 @@ final class RouteCreationTest {
     list(bridge.b.file(), ListedApplications.NONE.withRoute(forged));
     String deploy = "route deploy --lock 71=native --limit 1 --mint 72=" + token.toHex();
     List<BigInteger> nonces = nonces();
-    asAdmin(deploy).expect(1, UNPROVEN, "route unlist " + forged.toHex());
-    asAdmin(deploy + " --route " + forged.toHex()).expect(1, UNPROVEN);
+    asAdmin(deploy).fails(UNPROVEN, "route unlist " + forged.toHex());
+    asAdmin(deploy + " --route " + forged.toHex()).fails(UNPROVEN);
     assertEquals(nonces, nonces());
 
-    String status = failing("route status");
+    Result status = failing("route status");
     // A missing log and a call to a factory look the same as an RPC without history.
     String[] reason =
         switch (forgery) {
@@ -114,11 +115,10 @@ final class RouteCreationTest {
           case BY_FACTORY ->
               new String[] {"could not be verified", "a factory", "keeps all blocks"};
         };
-    assertContains(status, reason);
-    assertContains(
-        status, (forgery == Forgery.WITH_LOG ? "Problem" : "Unverified") + ": the creation of");
-    assertFalse(status.contains("setLimits"), status);
-    assertContains(failing("route list " + forged.toHex() + " --at 72"), reason);
+    status.prints(reason);
+    status.prints((forgery == Forgery.WITH_LOG ? "Problem" : "Unverified") + ": the creation of");
+    status.omits("setLimits");
+    failing("route list " + forged.toHex() + " --at 72").prints(reason);
   }
 
   @Test
@@ -127,18 +127,18 @@ final class RouteCreationTest {
     BridgeAddress forged = forge(model, "GasPool", GasPool.SPONSORSET_EVENT, Forgery.WITH_LOG);
     list(bridge.b.file(), ListedApplications.NONE.withGasPool(forged));
     List<BigInteger> nonces = nonces();
-    asAdmin(SALE).expect(1, UNPROVEN, "gas-pool unlist " + forged.toHex());
-    asAdmin(SALE + " --pool " + forged.toHex()).expect(1, UNPROVEN);
-    asAdmin("gas-pool fund --at 72 --amount 1").expect(1, UNPROVEN);
+    asAdmin(SALE).fails(UNPROVEN, "gas-pool unlist " + forged.toHex());
+    asAdmin(SALE + " --pool " + forged.toHex()).fails(UNPROVEN);
+    asAdmin("gas-pool fund --at 72 --amount 1").fails(UNPROVEN);
     assertEquals(nonces, nonces());
-    assertContains(failing("gas-pool status"), UNPROVEN);
-    assertContains(failing("gas-pool list " + forged.toHex() + " --at 72"), UNPROVEN);
+    failing("gas-pool status").prints(UNPROVEN);
+    failing("gas-pool list " + forged.toHex() + " --at 72").prints(UNPROVEN);
   }
 
   @Test
   void anRpcWithoutHistoryLeavesGenuineContractsUnverified(@TempDir Path folder) throws Exception {
-    asAdmin("route deploy --lock 71=native --limit 1 --new 72 --name Coin --symbol CN").expect(0);
-    asAdmin(SALE).expect(0);
+    asAdmin("route deploy --lock 71=native --limit 1 --new 72 --name Coin --symbol CN").succeeds();
+    asAdmin(SALE).succeeds();
     Map<String, DialectProxy.Rule> prunings =
         Map.of(
             "has no log",
@@ -157,16 +157,15 @@ final class RouteCreationTest {
           List<String> words =
               new ArrayList<>(
                   List.of(command, "status", "--chain=" + bridge.a.file(), "--chain=" + pruned));
-          String text = TestCli.runFailing(words.toArray(String[]::new));
-          assertContains(
-              text,
-              ": unverified",
-              "Unverified: the creation of",
-              "could not be verified",
-              pruning.getKey());
-          assertFalse(text.contains("broken") || text.contains("Problem"), text);
+          mallard(words.toArray(String[]::new))
+              .fails(
+                  ": unverified",
+                  "Unverified: the creation of",
+                  "could not be verified",
+                  pruning.getKey())
+              .omits("broken", "Problem");
           words.add("--json");
-          JsonObject json = new JsonObject(TestCli.runFailing(words.toArray(String[]::new)));
+          JsonObject json = new JsonObject(mallard(words.toArray(String[]::new)).fails().text());
           assertFalse(json.getBoolean("ok"));
           JsonArray all = json.getJsonArray(command.equals("route") ? "routes" : "pools");
           assertEquals(1, all.getJsonObject(all.size() - 1).getJsonArray("unverified").size());
@@ -174,11 +173,9 @@ final class RouteCreationTest {
       }
       rpc.setRules(List.of(_ -> DialectProxy.error(-32_000, "offline")));
       for (String command : List.of("route", "gas-pool")) {
-        String text =
-            TestCli.runFailing(
-                command, "status", "--chain=" + bridge.a.file(), "--chain=" + pruned);
-        assertContains(text, ": unverified", "Unverified: chain 72 could not be read");
-        assertFalse(text.contains("broken"), text);
+        mallard(command, "status", "--chain=" + bridge.a.file(), "--chain=" + pruned)
+            .fails(": unverified", "Unverified: chain 72 could not be read")
+            .omits("broken");
       }
     }
   }
@@ -191,49 +188,44 @@ final class RouteCreationTest {
 
   @Test
   void theStatusBlamesThePoolThatLacksFundsOrACap() throws Exception {
-    asAdmin(SALE).expect(0);
+    asAdmin(SALE).succeeds();
     String payer = ChainFile.read(bridge.b.file()).applications().gasPools().getFirst().toHex();
-    asAdmin("gas-pool withdraw --at 72 --amount all").expect(0);
-    assertContains(
-        failing("gas-pool status"),
-        "on chain 71: ok",
-        "on chain 72: broken",
-        "is empty",
-        "`mallard gas-pool fund --at 72 --pool " + payer + " --amount N`");
-    asAdmin(SALE).expect(1, "is empty");
+    asAdmin("gas-pool withdraw --at 72 --amount all").succeeds();
+    failing("gas-pool status")
+        .prints(
+            "on chain 71: ok",
+            "on chain 72: broken",
+            "is empty",
+            "`mallard gas-pool fund --at 72 --pool " + payer + " --amount N`");
+    asAdmin(SALE).fails("is empty");
 
-    asAdmin("gas-pool fund --at 72 --amount 1").expect(0);
-    asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0 --daily-max 0").expect(0);
-    assertContains(
-        failing("gas-pool status"),
-        "on chain 71: ok",
-        "on chain 72: broken",
-        "caps --at 72 --with 71");
+    asAdmin("gas-pool fund --at 72 --amount 1").succeeds();
+    asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0 --daily-max 0").succeeds();
+    failing("gas-pool status")
+        .prints("on chain 71: ok", "on chain 72: broken", "caps --at 72 --with 71");
 
-    asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0.1 --daily-max 1").expect(0);
-    asAdmin("gas-pool caps --at 71 --with 72 --purchase-max 0 --daily-max 0").expect(0);
-    assertContains(
-        failing("gas-pool status"),
-        "on chain 71: broken",
-        "on chain 72: ok",
-        "caps --at 71 --with 72");
+    asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0.1 --daily-max 1").succeeds();
+    asAdmin("gas-pool caps --at 71 --with 72 --purchase-max 0 --daily-max 0").succeeds();
+    failing("gas-pool status")
+        .prints("on chain 71: broken", "on chain 72: ok", "caps --at 71 --with 72");
   }
 
   @Test
   void aChainWithoutItsFileIsAFailureButStopsNoPause() throws Exception {
-    asAdmin("route deploy --lock 71=native --limit 1 --new 72 --name Coin --symbol CN").expect(0);
-    asAdmin(SALE).expect(0);
+    asAdmin("route deploy --lock 71=native --limit 1 --new 72 --name Coin --symbol CN").succeeds();
+    asAdmin(SALE).succeeds();
     String one = "--chain=" + bridge.a.file();
     Function<String, Result> withOne = line -> chains.runWithKey(admin, line, List.of(one));
     assertAll(
-        () -> withOne.apply("route pause").expect(1, "chain 72"),
-        () -> withOne.apply("route cancel --all-from 72").expect(1, "chain 72"),
-        () -> withOne.apply("route roles --guardian " + address(OTHER)).expect(1, "chain 72"),
-        () -> withOne.apply("gas-pool pause").expect(1, "chain 72"));
+        () -> withOne.apply("route pause").fails("chain 72"),
+        () -> withOne.apply("route cancel --all-from 72").fails("chain 72"),
+        () -> withOne.apply("route roles --guardian " + address(OTHER)).fails("chain 72"),
+        () -> withOne.apply("gas-pool pause").fails("chain 72"));
     for (String kind : List.of("route", "gas-pool")) {
       assertEquals(
-          List.of("true"), JsonReport.of(1, kind, "status", one).findValuesAsString("paused"));
-      withOne.apply(kind + " pause --at 71").expect(0);
+          List.of("true"),
+          mallard(kind, "status", one, "--json").fails().json().findValuesAsString("paused"));
+      withOne.apply(kind + " pause --at 71").succeeds();
     }
   }
 
@@ -242,8 +234,8 @@ final class RouteCreationTest {
     asAdmin(
             "route deploy --lock 71=native --new 72 --name Coin --symbol CN --limit 5 --verifier "
                 + address(OTHER))
-        .expect(0);
-    asAdmin(SALE).expect(0);
+        .succeeds();
+    asAdmin(SALE).succeeds();
     String limit = "route limit --at 72 --limit ";
     String caps = "gas-pool caps --at 72 --with 71 --purchase-max ";
     List<String> one = List.of("--chain", bridge.b.file().toString());
@@ -252,8 +244,8 @@ final class RouteCreationTest {
       Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
       forger.deliver(List.of(forger.noOpMessage(1)), 1);
     }
-    chains.runWithKey(admin, limit + 4, one).expect(0);
-    chains.runWithKey(admin, caps + "0.1 --daily-max 0.5", one).expect(0);
+    chains.runWithKey(admin, limit + 4, one).succeeds();
+    chains.runWithKey(admin, caps + "0.1 --daily-max 0.5", one).succeeds();
     List<String> loosening =
         List.of(
             limit + 5,
@@ -265,19 +257,19 @@ final class RouteCreationTest {
         loosening.stream()
             .map(line ->
                 () -> {
-                  asAdmin(line + " --dry-run").expect(1, "--accept stream-diverged");
-                  asAdmin(line + " --dry-run --accept stream-diverged").expect(0);
-                  chains.runWithKey(admin, line, one).expect(1, "--accept stream-unchecked");
+                  asAdmin(line + " --dry-run").fails("--accept stream-diverged");
+                  asAdmin(line + " --dry-run --accept stream-diverged").succeeds();
+                  chains.runWithKey(admin, line, one).fails("--accept stream-unchecked");
                 }));
 
-    asAdmin(limit + 0).expect(0);
+    asAdmin(limit + 0).succeeds();
     for (String opening : List.of(limit + 1, SALE.replace("71 --to 72", "72 --to 71"))) {
-      asAdmin(opening).expect(1, "--accept stream-diverged");
+      asAdmin(opening).fails("--accept stream-diverged");
     }
-    asAdmin("route limit --at 71 --limit 9").expect(0);
+    asAdmin("route limit --at 71 --limit 9").succeeds();
     BridgeAddress token = IssuerTokens.xErc20(bridge.a.file(), 18).address();
     asAdmin("route deploy --new 72 --limit 1 --lock 71=" + token.toHex())
-        .expect(1, "--accept stream-diverged");
+        .fails("--accept stream-diverged");
   }
 
   @Test
@@ -294,15 +286,14 @@ final class RouteCreationTest {
       String locking = lock.contract().address().toHex();
       bridge
           .run("route deploy --lock 71=native --limit 1")
-          .expect(1, "its first issuer was " + first, "--route ");
-      bridge.run("route deploy --route RT --limit 1").expect(1, "its first issuer was");
+          .fails("its first issuer was " + first, "--route ");
+      bridge.run("route deploy --route RT --limit 1").fails("its first issuer was");
       assertEquals(List.of(), mint.contract().linkedChains());
-      assertContains(failing("route status"), "its first issuer was " + first);
+      failing("route status").prints("its first issuer was " + first);
 
       bridge
           .run("route deploy --limit 71=1 --route " + locking)
-          .expect(
-              0,
+          .succeeds(
               "created by " + first,
               "linked with "
                   + Keys.toChecksumAddress(mint.contract().address().toHex())
@@ -319,10 +310,10 @@ final class RouteCreationTest {
       lock.send(ZERO, lock.wrapper().setRoles(address(HOLDER), NONE, NONE));
     }
     List<BigInteger> nonces = nonces();
-    asAdmin(deploy).expect(1, "--issuer", "--accept second-route");
+    asAdmin(deploy).fails("--issuer", "--accept second-route");
     assertEquals(nonces, nonces());
-    asAdmin(deploy + " --accept second-route").expect(0, "The route is linked");
-    asAdmin(deploy).expect(0);
+    asAdmin(deploy + " --accept second-route").succeeds("The route is linked");
+    asAdmin(deploy).succeeds();
   }
 
   @Test
@@ -345,7 +336,7 @@ final class RouteCreationTest {
       mint.send(
           ZERO, mint.wrapper().link(chains.a.id, own, BigInteger.valueOf(18), true, TEN, ONE));
       mint.send(ZERO, mint.wrapper().setRoles(address(HOLDER), NONE, NONE));
-      bridge.run("route deploy --limit 1 --route " + own).expect(1, "its first issuer was");
+      bridge.run("route deploy --limit 1 --route " + own).fails("its first issuer was");
     }
   }
 
@@ -358,12 +349,12 @@ final class RouteCreationTest {
     list(bridge.b.file(), ListedApplications.NONE.withGasPool(BridgeAddress.fromHex(address)));
     String other = Keys.toChecksumAddress(address(OTHER));
     List<BigInteger> nonces = nonces();
-    asAdmin(SALE).expect(1, "its first sponsor was " + other, "--pool " + address);
-    asAdmin("gas-pool fund --at 72 --amount 1").expect(1, "--pool " + address);
-    asAdmin(SALE + " --pool " + address + " --pool " + other).expect(1, "is no pool of this sale");
+    asAdmin(SALE).fails("its first sponsor was " + other, "--pool " + address);
+    asAdmin("gas-pool fund --at 72 --amount 1").fails("--pool " + address);
+    asAdmin(SALE + " --pool " + address + " --pool " + other).fails("is no pool of this sale");
     assertEquals(nonces, nonces());
     asAdmin(SALE + " --pool " + address)
-        .expect(0, "created by " + other, "linked with " + other + " on chain 99", "is set up");
+        .succeeds("created by " + other, "linked with " + other + " on chain 99", "is set up");
   }
 
   private static GasPool pool(int sponsor) throws IOException {
@@ -421,8 +412,8 @@ final class RouteCreationTest {
     return chains.runWithKey(admin, line, bridge.files("--chain"));
   }
 
-  private static String failing(String line) {
-    return TestCli.runFailing(bridge.readOnlyCommand(line.split(" ", -1)));
+  private static Result failing(String line) {
+    return mallard(bridge.readOnlyCommand(line.split(" ", -1))).fails();
   }
 
   private static List<BigInteger> nonces() throws IOException {

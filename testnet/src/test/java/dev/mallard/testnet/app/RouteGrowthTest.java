@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,6 +10,8 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -51,21 +53,19 @@ final class RouteGrowthTest {
       String first =
           "route deploy --dir " + folder + " --limit 500 --lock " + A + "=" + token + " --new " + B;
       String roles = " --guardian " + GUARDIAN + " --verifier " + B + "=" + VERIFIER;
-      assertContains(run(network, first + roles), "The route is linked", "Its fingerprint is now");
+      run(network, first + roles).prints("The route is linked", "Its fingerprint is now");
       String third = "route deploy --dir " + folder + " --limit 400 --route BRG --new " + C + "=6";
-      assertContains(fail(folder, third), "verifier differs", "--verifier " + C + "=ADDRESS");
-      assertContains(
-          fail(folder, third + " --verifier " + C + "=none"),
-          "chain " + C + " is connected with none");
+      fail(folder, third).prints("verifier differs", "--verifier " + C + "=ADDRESS");
+      fail(folder, third + " --verifier " + C + "=none")
+          .prints("chain " + C + " is connected with none");
       network.connect(A, C);
       assertRolesAreInherited(network, folder, third);
-      assertContains(run(network, third), "chain " + B + " and chain " + C + " are not connected");
+      run(network, third).prints("chain " + B + " and chain " + C + " are not connected");
       assertEquals(List.of(2, 1, 1), linkCounts(folder));
       assertAllHaveTheRoles(status(folder));
 
       network.connect(B, C);
-      assertContains(
-          TestCli.run("route", "status", "--dir", folder.toString()), "connected, but not linked");
+      mallard("route status", "--dir", folder.toString()).succeeds("connected, but not linked");
       run(network, third);
       assertEquals(List.of(2, 2, 2), linkCounts(folder));
       assertEachFileListsOneRoute(network);
@@ -83,7 +83,7 @@ final class RouteGrowthTest {
       }
       ListedApplications listed = ChainFile.read(network.file(A)).applications();
       assertEquals(1, listed.gasPools().size());
-      String other = Keys.toChecksumAddress(HolderChains.address(1));
+      String other = Keys.toChecksumAddress(Accounts.address(1));
       run(
           network,
           "gas-pool sponsor " + other + " --allow-unverified --at " + C + " --dir " + folder);
@@ -93,15 +93,13 @@ final class RouteGrowthTest {
       assertASaleNeedsEachLinkedChain(network, folder, sale);
 
       String opposite = sale + " --dir " + folder;
-      assertContains(
-          TestCli.runFailing(
-              (opposite + " --yes --key " + folder.resolve("admin.json")).split(" ", -1)),
-          "add --sponsor " + C);
+      mallard(opposite + " --yes --key " + folder.resolve("admin.json"))
+          .fails("add --sponsor " + C);
       run(network, opposite + " --sponsor " + C + "=" + other);
 
       Path webRoot = Files.createDirectory(folder.resolve("www"));
       URI rpc = ChainFile.read(network.file(A)).rpc();
-      String published =
+      Result published =
           network.asAdmin(
               "deploy",
               "--rpc",
@@ -113,16 +111,18 @@ final class RouteGrowthTest {
               "--publish",
               webRoot);
       // The warning names the last release without listings, which later releases do not change.
-      assertContains(published, "release 0.4.0 cannot read it");
+      published.prints("release 0.4.0 cannot read it");
       assertEquals(listed, ChainFile.read(webRoot.resolve(A + ".toml")).applications());
 
       String sources =
-          TestCli.run(
-              "sources",
-              network.file(B).toString(),
-              "--out",
-              folder.resolve("sources").toString(),
-              "--json");
+          mallard(
+                  "sources",
+                  network.file(B).toString(),
+                  "--out",
+                  folder.resolve("sources").toString(),
+                  "--json")
+              .succeeds()
+              .text();
       assertConstructorArguments(
           network.file(B), JsonMapper.shared().readTree(sources).get("sources"));
     }
@@ -141,10 +141,10 @@ final class RouteGrowthTest {
           network,
           "transfer --dir " + folder + " --from " + A + " --to " + B + " --token RT --amount 4");
       IssuerTokens.Token minted = IssuerTokens.erc7802(network.file(C), 18);
-      minted.mint(BridgeAddress.fromHex(GUARDIAN), HolderChains.tokens(4));
+      minted.mint(BridgeAddress.fromHex(GUARDIAN), Accounts.tokens(4));
 
       String third = deploy + "--route RT --mint " + C + "=" + minted.address().toHex();
-      assertContains(fail(folder, third), "the transfer " + A + "-" + B + "-");
+      fail(folder, third).prints("the transfer " + A + "-" + B + "-");
       assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
     }
   }
@@ -163,9 +163,9 @@ final class RouteGrowthTest {
       ChainFile.read(network.file(C)).withRpc(closed).write(network.file(C));
 
       String replace = "route replace " + route.toHex() + " --at " + A + " --dir " + folder;
-      assertContains(fail(folder, replace), "lose their tokens", "--without " + C);
-      assertContains(
-          run(network, replace + " --without " + C), "tokens on chain " + C + ", or on their way");
+      fail(folder, replace).prints("lose their tokens", "--without " + C);
+      run(network, replace + " --without " + C)
+          .prints("tokens on chain " + C + ", or on their way");
       assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
       run(network, "route deploy --route RT --dir " + folder);
       assertEquals(List.of(1, 1), linkCounts(folder));
@@ -176,15 +176,11 @@ final class RouteGrowthTest {
       throws IOException {
     run(network, "route roles --dir " + folder + " --verifier " + VERIFIER);
     network.rpc(A).order("anvil_setCode", GUARDIAN, "0x6000");
-    assertContains(
-        fail(folder, addition), "is a contract on chain " + A + ", but not on chain " + C);
+    fail(folder, addition).prints("is a contract on chain " + A + ", but not on chain " + C);
     network.rpc(A).order("anvil_setCode", GUARDIAN, "0x");
-    assertContains(
-        run(
-            network,
-            addition.replace("--limit 400", "--limit 0") + " --fund " + C + "=1 --dry-run"),
-        "guardian " + GUARDIAN + ", verifier " + VERIFIER,
-        "top up the verifier " + VERIFIER);
+    run(network, addition.replace("--limit 400", "--limit 0") + " --fund " + C + "=1 --dry-run")
+        .prints(
+            "guardian " + GUARDIAN + ", verifier " + VERIFIER, "top up the verifier " + VERIFIER);
   }
 
   private static void assertASaleNeedsEachLinkedChain(
@@ -192,13 +188,11 @@ final class RouteGrowthTest {
     String withoutC = " --chain " + network.file(A) + " --chain " + network.file(B);
     String key = " --dry-run --key " + folder.resolve("admin.json");
     assertAll(
-        () -> assertEquals(1, TestCli.execute((sale + withoutC + key).split(" ", -1))),
-        () ->
-            assertEquals(
-                1, TestCli.execute(("gas-pool arrival-gas" + withoutC + key).split(" ", -1))));
+        () -> mallard(sale + withoutC + key).fails(),
+        () -> mallard("gas-pool arrival-gas" + withoutC + key).fails());
     String caps = "gas-pool caps --at " + A + " --with " + C + withoutC;
     run(network, caps + " --purchase-max 0 --daily-max 0");
-    TestCli.run((sale + withoutC + key).split(" ", -1));
+    mallard(sale + withoutC + key).succeeds();
     run(network, caps + " --purchase-max 1 --daily-max 2 --accept stream-unchecked");
   }
 
@@ -213,7 +207,7 @@ final class RouteGrowthTest {
           TestRoute reserve = TestRoute.deploy(network.file(B), RouteMode.RESERVE, NATIVE, 18)) {
         lock.link(foreign, BigInteger.TEN, BigInteger.ONE);
         foreign.link(lock, BigInteger.TEN, BigInteger.ONE);
-        String other = HolderChains.address(1);
+        String other = Accounts.address(1);
         foreign.send(BigInteger.ZERO, foreign.wrapper().setRoles(other, other, other));
         unfinished.link(reserve, BigInteger.TEN, BigInteger.ONE);
 
@@ -224,11 +218,8 @@ final class RouteGrowthTest {
                 + (" --chain " + network.file(B));
         String second = IssuerTokens.erc7802(network.file(A), 18).address().toHex();
         assertAll(
-            () -> assertContains(TestCli.runFailing(grow.split(" ", -1)), "nothing was linked"),
-            () ->
-                assertContains(
-                    TestCli.runFailing((grow + " --chain " + network.file(C)).split(" ", -1)),
-                    "issuer on chain " + C),
+            () -> mallard(grow).fails("nothing was linked"),
+            () -> mallard(grow + " --chain " + network.file(C)).fails("issuer on chain " + C),
             () -> {
               run(network, start + second + " --reserve " + B + "=1 --dir " + folder);
               assertEquals(List.of(), reserve.contract().linkedChains());
@@ -242,12 +233,12 @@ final class RouteGrowthTest {
       throws IOException {
     IssuerTokens.Token minted = IssuerTokens.xErc20(network.file(B), 18);
     IssuerTokens.Token locked = IssuerTokens.xErc20(network.file(C), 18);
-    minted.mint(BridgeAddress.fromHex(GUARDIAN), HolderChains.tokens(3));
+    minted.mint(BridgeAddress.fromHex(GUARDIAN), Accounts.tokens(3));
     String deploy = "route deploy --dir " + folder + " --limit 500 ";
     run(network, deploy + "--mint " + B + "=" + minted.address().toHex() + " --new " + A);
-    assertContains(
-        fail(folder, deploy + "--route XT --lock " + C + "=" + locked.address().toHex()),
-        "the token on chain " + B + " already has a supply, of which no locked token backs 3.");
+    fail(folder, deploy + "--route XT --lock " + C + "=" + locked.address().toHex())
+        .prints(
+            "the token on chain " + B + " already has a supply, of which no locked token backs 3.");
   }
 
   private static void assertEachFileListsOneRoute(ChainNetwork network) throws IOException {
@@ -269,7 +260,7 @@ final class RouteGrowthTest {
             one.get("constructorArguments").asString()));
     ChainFile chain = ChainFile.read(file);
     Address outbox = new Address(chain.outbox().toHex());
-    Address owner = new Address(HolderChains.address(0));
+    Address owner = new Address(Accounts.address(0));
     BigInteger decimals = BigInteger.valueOf(18);
     var custody =
         new TokenRoute.Custody(BigInteger.ONE, HolderBridge.NATIVE, decimals, "Bridgeable", "BRG");
@@ -291,18 +282,17 @@ final class RouteGrowthTest {
         FunctionEncoder.encodeConstructor(List.of(outbox, owner)), arguments.get("GasPool"));
   }
 
-  private static String run(ChainNetwork network, String line) {
-    return network.asAdmin((Object[]) line.split(" ", -1));
+  private static Result run(ChainNetwork network, String line) {
+    return network.asAdmin(line.split(" ", -1));
   }
 
-  private static String fail(Path folder, String line) {
-    return TestCli.runFailing(
-        (line + " --yes --key " + folder.resolve("admin.json")).split(" ", -1));
+  private static Result fail(Path folder, String line) {
+    return mallard(line + " --yes --key " + folder.resolve("admin.json")).fails();
   }
 
   private static JsonNode status(Path folder) {
     return JsonMapper.shared()
-        .readTree(TestCli.run("route", "status", "--json", "--dir", folder.toString()));
+        .readTree(mallard("route status --json", "--dir", folder.toString()).succeeds().text());
   }
 
   private static List<Integer> linkCounts(Path folder) {

@@ -3,9 +3,9 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -20,7 +20,8 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class RouteLinkingTest {
   static void start(@TempDir Path folder) throws Exception {
     chains = new HolderChains(folder, 0);
     bridge = new HolderBridge(chains, false);
-    admin = TestCli.account(folder, "admin", ADMIN);
+    admin = Accounts.keystore(folder, "admin", ADMIN);
     // Only an account that has signed on a chain can become an issuer there.
     chains.b.client.transfer(Wallet.open(chains.b.client, HOLDER), address(OTHER), ONE);
     chains.save();
@@ -80,15 +81,16 @@ final class RouteLinkingTest {
   @Test
   void aLinkStaysClosedUntilTheOtherIssuerHasLinkedBack() throws Exception {
     String deploy = DEPLOY + " --issuer 71=" + address(ADMIN) + " --issuer 72=" + address(HOLDER);
-    asIssuer(deploy).expect(75, "must finish the set-up on chain 72", "Repeat this command after");
+    asIssuer(deploy)
+        .isUnfinished("must finish the set-up on chain 72", "Repeat this command after");
     assertEquals(List.of("closed"), stages());
     chains
         .runWithKey(admin, "route deploy --lock 71=native", List.of("--chain=" + bridge.a.file()))
-        .expect(75, "not complete yet");
-    bridge.run(deploy).expect(75, "done: open the link with chain 71", "set-up on chain 71");
+        .isUnfinished("not complete yet");
+    bridge.run(deploy).isUnfinished("done: open the link with chain 71", "set-up on chain 71");
     assertEquals(List.of("closed", "open"), stages());
-    bridge.read("route status").expect(1, "link with chain 72 (closed)", "opens it by repeating");
-    asIssuer(deploy).expect(0, "The route is linked");
+    bridge.read("route status").fails("link with chain 72 (closed)", "opens it by repeating");
+    asIssuer(deploy).succeeds("The route is linked");
     assertEquals(List.of("open", "open"), stages());
   }
 
@@ -101,14 +103,12 @@ final class RouteLinkingTest {
     link(mint, lock, TYPO, 18, true);
     mint.send(ZERO, mint.wrapper().setOpen(chains.a.id, true));
 
-    bridge
-        .read("route status")
-        .expect(1, "and not", "corrects it by repeating `mallard route deploy`");
-    asIssuer("route deploy --route RT --dry-run").expect(0, "- correct the link with chain 71");
-    asIssuer("route deploy --route RT").expect(0, "The route is linked");
-    bridge.deliver(sent).expect(0);
+    bridge.read("route status").fails("and not", "corrects it by repeating `mallard route deploy`");
+    asIssuer("route deploy --route RT --dry-run").succeeds("- correct the link with chain 71");
+    asIssuer("route deploy --route RT").succeeds("The route is linked");
+    bridge.deliver(sent).succeeds();
     assertEquals(BigInteger.valueOf(2_000_000), RouteChains.balance(mint, address(HOLDER)));
-    bridge.read("route status").expect(0);
+    bridge.read("route status").succeeds();
   }
 
   @Test
@@ -121,11 +121,11 @@ final class RouteLinkingTest {
     link(lock, mint, RouteChains.address(otherLock).toHex(), 18, false);
     link(mint, lock, TYPO, 18, false);
 
-    asIssuer(DEPLOY).expect(0, "correct the link with chain 72", "The route is linked");
+    asIssuer(DEPLOY).succeeds("correct the link with chain 72", "The route is linked");
     assertEquals(RouteChains.address(mint), peerOf(lock));
     assertEquals(RouteChains.address(lock), peerOf(mint));
     assertEquals(RouteChains.address(otherMint), peerOf(otherLock));
-    bridge.read("route status").expect(0);
+    bridge.read("route status").succeeds();
   }
 
   @Test
@@ -135,15 +135,15 @@ final class RouteLinkingTest {
     String peer = RouteChains.address(lock).toHex();
     String error = "assumes 10 decimals instead of 18";
     link(mint, lock, peer, 10, true);
-    bridge.read("route status").expect(1, error, "is not linked with chain 72");
-    bridge.read("route list " + RouteChains.address(mint).toHex() + " --at 72").expect(1, error);
-    asIssuer(DEPLOY).expect(0, "correct the link with chain 71", "The route is linked");
-    bridge.read("route status").expect(0);
+    bridge.read("route status").fails(error, "is not linked with chain 72");
+    bridge.read("route list " + RouteChains.address(mint).toHex() + " --at 72").fails(error);
+    asIssuer(DEPLOY).succeeds("correct the link with chain 71", "The route is linked");
+    bridge.read("route status").succeeds();
 
     link(mint, lock, peer, 10, true);
     bridge.sendByRoute(tokens(1));
     List<BigInteger> nonces = nonces();
-    asIssuer("route deploy --route RT").expect(1, error, "`mallard route replace ");
+    asIssuer("route deploy --route RT").fails(error, "`mallard route replace ");
     assertEquals(nonces, nonces());
   }
 
@@ -151,7 +151,7 @@ final class RouteLinkingTest {
   void aContractOfRelease050IsLinkedAfterItsNewPeer() throws Exception {
     TestRoute lock = TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, NATIVE, 18);
     ends.add(lock);
-    String text = asIssuer(DEPLOY).expect(0, "The route is linked").text();
+    String text = asIssuer(DEPLOY).succeeds("The route is linked").text();
     assertEquals(
         List.of("link chain 71", "link chain 72", "open the link with chain 71"),
         Pattern.compile("done: ((?:link|open)[^,\\n]*)")
@@ -159,8 +159,8 @@ final class RouteLinkingTest {
             .results()
             .map(step -> step.group(1))
             .toList());
-    bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
-    bridge.read("route status").expect(0);
+    bridge.deliver(bridge.sendByRoute(tokens(1))).succeeds();
+    bridge.read("route status").succeeds();
     assertEquals(List.of("used", "used"), stages());
   }
 
@@ -180,13 +180,13 @@ final class RouteLinkingTest {
     }
     String limit = isOf050 ? " --limit 72=10" : "";
     asIssuer("route deploy --route " + RouteChains.address(reserve).toHex() + limit)
-        .expect(1, "--reserve 72=AMOUNT");
+        .fails("--reserve 72=AMOUNT");
     String deploy = "route deploy --lock 71=native --reserve 72=5" + limit;
     assertEquals(
         "send 5 native tokens",
-        asIssuer(deploy).expect(0).find("done: (link|open|send 5 native tokens)"));
+        asIssuer(deploy).succeeds().find("done: (link|open|send 5 native tokens)"));
     assertEquals(tokens(5), reserve.contract().funded());
-    bridge.read("route status").expect(0);
+    bridge.read("route status").succeeds();
   }
 
   @Test
@@ -196,53 +196,53 @@ final class RouteLinkingTest {
     TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
     lock.link(mint, tokens(10), ONE);
     link(mint, lock, RouteChains.address(lock).toHex(), 18, false);
-    bridge.read("route status").expect(1, "whether that chain locks", "corrects it by repeating");
+    bridge.read("route status").fails("whether that chain locks", "corrects it by repeating");
     bridge.sendByRoute(tokens(1));
-    asIssuer("route deploy --route RT").expect(1, "release 0.5.0 cannot correct it");
+    asIssuer("route deploy --route RT").fails("release 0.5.0 cannot correct it");
   }
 
   @Test
   void aRouteUnderReplacementIsNotReopenedAndItsSuccessorIsContinued() throws Exception {
-    asIssuer(DEPLOY).expect(0);
+    asIssuer(DEPLOY).succeeds();
     String route = listed(bridge.a).getFirst().toHex();
     String replace = "route replace " + route + " --at 71";
-    bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+    bridge.deliver(bridge.sendByRoute(tokens(1))).succeeds();
     String open = bridge.sendByRoute(tokens(1));
-    asIssuer(replace).expect(75);
+    asIssuer(replace).isUnfinished();
     String successor = Eip55.checksummed(listed(bridge.a).getLast());
 
     List<BigInteger> nonces = nonces();
-    asIssuer(DEPLOY).expect(1, "is draining", "`mallard route replace --abort ");
-    asIssuer("route deploy --route " + successor).expect(1, "awaits its hand-over");
+    asIssuer(DEPLOY).fails("is draining", "`mallard route replace --abort ");
+    asIssuer("route deploy --route " + successor).fails("awaits its hand-over");
     assertEquals(nonces, nonces());
-    bridge.read("route status").expect(1, "(draining)", "awaits its hand-over");
+    bridge.read("route status").fails("(draining)", "awaits its hand-over");
 
-    bridge.deliver(open).expect(0);
+    bridge.deliver(open).succeeds();
     chains.finalizeBlocks();
-    asIssuer(replace).expect(0);
+    asIssuer(replace).succeeds();
     nonces = nonces();
-    asIssuer(DEPLOY).expect(0, "mints and burns its own token", "The route is linked");
+    asIssuer(DEPLOY).succeeds("mints and burns its own token", "The route is linked");
     String listing = "`mallard route list " + successor + " --at 71`";
-    bridge.read("route unlist " + successor + " --at 71").expect(0);
-    bridge.read("route list " + route + " --at 71").expect(1, listing);
-    bridge.read("route list " + successor + " --at 71").expect(0);
-    bridge.read("route list " + route + " --at 71").expect(0);
-    bridge.read("route status").expect(0, "Route RT: ok");
-    bridge.read("route status --route " + route).expect(1, listing);
-    asIssuer(DEPLOY).expect(0);
-    asIssuer("route deploy --route " + route).expect(1, listing);
+    bridge.read("route unlist " + successor + " --at 71").succeeds();
+    bridge.read("route list " + route + " --at 71").fails(listing);
+    bridge.read("route list " + successor + " --at 71").succeeds();
+    bridge.read("route list " + route + " --at 71").succeeds();
+    bridge.read("route status").succeeds("Route RT: ok");
+    bridge.read("route status --route " + route).fails(listing);
+    asIssuer(DEPLOY).succeeds();
+    asIssuer("route deploy --route " + route).fails(listing);
     assertEquals(nonces, nonces());
     String sources = "sources " + bridge.b.file() + " --json --out " + chains.folder.resolve("src");
-    assertContains(TestCli.run(sources.split(" ", -1)), ":RouteToken");
+    mallard(sources).succeeds(":RouteToken");
   }
 
   @Test
   void aRefundThatLaterArrivalsHaveSpentIsReleasedAfterTheNamedTopUp() throws Exception {
-    asIssuer("route deploy --lock 71=native --reserve 72=5 --limit 100").expect(0);
+    asIssuer("route deploy --lock 71=native --reserve 72=5 --limit 100").succeeds();
     TokenRoute reserve =
         chains.b.client.load(TokenRoute::load, listed(bridge.b).getFirst().toHex());
     TokenRoute lock = chains.a.client.load(TokenRoute::load, listed(bridge.a).getFirst().toHex());
-    bridge.deliver(bridge.sendByRoute(tokens(5))).expect(0);
+    bridge.deliver(bridge.sendByRoute(tokens(5))).succeeds();
     String refundTo = "0x" + "be".repeat(20);
     BigInteger fee = reserve.quote(chains.a.id).send();
     // The lock refuses to pay the Inbox, so this transfer fails.
@@ -251,19 +251,19 @@ final class RouteLinkingTest {
     chains.b.send(HOLDER, reserve, tokens(4).add(fee), back);
     String failed = bridge.b.lastMessageId(bridge.a);
     bridge.deliver(failed);
-    bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
-    bridge.run("claim " + failed).expect(0);
+    bridge.deliver(bridge.sendByRoute(tokens(3))).succeeds();
+    bridge.run("claim " + failed).succeeds();
     bridge.deliver(bridge.a.lastMessageId(bridge.b));
     assertEquals(ZERO, chains.b.client.balance(refundTo));
     // A route that is closed for its replacement needs the top-up too.
     chains.a.asAdmin(lock, lock.setOpen(chains.b.id, false));
 
-    Result status = bridge.read("route status").expect(1, "broken", "lacks 3 native tokens");
+    Result status = bridge.read("route status").fails("broken", "lacks 3 native tokens");
     String topUp = status.find("`mallard (route deploy --route \\w+ --reserve 72=8)`");
-    bridge.run("release " + failed).expect(1);
-    asIssuer(topUp).expect(0, "send 3 native tokens");
+    bridge.run("release " + failed).fails();
+    asIssuer(topUp).succeeds("send 3 native tokens");
     assertEquals(List.of("draining", "used"), stages());
-    bridge.run("release " + failed).expect(0);
+    bridge.run("release " + failed).succeeds();
     assertEquals(tokens(4), chains.b.client.balance(refundTo));
     assertFalse(bridge.read("route status").text().contains("lacks"));
   }
@@ -277,40 +277,40 @@ final class RouteLinkingTest {
     String mint = " --limit 10 --mint 72=" + minted.address().toHex();
     String deploy = "route deploy --lock 71=" + locked.address().toHex() + mint;
     List<BigInteger> nonces = nonces();
-    asIssuer("route deploy --lock 71=native" + mint).expect(1, "already has a supply", "--reserve");
-    String onlyLock = asIssuer(deploy).expect(1, "backs 7.000001.").find("`mallard ([^`]+)`");
+    asIssuer("route deploy --lock 71=native" + mint).fails("already has a supply", "--reserve");
+    String onlyLock = asIssuer(deploy).fails("backs 7.000001.").find("`mallard ([^`]+)`");
     assertEquals(nonces, nonces());
 
-    asIssuer(onlyLock).expect(75, "with the route's other chains");
+    asIssuer(onlyLock).isUnfinished("with the route's other chains");
     BridgeAddress lock = listed(bridge.a).getFirst();
     locked.mint(lock, BigInteger.valueOf(7_000_000));
-    asIssuer(deploy).expect(1, "backs 0.000001.", Eip55.checksummed(lock));
+    asIssuer(deploy).fails("backs 0.000001.", Eip55.checksummed(lock));
     locked.mint(lock, ONE);
     String shared = deploy + " --issuer 71=" + address(ADMIN) + " --issuer 72=" + address(HOLDER);
-    asIssuer(shared).expect(75);
+    asIssuer(shared).isUnfinished();
     minted.mint(holder, tokens(1));
-    bridge.run(shared).expect(1, "backs 1.");
+    bridge.run(shared).fails("backs 1.");
     assertEquals(List.of("closed"), stages());
     locked.mint(lock, BigInteger.valueOf(1_000_000));
-    bridge.run(shared).expect(75);
-    asIssuer(shared).expect(0, "The route is linked");
+    bridge.run(shared).isUnfinished();
+    asIssuer(shared).succeeds("The route is linked");
   }
 
   @Test
   void theTokenBridgeDoesNotSilentlyTakeARoutesToken() throws Exception {
     String token = IssuerTokens.erc7802(bridge.a.file(), 18).address().toHex();
     String deploy = "route deploy --lock 71=" + token + " --new 72 --limit 10";
-    assertFalse(asIssuer(deploy).expect(0).text().contains("TokenBridge"));
+    asIssuer(deploy).succeeds().omits("TokenBridge");
     String created = RouteContract.createdToken(listed(bridge.b).getFirst()).toHex();
     String add = "token add " + token + " --from 71 --limit 5";
     List<BigInteger> nonces = nonces();
-    asIssuer(add).expect(1, "already carries", "--accept second-token");
-    asIssuer("token add " + created + " --from 72 --limit 5").expect(1, "already carries");
+    asIssuer(add).fails("already carries", "--accept second-token");
+    asIssuer("token add " + created + " --from 72 --limit 5").fails("already carries");
     assertEquals(nonces, nonces());
 
-    asIssuer(add + " --accept second-token").expect(0);
-    asIssuer(add).expect(0);
-    asIssuer(deploy).expect(0, "the TokenBridge also carries", "--route");
+    asIssuer(add + " --accept second-token").succeeds();
+    asIssuer(add).succeeds();
+    asIssuer(deploy).succeeds("the TokenBridge also carries", "--route");
   }
 
   private TestRoute deploy(HolderBridge.Side side, RouteMode mode) throws IOException {

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -113,7 +114,7 @@ final class RouteNodes implements AutoCloseable {
   /** Makes a running node list exactly these routes, and returns the output of its reload. */
   String list(ChainNetwork.Node node, Route... routes) throws IOException {
     write(node, routes);
-    return TestCli.run(node.command("reload"));
+    return mallard(node.command("reload")).succeeds().text();
   }
 
   /** Writes a listing into a node's copies of the chain files. */

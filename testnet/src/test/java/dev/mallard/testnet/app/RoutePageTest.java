@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.mallard.testnet.harness.Result.assertContains;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,8 +29,7 @@ final class RoutePageTest {
           listed.route(A, RouteMode.LOCK, BridgeAddress.ZERO, 0),
           listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));
       IssuerTokens.Token usdc = IssuerTokens.fiatToken(network.file(A));
-      usdc.mint(
-          BridgeAddress.fromHex(Wallet.testCredentials(0).getAddress()), BigInteger.TEN.pow(7));
+      usdc.mint(BridgeAddress.fromHex(Accounts.address(0)), BigInteger.TEN.pow(7));
       ListedContracts.link(
           listed.route(A, RouteMode.LOCK, usdc.address(), 0),
           listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));
@@ -51,7 +50,7 @@ final class RoutePageTest {
               "--test",
               "--test-reporter=tap",
               "test/routes-real.test.mjs");
-      assertTrue(output.contains("# pass 5\n"), output);
+      assertContains(output, "# pass 5\n");
     }
   }
 }

@@ -4,10 +4,9 @@ import static dev.mallard.bridge.family.model.route.RouteMode.ERC7802;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.RecoveryChain.COIN;
 import static dev.mallard.testnet.app.RouteChains.address;
-import static dev.mallard.testnet.app.RouteChains.key;
-import static dev.mallard.testnet.app.TestCli.assertContains;
-import static dev.mallard.testnet.app.TestCli.run;
-import static dev.mallard.testnet.app.TestCli.runFailing;
+import static dev.mallard.testnet.harness.Accounts.key;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,6 +32,7 @@ import dev.mallard.bridge.flow.send.StuckNonceCheck;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.Guardian;
 import dev.mallard.watch.key.KeyGuardian;
@@ -92,7 +92,7 @@ final class RoutePauseTest {
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
     net = new RouteChains(home, A, B);
-    issuer = TestCli.account(home, "issuer", 0);
+    issuer = Accounts.keystore(home, "issuer", 0);
   }
 
   @AfterAll
@@ -308,38 +308,31 @@ final class RoutePauseTest {
     String resume = "route resume --accept no-evidence,stream-unchecked ";
     String cancel = "route cancel --all-from " + A + " ";
     for (Link link : List.of(old, current)) {
-      assertContains(
-          runFailing(asIssuer(resume + link.options(), files)),
-          "did not send",
-          "1 forged payout",
-          "`mallard " + cancel + link.options() + "`");
+      mallard(asIssuer(resume + link.options(), files))
+          .fails("did not send", "1 forged payout", "`mallard " + cancel + link.options() + "`");
     }
 
     net.reanchor(A, B);
     String attention = "cancel 1 forged payout";
     String recover = "recover run --confirm slash --accept reorg --from " + A;
-    assertContains(run(asIssuer(recover, files)), "done: unwind", attention);
+    mallard(asIssuer(recover, files)).succeeds("done: unwind", attention);
 
-    run(asIssuer(resume + current.options(), files));
-    assertContains(
-        runFailing(asIssuer(resume + old.options(), files)),
-        "1 forged payout",
-        "`mallard " + cancel + old.options() + "`");
-    assertContains(
-        runFailing(asIssuer(resume + old.options(), files.subList(1, 2))), "2 forged payouts");
-    assertContains(
-        run(asIssuer(resume + old.options() + " --despite-forgery --dry-run", files)),
-        "warning: a forgery");
-    assertContains(runFailing(words("recover status --from " + A, files)), attention);
-    JsonReport.assertHas(
-        JsonReport.of(0, asIssuer(recover, files)), "/ok=false", "/routes/0/forgedPayouts=[2]");
+    mallard(asIssuer(resume + current.options(), files)).succeeds();
+    mallard(asIssuer(resume + old.options(), files))
+        .fails("1 forged payout", "`mallard " + cancel + old.options() + "`");
+    mallard(asIssuer(resume + old.options(), files.subList(1, 2))).fails("2 forged payouts");
+    mallard(asIssuer(resume + old.options() + " --despite-forgery --dry-run", files))
+        .succeeds("warning: a forgery");
+    mallard(words("recover status --from " + A, files)).fails(attention);
+    mallard(asIssuer(recover, files), "--json")
+        .succeeds()
+        .has("/ok=false", "/routes/0/forgedPayouts=[2]");
 
     assertEquals(2, transactionsOf(asIssuer(cancel + old.options(), files)));
-    run(asIssuer(resume + old.options(), files));
+    mallard(asIssuer(resume + old.options(), files)).succeeds();
     net.deliver(A, B);
-    run(words("recover status --from " + A, files));
-    assertContains(
-        TestCli.output(words("message " + genuine, files)), "cancelled", "mallard claim");
+    mallard(words("recover status --from " + A, files)).succeeds();
+    mallard(words("message " + genuine, files)).prints("cancelled", "mallard claim");
   }
 
   @Test
@@ -349,18 +342,16 @@ final class RoutePauseTest {
     List<String> files = open(old);
     old.forge();
     String status = "route status --json";
-    String forged = TestCli.output(words(status, files));
+    String forged = mallard(words(status, files)).text();
     assertContains(forged, "may be forged");
-    for (String text : List.of(forged, TestCli.output(words(status, files.subList(1, 2))))) {
+    for (String text : List.of(forged, mallard(words(status, files.subList(1, 2))).text())) {
       assertContains(text, "\"transfer\"");
       assertFalse(text.contains("--reserve") || text.contains("\"missing\""), text);
     }
 
     net.reanchor(A, B);
-    run(asIssuer("recover run --confirm slash --accept reorg --from " + A, files));
-    String rewound = TestCli.output(words(status, files));
-    assertContains(rewound, "\"transfer\"", "is empty");
-    assertFalse(rewound.contains("lacks"), rewound);
+    mallard(asIssuer("recover run --confirm slash --accept reorg --from " + A, files)).succeeds();
+    mallard(words(status, files)).prints("\"transfer\"", "is empty").omits("lacks");
   }
 
   @Test
@@ -375,7 +366,7 @@ final class RoutePauseTest {
 
       assertEquals(1, transactionsOf(cancel));
       assertEquals(0, transactionsOf(cancel));
-      assertContains(TestCli.output(words("message " + last, files)), "cancelled", "mallard claim");
+      mallard(words("message " + last, files)).prints("cancelled", "mallard claim");
     }
 
     try (Chains chains = new Chains(Access.COMMAND)) {
@@ -433,7 +424,7 @@ final class RoutePauseTest {
 
   private long transactionsOf(String[] command) throws IOException {
     BigInteger before = chain.nonce(ACCOUNT);
-    run(command);
+    mallard(command).succeeds();
     return chain.nonce(ACCOUNT).subtract(before).longValueExact();
   }
 

@@ -4,7 +4,8 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.app.ListedContracts.ETHER;
 import static dev.mallard.testnet.app.ListedContracts.LARGE;
 import static dev.mallard.testnet.app.ListedContracts.link;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -25,6 +26,8 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.ListedContracts.Pool;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -52,10 +55,8 @@ final class RouteQuoteTest {
   private static final long B = 7_362;
   private static final long C = 7_363;
   private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
-  private static final BridgeAddress HOLDER =
-      BridgeAddress.fromHex(Wallet.testCredentials(0).getAddress());
-  private static final BridgeAddress FUNDED =
-      BridgeAddress.fromHex(Wallet.testCredentials(1).getAddress());
+  private static final BridgeAddress HOLDER = BridgeAddress.fromHex(Accounts.address(0));
+  private static final BridgeAddress FUNDED = BridgeAddress.fromHex(Accounts.address(1));
   private static final BridgeAddress NEWCOMER = BridgeAddress.fromHex("0x" + "b0".repeat(20));
   private static final BigInteger DOLLAR = TEN.pow(6);
 
@@ -114,23 +115,21 @@ final class RouteQuoteTest {
             .map(pool -> pool.chain() + " " + pool.destinations())
             .toList());
     assertTrue(directory.abis().get("gasPool").contains("\"buy\""));
-    assertContains(
-        TestCli.run(
-            ChainNetwork.words(
-                "token",
-                "list",
-                "--chain",
-                network.file(A),
-                "--chain",
-                network.file(B),
-                "--chain",
-                network.file(C))),
-        "RT: a token route",
-        "not linked with a listed route",
-        "Holders trust",
-        "linked with chain " + B,
-        "is not a token route",
-        "is not a gas pool");
+    mallard(
+            "token list",
+            "--chain",
+            network.file(A),
+            "--chain",
+            network.file(B),
+            "--chain",
+            network.file(C))
+        .succeeds(
+            "RT: a token route",
+            "not linked with a listed route",
+            "Holders trust",
+            "linked with chain " + B,
+            "is not a token route",
+            "is not a gas pool");
   }
 
   @Test
@@ -457,37 +456,33 @@ final class RouteQuoteTest {
     TestRoute lock =
         listed.route(B, RouteMode.LOCK, IssuerTokens.erc7802(network.file(B), 18).address(), 0);
     link(lock, listed.route(C, RouteMode.ERC7802, NATIVE, 6));
-    assertContains(
-        printCalls("BRG", B, C),
-        "Send it to chain " + A + " first",
-        "--route " + lock.contract().address().toHex());
+    printCalls("BRG", B, C)
+        .prints("Send it to chain " + A + " first", "--route " + lock.contract().address().toHex());
     link(
         listed.route(B, RouteMode.ERC7802, NATIVE, 6),
         listed.route(C, RouteMode.ERC7802, NATIVE, 6));
-    assertContains(printCalls("RT", A, B), "has a token route, but none from chain " + A);
+    printCalls("RT", A, B).prints("has a token route, but none from chain " + A);
   }
 
-  private static String printCalls(String token, long from, long to) {
-    return TestCli.output(
-        ChainNetwork.words(
-            "transfer",
-            "--amount=0.001",
-            "--token",
-            token,
-            "--from",
-            from,
-            "--to",
-            to,
-            "--sender",
-            HOLDER.toHex(),
-            "--recipient",
-            FUNDED.toHex(),
-            "--chain",
-            network.file(A),
-            "--chain",
-            network.file(B),
-            "--chain",
-            network.file(C)));
+  private static Result printCalls(String token, long from, long to) {
+    return mallard(
+        "transfer --amount=0.001",
+        "--token",
+        token,
+        "--from",
+        from,
+        "--to",
+        to,
+        "--sender",
+        HOLDER.toHex(),
+        "--recipient",
+        FUNDED.toHex(),
+        "--chain",
+        network.file(A),
+        "--chain",
+        network.file(B),
+        "--chain",
+        network.file(C));
   }
 
   private void assertNoOffer(TransferRequest request, String reason) throws IOException {

@@ -2,9 +2,9 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -14,7 +14,8 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ final class RouteReplaceTest {
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
     chains = new HolderChains(folder);
-    admin = TestCli.account(folder, "admin", ADMIN);
+    admin = Accounts.keystore(folder, "admin", ADMIN);
   }
 
   @AfterAll
@@ -51,8 +52,8 @@ final class RouteReplaceTest {
     return ChainFile.read(side.file()).applications().routes();
   }
 
-  private static String audit(HolderBridge bridge) {
-    return TestCli.run("audit", bridge.a.file().toString(), bridge.b.file().toString());
+  private static Result audit(HolderBridge bridge) {
+    return mallard("audit", bridge.a.file().toString(), bridge.b.file().toString()).succeeds();
   }
 
   @Test
@@ -63,48 +64,41 @@ final class RouteReplaceTest {
               old,
               "route deploy --lock 71=native --new 72 --name N --symbol RT --limit 4 --guardian "
                   + address(HOLDER))
-          .expect(0);
+          .succeeds();
       String route = listed(old.a).getFirst().toHex();
       String replace =
           "route replace " + route + " --at 71 " + String.join(" ", next.files("--successor"));
-      old.deliver(old.sendByRoute(tokens(3))).expect(0);
+      old.deliver(old.sendByRoute(tokens(3))).succeeds();
       String open = old.sendByRoute(tokens(2));
 
-      asIssuer(old, replace + " --dry-run").expect(0);
+      asIssuer(old, replace + " --dry-run").succeeds();
       assertEquals(List.of(), listed(next.a));
-      assertContains(
-          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
-      assertContains(audit(old), open + " is in flight");
-      old.deliver(open).expect(0);
-      assertContains(
-          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
-      asIssuer(old, "route cancel " + open).expect(0);
-      assertContains(
-          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
-      old.run("claim " + open).expect(0);
-      assertContains(
-          asIssuer(old, replace).expect(75).text(), "neither paid nor refunded: " + open);
-      old.deliver(old.b.lastMessageId(old.a)).expect(0);
-      assertContains(asIssuer(old, replace).expect(75).text(), "are final on chain 71");
+      asIssuer(old, replace).isUnfinished("neither paid nor refunded: " + open);
+      audit(old).prints(open + " is in flight");
+      old.deliver(open).succeeds();
+      asIssuer(old, replace).isUnfinished("neither paid nor refunded: " + open);
+      asIssuer(old, "route cancel " + open).succeeds();
+      asIssuer(old, replace).isUnfinished("neither paid nor refunded: " + open);
+      old.run("claim " + open).succeeds();
+      asIssuer(old, replace).isUnfinished("neither paid nor refunded: " + open);
+      old.deliver(old.b.lastMessageId(old.a)).succeeds();
+      asIssuer(old, replace).isUnfinished("are final on chain 71");
       assertEquals(tokens(3), chains.a.client.balance(route));
 
       chains.finalizeBlocks();
-      assertContains(old.run(replace).expect(75).text(), "Next: the issuer");
-      asIssuer(old, replace).expect(0);
-      asIssuer(old, replace).expect(0);
+      old.run(replace).isUnfinished("Next: the issuer");
+      asIssuer(old, replace).succeeds();
+      asIssuer(old, replace).succeeds();
       assertEquals(List.of(), listed(old.a));
       assertEquals(1, listed(next.a).size());
       assertEquals(ZERO, chains.a.client.balance(route));
-      assertContains(asIssuer(old, replace + " --abort").expect(1).text(), "handed over");
+      asIssuer(old, replace + " --abort").fails("handed over");
 
-      assertContains(
-          TestCli.run(next.readOnlyCommand("route", "status")),
-          "RT: ok",
-          "limit 4 RT",
-          "its own token");
-      next.deliver(next.transfer("--from 72 --to 71 --token RT --amount 1")).expect(0);
+      mallard(next.readOnlyCommand("route", "status"))
+          .succeeds("RT: ok", "limit 4 RT", "its own token");
+      next.deliver(next.transfer("--from 72 --to 71 --token RT --amount 1")).succeeds();
       assertEquals(tokens(2), chains.a.client.balance(listed(next.a).getFirst().toHex()));
-      assertContains(audit(next), "and owes 2");
+      audit(next).prints("and owes 2");
     }
   }
 
@@ -118,22 +112,21 @@ final class RouteReplaceTest {
       lock.send(ZERO, lock.wrapper().link(chains.b.id, peer, TEN, false, tokens(9), ONE));
       lock.send(ZERO, lock.wrapper().setOpen(chains.b.id, true));
       mint.link(lock, tokens(9), ONE);
-      bridge.deliver(bridge.sendByRoute(tokens(3))).expect(0);
+      bridge.deliver(bridge.sendByRoute(tokens(3))).succeeds();
       String lost = bridge.sendByRoute(tokens(1));
       String replace = "route replace " + peer + " --at 72";
 
-      assertContains(
-          asIssuer(bridge, replace).expect(1).text(), "with 10 decimals", "--accept audit-failed");
+      asIssuer(bridge, replace).fails("with 10 decimals", "--accept audit-failed");
       replace += " --accept audit-failed";
       chains.finalizeBlocks();
-      asIssuer(bridge, replace).expect(75);
-      asIssuer(bridge, replace + " --abandon " + lost).expect(0);
+      asIssuer(bridge, replace).isUnfinished();
+      asIssuer(bridge, replace + " --abandon " + lost).succeeds();
 
       // A holder's file still lists the predecessor.
       var both =
           ChainFile.read(bridge.b.file()).applications().withRoute(mint.contract().address());
       new ListingFile(bridge.b.file()).write(both);
-      assertContains(TestCli.run(bridge.readOnlyCommand("route", "status")), "RT: ok");
+      mallard(bridge.readOnlyCommand("route", "status")).succeeds("RT: ok");
       assertEquals(tokens(4), chains.a.client.balance(listed(bridge.a).getFirst().toHex()));
     }
   }
@@ -149,14 +142,14 @@ final class RouteReplaceTest {
       mint.link(lock, tokens(9), ONE);
       bridge.sendByRoute(tokens(1));
       String fromLock = "route replace " + lock.contract().address().toHex() + " --at 71";
-      assertContains(asIssuer(bridge, fromLock).expect(1).text(), "give its address");
+      asIssuer(bridge, fromLock).fails("give its address");
       String replace =
           "route replace " + mint.contract().address().toHex() + " --at 72 --accept audit-failed";
-      assertContains(asIssuer(bridge, replace).expect(1).text(), "--accept audit-incomplete");
+      asIssuer(bridge, replace).fails("--accept audit-incomplete");
       chains.finalizeBlocks();
-      asIssuer(bridge, replace + ",audit-incomplete").expect(0);
-      asIssuer(bridge, "route deploy --route RT").expect(0);
-      assertContains(TestCli.run(bridge.readOnlyCommand("route", "status")), "RT: ok");
+      asIssuer(bridge, replace + ",audit-incomplete").succeeds();
+      asIssuer(bridge, "route deploy --route RT").succeeds();
+      mallard(bridge.readOnlyCommand("route", "status")).succeeds("RT: ok");
     }
   }
 
@@ -167,27 +160,27 @@ final class RouteReplaceTest {
       asIssuer(
               bridge,
               "route deploy --lock 71=native --mint 72=" + token.address().toHex() + " --limit 4")
-          .expect(0);
+          .succeeds();
       token.allow(listed(bridge.b).getFirst(), ONE);
-      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+      bridge.deliver(bridge.sendByRoute(tokens(1))).succeeds();
       asIssuer(bridge, "route roles --at 72 --issuer " + Keys.toChecksumAddress(address(HOLDER)))
-          .expect(0);
+          .succeeds();
       String route = listed(bridge.a).getFirst().toHex();
       String replace = "route replace " + route + " --at 71";
 
-      assertContains(asIssuer(bridge, replace).expect(75).text(), "so that the successor can mint");
-      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
+      asIssuer(bridge, replace).isUnfinished("so that the successor can mint");
+      bridge.deliver(bridge.sendByRoute(tokens(1))).succeeds();
       token.allow(listed(bridge.b).getLast(), ONE);
-      asIssuer(bridge, replace).expect(75);
-      bridge.run(replace).expect(75);
+      asIssuer(bridge, replace).isUnfinished();
+      bridge.run(replace).isUnfinished();
       chains.finalizeBlocks();
-      asIssuer(bridge, replace).expect(75);
+      asIssuer(bridge, replace).isUnfinished();
       assertEquals(ZERO, chains.a.client.balance(route));
-      asIssuer(bridge, replace + " --abort").expect(1);
-      bridge.run(replace).expect(75);
-      asIssuer(bridge, replace).expect(0);
-      bridge.deliver(bridge.sendByRoute(tokens(1))).expect(0);
-      assertContains(audit(bridge), "and owes 3");
+      asIssuer(bridge, replace + " --abort").fails();
+      bridge.run(replace).isUnfinished();
+      asIssuer(bridge, replace).succeeds();
+      bridge.deliver(bridge.sendByRoute(tokens(1))).succeeds();
+      audit(bridge).prints("and owes 3");
     }
   }
 
@@ -195,20 +188,20 @@ final class RouteReplaceTest {
   void noRefundIsRequestedForAnAbandonedTransfer() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
       asIssuer(bridge, "route deploy --lock 71=native --new 72 --name N --symbol RT --limit 4")
-          .expect(0);
+          .succeeds();
       String route = listed(bridge.a).getFirst().toHex() + " --at 71";
-      asIssuer(bridge, "route pause --at 72").expect(0);
+      asIssuer(bridge, "route pause --at 72").succeeds();
       String cancelled = bridge.sendByRoute(tokens(2));
-      bridge.deliver(cancelled).expect(0);
-      asIssuer(bridge, "route cancel " + cancelled).expect(0);
+      bridge.deliver(cancelled).succeeds();
+      asIssuer(bridge, "route cancel " + cancelled).succeeds();
       String replace = "route replace " + route + " --abandon " + cancelled;
-      asIssuer(bridge, replace).expect(75);
+      asIssuer(bridge, replace).isUnfinished();
       chains.finalizeBlocks();
-      asIssuer(bridge, replace).expect(0);
-      bridge.read("route list " + route).expect(0);
+      asIssuer(bridge, replace).succeeds();
+      bridge.read("route list " + route).succeeds();
 
       BigInteger nonce = chains.b.nonce(HOLDER);
-      bridge.run("claim " + cancelled).expect(1, "abandoned");
+      bridge.run("claim " + cancelled).fails("abandoned");
       assertEquals(nonce, chains.b.nonce(HOLDER));
     }
   }
@@ -216,14 +209,14 @@ final class RouteReplaceTest {
   @Test
   void anAbortedReplacementOpensTheRouteAgain() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
-      asIssuer(bridge, "route deploy --lock 71=native --reserve 72=5 --limit 4").expect(0);
+      asIssuer(bridge, "route deploy --lock 71=native --reserve 72=5 --limit 4").succeeds();
       List<BridgeAddress> before = listed(bridge.a);
       String replace = "route replace " + before.getFirst().toHex() + " --at 71";
       bridge.sendByRoute(ONE);
       asIssuer(bridge, replace + " --without 72").expect(2);
-      asIssuer(bridge, replace).expect(75);
-      asIssuer(bridge, "route limit --limit 3").expect(0);
-      asIssuer(bridge, replace + " --abort").expect(0);
+      asIssuer(bridge, replace).isUnfinished();
+      asIssuer(bridge, "route limit --limit 3").succeeds();
+      asIssuer(bridge, replace + " --abort").succeeds();
       assertEquals(before, listed(bridge.a));
       bridge.sendByRoute(ONE);
       assertEquals(BigInteger.TWO, chains.a.client.balance(before.getFirst().toHex()));
@@ -231,7 +224,7 @@ final class RouteReplaceTest {
       try (TestRoute released =
           TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18)) {
         String refused = "route replace " + released.contract().address().toHex() + " --at 71";
-        assertContains(asIssuer(bridge, refused).expect(1).text(), "release 0.5.0");
+        asIssuer(bridge, refused).fails("release 0.5.0");
       }
     }
   }

@@ -8,7 +8,8 @@ import static dev.mallard.testnet.app.RouteNodes.await;
 import static dev.mallard.testnet.app.RouteNodes.awaitStatus;
 import static dev.mallard.testnet.app.RouteNodes.search;
 import static dev.mallard.testnet.app.RouteNodes.statusOf;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.TWO;
@@ -290,7 +291,7 @@ final class RouteStatusTest {
     RouteNodes.write(
         node, nodes.destinationId, List.of(BOB, outbox, route.mint().contract().address()));
     RouteNodes.write(node, nodes.sourceId, List.of(remote, route.lock().contract().address()));
-    TestCli.run(node.command("reload"));
+    mallard(node.command("reload")).succeeds();
     List<String> named = List.of(BOB.toHex() + ", " + outbox.toHex(), "Outbox: " + remote.toHex());
     node.await(
         "doctor's warnings", () -> named.stream().allMatch(output(node, "doctor")::contains));
@@ -332,7 +333,7 @@ final class RouteStatusTest {
   }
 
   private static String output(Node node, Object... command) {
-    return TestCli.output(node.command(command)).replaceAll("\\s+", " ");
+    return mallard(node.command(command)).text().replaceAll("\\s+", " ");
   }
 
   private static void listEverywhere(Route... routes) throws IOException {

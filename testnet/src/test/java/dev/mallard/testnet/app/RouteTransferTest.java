@@ -3,7 +3,8 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.ListedContracts.ETHER;
 import static dev.mallard.testnet.app.ListedContracts.LARGE;
 import static dev.mallard.testnet.app.ListedContracts.link;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -23,6 +24,8 @@ import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.ListedContracts.Pool;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -139,35 +142,34 @@ final class RouteTransferTest {
     usdc.allow(mint.contract().address(), TEN.pow(8));
     BridgeAddress newcomer = account(77);
     String send = "--token usdc --amount 2 --wait --recipient " + newcomer.toHex();
-    assertContains(fail(send + " --buy-gas"), "No gas can be bought", "Nothing was sent");
+    fail(send + " --buy-gas").prints("No gas can be bought", "Nothing was sent");
     listed.pools(A, B);
 
-    assertContains(
-        transfer(send),
-        "Holders trust",
-        "refunded only after",
-        "approve exactly 2 USDC for the route",
-        "add --buy-gas");
+    transfer(send)
+        .prints(
+            "Holders trust",
+            "refunded only after",
+            "approve exactly 2 USDC for the route",
+            "add --buy-gas");
     assertEquals(ZERO, mint.chain().balance(NATIVE, newcomer), "--yes alone buys nothing");
-    String bought = transfer(send + " --buy-gas");
+    String bought = transfer(send + " --buy-gas").text();
     assertContains(bought, "including all fees", "The gas has arrived.");
-    assertContains(transfer(send + " --buy-gas --dry-run"), "no need for gas");
+    transfer(send + " --buy-gas --dry-run").prints("no need for gas");
     Matcher hash = Pattern.compile("sending transaction (0x\\w+)").matcher(bought);
     List<String> hashes = hash.results().map(match -> match.group(1)).toList();
-    assertContains(
-        TestCli.run(words("--wait --follow " + hashes.getFirst())), "The gas has arrived.");
-    assertContains(
-        TestCli.run(words("--wait --follow " + hashes.getLast())), "sent " + A, "executed");
+    mallard(words("--wait --follow " + hashes.getFirst())).succeeds("The gas has arrived.");
+    mallard(words("--wait --follow " + hashes.getLast())).succeeds("sent " + A, "executed");
 
-    String key = TestCli.account(folder, "newcomer", 77);
-    TestCli.run(
-        words(
-            "--from "
-                + B
-                + " --token "
-                + usdc.address().toHex()
-                + " --amount 4 --wait --yes --key "
-                + key));
+    String key = Accounts.keystore(folder, "newcomer", 77);
+    mallard(
+            words(
+                "--from "
+                    + B
+                    + " --token "
+                    + usdc.address().toHex()
+                    + " --amount 4 --wait --yes --key "
+                    + key))
+        .succeeds();
     assertEquals(BigInteger.valueOf(4_000_000), home.balanceOf(newcomer));
   }
 
@@ -176,23 +178,22 @@ final class RouteTransferTest {
     TestRoute lock = listed.route(A, RouteMode.LOCK, NATIVE, 0);
     link(lock, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
     String option = "--route " + lock.contract().address().toHex();
-    String bridged = transfer("--amount 0.001 --dry-run");
-    assertContains(bridged, "uses the TokenBridge", option);
-    assertFalse(bridged.contains("over the route"), bridged);
-    assertContains(transfer("--amount 0.001 --dry-run " + option), "over the route");
-    assertContains(transfer("--amount 0.001 --dry-run --token RT"), "over the route");
-    assertContains(
-        TestCli.output(
+    transfer("--amount 0.001 --dry-run")
+        .prints("uses the TokenBridge", option)
+        .omits("over the route");
+    transfer("--amount 0.001 --dry-run " + option).prints("over the route");
+    transfer("--amount 0.001 --dry-run --token RT").prints("over the route");
+    mallard(
             words(
                 "--amount 1 --sender "
                     + BOB.toHex()
                     + " --recipient "
                     + BOB.toHex()
                     + " --token DAI "
-                    + option)),
-        "is not the route's token");
-    assertContains(output("--amount 1 --route " + BOB.toHex()), "is not a listed token route");
-    assertContains(fail(option + " --amount 1 --data 0x01"), "cannot call its recipient");
+                    + option))
+        .prints("is not the route's token");
+    output("--amount 1 --route " + BOB.toHex()).prints("is not a listed token route");
+    fail(option + " --amount 1 --data 0x01").prints("cannot call its recipient");
 
     // Two tokens share a symbol. Routes carry one, and the TokenBridge later registers the other.
     IssuerTokens.Token registered = IssuerTokens.erc7802(network.file(A), 18);
@@ -201,16 +202,12 @@ final class RouteTransferTest {
     routed.mint(account(0), ETHER);
     TestRoute first = listed.route(A, RouteMode.LOCK, routed.address(), 0);
     link(first, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
-    assertContains(
-        transfer("--amount 0.001 --dry-run --token BRG"),
-        routed.address().toHex(),
-        "over the route");
+    transfer("--amount 0.001 --dry-run --token BRG")
+        .prints(routed.address().toHex(), "over the route");
     TestRoute second = listed.route(A, RouteMode.LOCK, routed.address(), 0);
     link(second, listed.route(B, RouteMode.ERC7802, NATIVE, 6));
-    assertContains(
-        output("--amount 1 --token BRG"),
-        "has 2 token routes",
-        "--route " + second.contract().address().toHex());
+    output("--amount 1 --token BRG")
+        .prints("has 2 token routes", "--route " + second.contract().address().toHex());
     network.asAdmin(
         "token",
         "add",
@@ -223,11 +220,10 @@ final class RouteTransferTest {
         "--from",
         A);
     String byAddress = "--token " + registered.address().toHex();
-    assertContains(
-        output("--amount 0.001 --dry-run --token BRG"),
-        byAddress + " for the TokenBridge",
-        "--route " + first.contract().address().toHex());
-    assertFalse(transfer("--amount 0.001 --dry-run " + byAddress).contains("over the route"));
+    output("--amount 0.001 --dry-run --token BRG")
+        .prints(
+            byAddress + " for the TokenBridge", "--route " + first.contract().address().toHex());
+    transfer("--amount 0.001 --dry-run " + byAddress).omits("over the route");
   }
 
   @Test
@@ -240,7 +236,8 @@ final class RouteTransferTest {
       transfer("--amount 1 --wait --from " + B + " " + over(mint));
 
       mint.send(ZERO, mint.wrapper().setPaused(lock.chain().number(), true));
-      String id = transfer("--amount 5 " + over(lock)).replaceAll("(?s).*sent (\\S+).*", "$1");
+      String id =
+          transfer("--amount 5 " + over(lock)).text().replaceAll("(?s).*sent (\\S+).*", "$1");
       node.await("the delay", () -> mint.contract().payoutCount() == 1);
       mint.send(ZERO, mint.wrapper().cancel(ONE));
       network.asAdmin("claim", id, "--chain", network.file(A), "--chain", network.file(B));
@@ -256,10 +253,9 @@ final class RouteTransferTest {
     BigInteger remote = BigInteger.valueOf(B);
     lock.send(ZERO, lock.wrapper().setLimit(remote, ETHER, TEN.pow(12)));
     transfer("--amount 1.604799 --dry-run " + over(lock));
-    assertContains(
-        fail("--amount 1.6048 " + over(lock)), "Send at most 1.604799 ", "Nothing was sent");
+    fail("--amount 1.6048 " + over(lock)).prints("Send at most 1.604799 ", "Nothing was sent");
     lock.send(ZERO, lock.wrapper().setLimit(remote, ZERO, ZERO));
-    assertContains(fail("--amount 0.1 " + over(lock)), "is zero", "could not refund");
+    fail("--amount 0.1 " + over(lock)).prints("is zero", "could not refund");
   }
 
   @Test
@@ -269,28 +265,28 @@ final class RouteTransferTest {
     String send = "--amount 1 --token RT";
     lock.linkClosed(mint, LARGE, ONE);
     mint.linkClosed(lock, LARGE, ONE);
-    assertContains(fail(send), "is closed on chain " + A);
+    fail(send).prints("is closed on chain " + A);
     setOpen(lock, B, true);
-    assertContains(fail(send), "is closed on chain " + B);
+    fail(send).prints("is closed on chain " + B);
     setOpen(mint, A, true);
     transfer(send + " --wait");
     setOpen(mint, A, false);
     transfer(send + " --wait");
-    assertContains(fail(send + " --from " + B), "is closed on chain " + B);
+    fail(send + " --from " + B).prints("is closed on chain " + B);
 
     TestRoute nextLock = listed.successor(lock);
     TestRoute nextMint = listed.successor(mint);
     nextLock.linkClosed(nextMint, LARGE, ONE);
     nextMint.linkClosed(nextLock, LARGE, ONE);
-    assertContains(transfer(send + " --dry-run"), "over the route " + addressOf(lock));
+    transfer(send + " --dry-run").prints("over the route " + addressOf(lock));
     mint.send(ZERO, mint.wrapper().handOver(addressOf(nextMint)));
-    assertContains(fail("--amount 1 " + over(lock)), "mallard route list " + addressOf(nextMint));
+    fail("--amount 1 " + over(lock)).prints("mallard route list " + addressOf(nextMint));
     setOpen(lock, B, false);
     lock.send(ZERO, lock.wrapper().handOver(addressOf(nextLock)));
-    assertContains(fail("--amount 1 " + over(lock)), "mallard route list " + addressOf(nextLock));
+    fail("--amount 1 " + over(lock)).prints("mallard route list " + addressOf(nextLock));
     setOpen(nextLock, B, true);
     setOpen(nextMint, A, true);
-    assertContains(transfer(send + " --wait --from " + B), "over the route " + addressOf(nextMint));
+    transfer(send + " --wait --from " + B).prints("over the route " + addressOf(nextMint));
     try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), listed.file(B)))) {
       JsonNode routes = JsonMapper.shared().valueToTree(guide.deployment().routes());
       assertEquals(
@@ -300,7 +296,7 @@ final class RouteTransferTest {
     // An open route that pays another token is no successor.
     setOpen(nextLock, B, false);
     listed.nativeRoute(A, B, false);
-    assertContains(output(send), "token routes: give --route");
+    output(send).prints("token routes: give --route");
   }
 
   @ParameterizedTest
@@ -321,13 +317,10 @@ final class RouteTransferTest {
     Wallet.open(seller.client(), 0).send(seller.wrapper(), ETHER, doomed);
 
     String buy = "--recipient " + BOB.toHex() + " --only-gas ";
-    assertContains(fail(buy + "0.11"), "could refund only 0.2 ", "Nothing was sent");
+    fail(buy + "0.11").prints("could refund only 0.2 ", "Nothing was sent");
     transfer(buy + "0.1 --dry-run");
-    assertContains(
-        TestCli.output(
-            ChainNetwork.words(
-                "gas-pool", "status", "--chain", network.file(A), "--chain", network.file(B))),
-        "could refund only 0.2 ");
+    mallard("gas-pool status", "--chain", network.file(A), "--chain", network.file(B))
+        .prints("could refund only 0.2 ");
   }
 
   private static void setOpen(TestRoute route, long remote, boolean isOpen) throws IOException {
@@ -351,15 +344,12 @@ final class RouteTransferTest {
     String recipient = "0x" + "d0".repeat(20);
     String buy = "--only-gas 0.4 --wait --recipient " + recipient;
     for (int run = 0; run < 2; run++) {
-      assertContains(
-          transfer(buy + " --idempotency-key gas-" + payer.address()), "The gas has arrived.");
+      transfer(buy + " --idempotency-key gas-" + payer.address()).prints("The gas has arrived.");
     }
     assertEquals(BigInteger.valueOf(4).multiply(TEN.pow(17)), payer.client().balance(recipient));
     String refuser = listed.file(B).registry().toHex();
-    assertContains(
-        fail("--only-gas 0.4 --recipient " + refuser),
-        "does not accept the payment",
-        "Nothing was sent");
+    fail("--only-gas 0.4 --recipient " + refuser)
+        .prints("does not accept the payment", "Nothing was sent");
     Pool seller = pools.getFirst();
     String buyAnyway =
         seller.wrapper().buy(seller.remote(), refuser, TEN, ETHER, ETHER).encodeFunctionCall();
@@ -368,13 +358,12 @@ final class RouteTransferTest {
             .client()
             .transact(Wallet.open(seller.client(), 0), seller.address(), ETHER, buyAnyway)
             .getTransactionHash();
-    assertContains(
-        TestCli.runFailing(words("--wait --follow " + unchecked)), "The gas has not arrived");
+    mallard(words("--wait --follow " + unchecked)).fails("The gas has not arrived");
     payer.send(payer.wrapper().setCaps(payer.remote(), ETHER.shiftRight(1), ETHER.shiftRight(1)));
-    assertContains(fail(buy), "may pay only 0.1 native tokens more today");
-    assertContains(output("--only-gas 0"), "--only-gas 0 must be greater than 0");
-    assertContains(output("--amount 1 --buy-gas much"), "--buy-gas 'much'");
-    assertContains(output("--only-gas 1 --amount 1"), "--amount has no meaning");
+    fail(buy).prints("may pay only 0.1 native tokens more today");
+    output("--only-gas 0").prints("--only-gas 0 must be greater than 0");
+    output("--amount 1 --buy-gas much").prints("--buy-gas 'much'");
+    output("--only-gas 1 --amount 1").prints("--amount has no meaning");
   }
 
   @Test
@@ -385,7 +374,7 @@ final class RouteTransferTest {
     link(lock, mint);
     listed.pools(A, B);
     token.mint(account(0), TEN.pow(6));
-    String key = " --dry-run --key " + TestCli.account(folder, "holder", 0);
+    String key = " --dry-run --key " + Accounts.keystore(folder, "holder", 0);
     try (Interrupter cli = new Interrupter(folder)) {
       cli.observe(new ObservedChain.Evm(listed.file(B).rpc(), mint.chain().chain()));
       cli.respondWith((chain, path, body) -> {
@@ -398,11 +387,11 @@ final class RouteTransferTest {
       String line =
           copiedFiles() + key + " --token USDC --amount 1 --recipient " + unfunded.toHex();
 
-      Interrupter.Result result = cli.run(line + " --buy-gas").expect(1);
+      Result result = cli.run(line + " --buy-gas").fails();
 
       assertContains(result.out(), cli.url(cli.chains().getFirst()).getAuthority());
       // A route's transfer needs all other checks of the destination.
-      cli.run(line).expect(0);
+      cli.run(line).succeeds();
 
       // A dapp would take a quote without an offer to mean that the recipient has gas.
       TransferRequest request =
@@ -426,7 +415,7 @@ final class RouteTransferTest {
   @Test
   void aRepeatAfterAnInterruptionBuysOnce() throws Exception {
     Pool seller = listed.pools(A, B).getFirst();
-    String key = " --yes --key " + TestCli.account(folder, "holder", 0);
+    String key = " --yes --key " + Accounts.keystore(folder, "holder", 0);
     try (Interrupter cli = new Interrupter(folder)) {
       cli.observe(new ObservedChain.Evm(listed.file(A).rpc(), seller.client()));
       String line = copiedFiles() + key + " --buy-gas 0.01 --recipient " + BOB.toHex();
@@ -435,9 +424,9 @@ final class RouteTransferTest {
         for (Point point : List.of(Point.AFTER_INCLUSION, Point.BEFORE_SENDING)) {
           String command =
               line + " --amount " + ++purchases + (option.isEmpty() ? "" : option + purchases);
-          Interrupter.Result first = cli.run(command, () -> point);
+          Result first = cli.run(command, () -> point);
           assertTrue(first.isKilled(), first::toString);
-          assertContains(cli.run(command).expect(0).out(), "sent " + A);
+          assertContains(cli.run(command).succeeds().out(), "sent " + A);
           assertEquals(purchases, purchases(seller), command + " " + point);
         }
       }
@@ -457,7 +446,9 @@ final class RouteTransferTest {
     JsonNode calls =
         JsonMapper.shared()
             .readTree(
-                TestCli.run(words("--json --sender " + safe.address + order))
+                mallard(words("--json --sender " + safe.address + order))
+                    .succeeds()
+                    .text()
                     .replaceFirst("(?s)^.*?\\{", "{"))
             .get("calls");
     assertEquals(
@@ -472,7 +463,7 @@ final class RouteTransferTest {
               + " --yes --wait --idempotency-key safe"
               + ExportLoop.options(safe.address);
       assertContains(
-          ExportLoop.complete(cli, line, safe::execute).expect(0).out(),
+          ExportLoop.complete(cli, line, safe::execute).succeeds().out(),
           "The gas has arrived.",
           "sent " + A);
     }
@@ -496,20 +487,20 @@ final class RouteTransferTest {
   }
 
   private static BridgeAddress account(int index) {
-    return BridgeAddress.fromHex(Wallet.testCredentials(index).getAddress());
+    return BridgeAddress.fromHex(Accounts.address(index));
   }
 
-  private static String transfer(String options) {
-    return network.asAdmin((Object[]) words(options));
+  private static Result transfer(String options) {
+    return network.asAdmin(words(options));
   }
 
-  private String fail(String options) throws IOException {
-    return TestCli.runFailing(
-        words(options + " --yes --key " + TestCli.account(folder, "admin", 0)));
+  private Result fail(String options) throws IOException {
+    return mallard(words(options + " --yes --key " + Accounts.keystore(folder, "admin", 0)))
+        .fails();
   }
 
-  private String output(String options) throws IOException {
-    return TestCli.output(words(options + " --yes --key " + TestCli.account(folder, "admin", 0)));
+  private Result output(String options) throws IOException {
+    return mallard(words(options + " --yes --key " + Accounts.keystore(folder, "admin", 0)));
   }
 
   private static String[] words(String options) {

@@ -5,9 +5,10 @@ import static dev.mallard.testnet.app.RouteChains.HOLDER;
 import static dev.mallard.testnet.app.RouteChains.address;
 import static dev.mallard.testnet.app.RouteChains.balance;
 import static dev.mallard.testnet.app.RouteChains.id;
-import static dev.mallard.testnet.app.RouteChains.key;
 import static dev.mallard.testnet.app.RouteChains.send;
 import static dev.mallard.testnet.app.RouteChains.setRoles;
+import static dev.mallard.testnet.harness.Accounts.key;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TWO;
 import static java.math.BigInteger.ZERO;
@@ -32,6 +33,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
@@ -210,14 +212,14 @@ final class RouteWatchTest {
     assertFalse(isConfirmed(mint, 3) || isConfirmed(lock, 2));
     assertEquals(ZERO, balance(mint, Forger.ACCOUNT));
     assertEquals(COIN, balance(lock, address(lock).toHex()));
-    TestCli.assertContains(
+    assertContains(
         alerts.get("forged_payouts"),
         address(mint).toHex(),
         "3 (transfer " + A + "-" + B,
         address(lock).toHex(),
         "2 (transfer " + A + "-" + B + "-" + paid + ")");
-    TestCli.assertContains(alerts.get("not_paused"), "does not have its guardian's key");
-    TestCli.assertContains(watcher.metrics(), "mallard_watch_route_refuted_payouts{route=");
+    assertContains(alerts.get("not_paused"), "does not have its guardian's key");
+    assertContains(watcher.metrics(), "mallard_watch_route_refuted_payouts{route=");
     assertFalse(alerts.containsKey("guardian"), alerts::toString);
   }
 
@@ -274,7 +276,7 @@ final class RouteWatchTest {
 
     Map<String, String> alerts = pollAfter(Duration.ofSeconds(1));
 
-    TestCli.assertContains(
+    assertContains(
         alerts.get("forged_payouts"), "2 (transfer " + A + "-" + B + "-" + genuine + ")");
     assertTrue(isConfirmed(mint, 1));
     assertEquals(1, sent.size());
@@ -325,7 +327,7 @@ final class RouteWatchTest {
     pollAfter(Duration.ofSeconds(1));
     Map<String, String> alerts = pollAfter(Duration.ofDays(3));
     assertFalse(isConfirmed(mint, 1));
-    TestCli.assertContains(alerts.get("unconfirmed"), "No quorum shows all of their entries");
+    assertContains(alerts.get("unconfirmed"), "No quorum shows all of their entries");
     assertFalse(alerts.containsKey("forged_payouts"), alerts::toString);
 
     lagging.setRules(List.of());
@@ -341,7 +343,8 @@ final class RouteWatchTest {
       net.file(chain, lock).write(pathOf(chain));
       arguments.add(pathOf(chain).toString());
     }
-    arguments.addAll(List.of("--key", TestCli.account(folder, "verifier", 5), "--head-age-max=0"));
+    arguments.addAll(
+        List.of("--key", Accounts.keystore(folder, "verifier", 5), "--head-age-max=0"));
     arguments.add("--daily-allowance=" + address(lock).toHex() + "=1");
     try (WatcherProcess process =
         WatcherProcess.start(
@@ -389,7 +392,7 @@ final class RouteWatchTest {
     pollAfter(Duration.ofSeconds(10));
     Map<String, String> alerts = pollAfter(Duration.ofHours(2));
     assertTrue(isConfirmed(mint, 1));
-    TestCli.assertContains(alerts.get("change"), "the verifier of route " + address(mint).toHex());
+    assertContains(alerts.get("change"), "the verifier of route " + address(mint).toHex());
     assertEquals(Set.of("change"), alerts.keySet(), alerts::toString);
     assertFalse(alerts.toString().contains(unlinked.toHex()), alerts::toString);
 
@@ -397,12 +400,12 @@ final class RouteWatchTest {
     pollAfter(Duration.ofSeconds(1));
     alerts = pollAfter(Duration.ofMinutes(2));
     assertTrue(isPaused());
-    TestCli.assertContains(alerts.get("forged_payouts"), address(mint).toHex());
+    assertContains(alerts.get("forged_payouts"), address(mint).toHex());
 
     new ListingFile(pathOf(B)).write(ListedApplications.NONE);
     pollAfter(Duration.ofSeconds(1));
     alerts = pollAfter(Duration.ofSeconds(10));
-    TestCli.assertContains(
+    assertContains(
         alerts.get("change"), address(mint).toHex() + " on chain " + B + " is no longer watched");
     assertFalse(alerts.containsKey("forged_payouts"), alerts::toString);
     assertFalse(
@@ -444,7 +447,7 @@ final class RouteWatchTest {
     assertNull(relist(A, ListedApplications.NONE).get("mismatch"));
 
     relist(B, ListedApplications.NONE.withRoute(address(mint)));
-    TestCli.assertContains(
+    assertContains(
         relist(A, ListedApplications.NONE.withRoute(address(lock))).get("mismatch"),
         "names a route without a shortfall");
   }
@@ -459,7 +462,7 @@ final class RouteWatchTest {
     String contract = address(lock).toHex();
     net.network.rpc(A).order("anvil_setBalance", contract, "0x1");
     startVerifier();
-    TestCli.assertContains(pollAfter(Duration.ofHours(2)).get("mismatch"), contract);
+    assertContains(pollAfter(Duration.ofHours(2)).get("mismatch"), contract);
 
     net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
     assertNull(pollAfter(Duration.ofHours(2)).get("mismatch"));
@@ -512,15 +515,14 @@ final class RouteWatchTest {
     for (Map.Entry<String, String> damaged : errors) {
       Files.writeString(pathOf(B), damaged.getKey());
       pollAfter(Duration.ofSeconds(1));
-      TestCli.assertContains(
-          pollAfter(Duration.ofSeconds(10)).get("unwatched"), damaged.getValue());
+      assertContains(pollAfter(Duration.ofSeconds(10)).get("unwatched"), damaged.getValue());
       send(lock, mint, RECIPIENT, COIN);
       net.deliver(A, B);
       pollAfter(Duration.ofSeconds(1));
       assertTrue(isConfirmed(mint, ++payout), damaged.getKey());
     }
     Files.delete(pathOf(B));
-    TestCli.assertContains(pollAfter(Duration.ofSeconds(1)).get("unwatched"), "is missing");
+    assertContains(pollAfter(Duration.ofSeconds(1)).get("unwatched"), "is missing");
     Files.writeString(pathOf(B), whole);
     assertEquals(Map.of(), pollAfter(Duration.ofSeconds(1)));
   }
@@ -543,7 +545,7 @@ final class RouteWatchTest {
                 Optional.of(unreadable)));
     watcher = new SteppedWatcher(folder, chains, sides, 1, Duration.ZERO, now);
 
-    TestCli.assertContains(pollAfter(Duration.ofSeconds(10)).get("unwatched"), "cannot be used");
+    assertContains(pollAfter(Duration.ofSeconds(10)).get("unwatched"), "cannot be used");
   }
 
   @Test
@@ -555,8 +557,8 @@ final class RouteWatchTest {
     startVerifier();
 
     Map<String, String> alerts = pollAfter(Duration.ofMinutes(1));
-    TestCli.assertContains(alerts.get("verifier"), "and needs");
-    TestCli.assertContains(alerts.get("unconfirmed"), "1 (transfer");
+    assertContains(alerts.get("verifier"), "and needs");
+    assertContains(alerts.get("unconfirmed"), "1 (transfer");
     assertFalse(isConfirmed(mint, 1));
 
     fund(B, "0x" + "1".repeat(17));
@@ -580,7 +582,7 @@ final class RouteWatchTest {
     Map<String, String> alerts = pollAfter(Duration.ofMinutes(2));
 
     assertTrue(isPaused(), alerts::toString);
-    TestCli.assertContains(alerts.get("forged_payouts"), address(mint).toHex(), "1 (transfer");
+    assertContains(alerts.get("forged_payouts"), address(mint).toHex(), "1 (transfer");
     assertFalse(alerts.get("not_paused").contains(address(mint).toHex()), alerts::toString);
 
     mint.send(ZERO, mint.wrapper().setPaused(lock.chain().number(), false));

@@ -9,6 +9,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.watch.evidence.DataFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class RouteWatcherSample {
     Path folder = Path.of(args[0]);
     try (RouteChains net = new RouteChains(Files.createDirectory(folder.resolve("net")), A, B, C);
         StubHttpServer webhook = WatcherSample.unavailableServer()) {
-      BridgeAddress verifier = RouteChains.key(5).address();
+      BridgeAddress verifier = Accounts.key(5).address();
       TestRoute lock = net.deploy(A, RouteMode.LOCK, 18);
       TestRoute mint = net.deploy(B, RouteMode.ERC7802, 18);
       TestRoute other = net.deploy(C, RouteMode.ERC7802, 18);
@@ -52,7 +53,7 @@ final class RouteWatcherSample {
           WatcherSample.start(
               folder,
               "--webhook=" + webhook.url(),
-              "--key=" + TestCli.account(folder, "verifier", 5),
+              "--key=" + Accounts.keystore(folder, "verifier", 5),
               "--head-age-max=0",
               "--daily-allowance=10",
               "--audit-interval=2")) {

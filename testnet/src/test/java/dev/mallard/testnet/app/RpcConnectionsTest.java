@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +10,7 @@ import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.fixture.ScriptedServer;
+import dev.mallard.testnet.harness.Cli;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.mirror.CertificateAuthority;
@@ -62,7 +63,7 @@ final class RpcConnectionsTest {
     }
     Files.writeString(folder.resolve("hosts"), hosts);
     chain = new SetupChain(folder, 31441, 0);
-    TestCli.run(chain.deployCommand());
+    Cli.mallard(chain.deployCommand()).succeeds();
     plain = chain.file().rpc();
     ca = new CertificateAuthority(folder.resolve("ca"));
     rpc = new TlsProxy(ca, "rpc.test", plain);

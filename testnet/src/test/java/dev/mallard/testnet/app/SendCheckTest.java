@@ -2,8 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,8 +43,8 @@ final class SendCheckTest extends HolderTestBase {
   void aRecipientThatCouldNotMoveTheTokensIsRefused() throws Exception {
     chains.a.rpc.order("anvil_setCode", SAFE, "0x00");
     assertRefused(deposit(SAFE), "recipient-only-on-source");
-    v2.run("transfer --amount 1 --gas 50000 --recipient " + SAFE).expect(1);
-    v2.run("transfer --amount 1 --accept recipient-is-a-contract --recipient " + SAFE).expect(1);
+    v2.run("transfer --amount 1 --gas 50000 --recipient " + SAFE).fails();
+    v2.run("transfer --amount 1 --accept recipient-is-a-contract --recipient " + SAFE).fails();
 
     ChainFile there = ChainFile.read(v2.b.file());
     for (BridgeAddress own :
@@ -54,7 +54,7 @@ final class SendCheckTest extends HolderTestBase {
     v2.run(
             "transfer --amount 1 --accept recipient-not-allowed --recipient "
                 + there.registry().toHex())
-        .expect(1);
+        .fails();
 
     chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
     assertRefused(deposit(SAFE), "recipient-is-a-contract");
@@ -64,7 +64,7 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void anEscrowThatLacksTokensTakesNoDepositButPaysReturns() throws Exception {
-    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.deliver(v2.transfer("--amount 10")).succeeds();
     leaveInBridge(tokens(9));
 
     assertRefused(deposit(address(HOLDER)), "escrow-short");
@@ -75,7 +75,7 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void aDelayedPayoutCountsAsOwed() throws Exception {
-    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.deliver(v2.transfer("--amount 10")).succeeds();
     chains.a.asAdmin(
         v2.a.bridge(), v2.a.bridge().setLimit(NATIVE, chains.b.id, tokens(1), BigInteger.ONE));
     v2.deliver(v2.transfer("--from 72 --amount 10 --token " + wrapped().toHex()));
@@ -91,15 +91,15 @@ final class SendCheckTest extends HolderTestBase {
     mintUnbacked(tokens(3));
     assertRefused(deposit(address(HOLDER)), "escrow-short");
 
-    v2.deliver(v2.transfer("--amount 3 --accept escrow-short --recipient " + DEAD)).expect(0);
+    v2.deliver(v2.transfer("--amount 3 --accept escrow-short --recipient " + DEAD)).succeeds();
     assertEquals(List.of(), refusals(deposit(address(HOLDER)), files()));
   }
 
   @Test
   void aStreamWhoseEndsDifferRefusesOnlyDeposits() throws Exception {
-    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.deliver(v2.transfer("--amount 10")).succeeds();
     String fork = chains.a.rpc.ask("evm_snapshot");
-    v2.deliver(v2.transfer("--amount 1")).expect(0);
+    v2.deliver(v2.transfer("--amount 1")).succeeds();
     chains.a.rpc.order("evm_revert", fork);
     chains.a.rpc.order("anvil_setNonce", address(HOLDER), "0x10");
     v2.transfer("--amount 2 --accept stream-diverged --accept escrow-short");
@@ -111,14 +111,14 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void anUnreachableDestinationRefusesOnlyDeposits() throws Exception {
-    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.deliver(v2.transfer("--amount 10")).succeeds();
     List<Path> withoutB = List.of(v2.a.file(), offline(v2.b));
     assertRefused(deposit(address(HOLDER)), withoutB, "destination-unchecked");
-    chains.run("transfer --amount 1 --accept destination-unchecked", options(withoutB)).expect(1);
+    chains.run("transfer --amount 1 --accept destination-unchecked", options(withoutB)).fails();
 
     List<Path> withoutA = List.of(offline(v2.a), v2.b.file());
     assertEquals(List.of(), refusals(exit(1), withoutA));
-    chains.run("transfer --from 72 --amount 1 --token W", options(withoutA)).expect(0);
+    chains.run("transfer --from 72 --amount 1 --token W", options(withoutA)).succeeds();
     assertEquals(tokens(9), wrappedBalance(v2));
 
     String registry = ChainFile.read(v2.a.file()).registry().toHex();
@@ -129,7 +129,7 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void aFailedReadOfTheSourceSkipsNoCheckOfAReturn() throws Exception {
-    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.deliver(v2.transfer("--amount 10")).succeeds();
     chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
     try (DialectProxy proxy = new DialectProxy(chains.b.anvil.rpcUrl())) {
       AtomicBoolean hasFailed = new AtomicBoolean();
@@ -150,7 +150,7 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void aStreamThatCannotBeComparedRefusesOnlyDeposits() throws Exception {
-    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.deliver(v2.transfer("--amount 10")).succeeds();
     v2.transfer("--amount 1");
     try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
       proxy.setRules(List.of(DialectRules.lacks("eth_getLogs")));
@@ -184,7 +184,7 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void everyRefusalOfAReturnCanBeAccepted() throws Exception {
-    v2.deliver(v2.transfer("--amount 10")).expect(0);
+    v2.deliver(v2.transfer("--amount 10")).succeeds();
     leaveInBridge(BigInteger.ZERO);
 
     assertRefused(exit(1), "escrow-short");
@@ -227,7 +227,7 @@ final class SendCheckTest extends HolderTestBase {
                 + " --token "
                 + (request.isNativeToken() ? "native" : request.token().toHex()))
             + (" --recipient " + request.recipient().orElseThrow().plain());
-    String text = chains.run(line, options(files)).expect(1).text();
+    String text = chains.run(line, options(files)).fails().text();
     JsonNode report = JsonMapper.shared().readTree(text.substring(text.indexOf("{\n")));
     assertEquals(
         List.of(code),

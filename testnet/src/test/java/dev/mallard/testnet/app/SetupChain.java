@@ -1,5 +1,8 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.DeployedChain;
@@ -20,6 +23,7 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -31,7 +35,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.Contract;
@@ -72,7 +75,7 @@ final class SetupChain implements AutoCloseable {
     this.id = BigInteger.valueOf(id);
     this.account = account;
     this.path = folder.resolve(id + ".toml");
-    this.key = TestCli.account(folder, "admin" + id, account);
+    this.key = Accounts.keystore(folder, "admin" + id, account);
     this.url = url;
     this.stop = stop;
     this.rpc = new EvmNode(url);
@@ -89,10 +92,7 @@ final class SetupChain implements AutoCloseable {
   }
 
   String[] deployCommand(String... options) {
-    return Stream.concat(
-            Stream.of("deploy", "--rpc=" + url, "--key", key, "--out=" + path, "--yes"),
-            Stream.of(options))
-        .toArray(String[]::new);
+    return words("deploy", "--rpc=" + url, "--key", key, "--out=" + path, "--yes", options);
   }
 
   /** Deploys contracts of a major version, and registers one validator. */
@@ -106,7 +106,7 @@ final class SetupChain implements AutoCloseable {
       RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
       ReleasedContracts.deploy(version, plan(), client, admin(), rules, 4);
     }
-    TestCli.run(deployCommand(options));
+    mallard(deployCommand(options)).succeeds();
     new Registration(file().registry(), admin(), validator.address())
         .planJoin(validator, endpoint(), BigInteger.TEN.pow(18))
         .remaining()

@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static dev.mallard.testnet.harness.Cli.mallard;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.app.setup.NodeFolder;
@@ -14,6 +14,7 @@ import dev.mallard.node.MallardNode;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Choices;
@@ -62,51 +63,49 @@ final class SetupCommandsTest {
     List<Integer> ports = FreePorts.pick(2 + 2 * NODES);
     chains.add(chain(31401, ports.get(0)));
     chains.add(chain(31402, ports.get(1)));
-    String admin = TestCli.account(folder, "admin", 0);
-    String owner = TestCli.account(folder, "owner", 1);
+    String admin = Accounts.keystore(folder, "admin", 0);
+    String owner = Accounts.keystore(folder, "owner", 1);
     List<String> files = List.of(path("a.toml"), path("b.toml"));
     for (int side = 0; side < 2; side++) {
       String rpc = chains.get(side).rpcUrl().toString();
-      TestCli.run("deploy", "--rpc", rpc, "--key", admin, "--out", files.get(side), "--yes");
+      mallard("deploy", "--rpc", rpc, "--key", admin, "--out", files.get(side), "--yes").succeeds();
     }
     List<Path> configs = new ArrayList<>();
     for (int node = 0; node < NODES; node++) {
       int side = node % 2;
       Path home = home(node);
       Path config = home.resolve("node.toml");
-      TestCli.run(
-          "init",
-          "--chain",
-          files.get(side),
-          "--remote",
-          files.get(1 - side),
-          Choices.rpc(Path.of(files.get(side))),
-          "--endpoint",
-          "127.0.0.1:" + ports.get(2 + node),
-          "--listen-host",
-          "127.0.0.1",
-          "--api-port",
-          ports.get(2 + NODES + node).toString(),
-          "--dir",
-          home.toString());
+      mallard(
+              "init",
+              "--chain",
+              files.get(side),
+              "--remote",
+              files.get(1 - side),
+              Choices.rpc(Path.of(files.get(side))),
+              "--endpoint",
+              "127.0.0.1:" + ports.get(2 + node),
+              "--listen-host",
+              "127.0.0.1",
+              "--api-port",
+              ports.get(2 + NODES + node).toString(),
+              "--dir",
+              home.toString())
+          .succeeds();
       String address = address(home);
       if (node < 2) {
         moveKeyToSigner(home, config);
       }
       String join = config.toString();
-      String output =
-          TestCli.run(
-              "validator", "join", "--config", join, "--bond", "40", "--key", owner, "--yes");
-      assertTrue(output.contains(address + " validates from the first epoch on"), output);
-      TestCli.assertContains(output, ", and bond 40 native tokens", "send it some");
-      String funded =
-          TestCli.run(
-              "validator", "join", "--config", join, "--fund", "2.5", "--key", owner, "--yes");
-      TestCli.assertContains(funded, "send 2.5 native tokens to", "which has 2.5 native tokens");
+      mallard("validator join", "--config", join, "--bond", "40", "--key", owner, "--yes")
+          .succeeds(
+              address + " validates from the first epoch on",
+              ", and bond 40 native tokens",
+              "send it some");
+      mallard("validator join", "--config", join, "--fund", "2.5", "--key", owner, "--yes")
+          .succeeds("send 2.5 native tokens to", "which has 2.5 native tokens");
       configs.add(config);
     }
-    String connected =
-        TestCli.run(
+    mallard(
             Choices.complete(
                 "connect",
                 files.get(0),
@@ -115,9 +114,9 @@ final class SetupCommandsTest {
                 "2",
                 "--key",
                 admin,
-                "--yes"));
-    assertTrue(connected.contains("50 %  127.0.0.1:" + ports.get(2)), connected);
-    assertTrue(connected.contains("set the price of messages to chain 31402: 0.0"), connected);
+                "--yes"))
+        .succeeds(
+            "50 %  127.0.0.1:" + ports.get(2), "set the price of messages to chain 31402: 0.0");
     handOver(files, admin);
     for (Path config : configs) {
       nodes.add(node(config));
@@ -132,8 +131,7 @@ final class SetupCommandsTest {
   }
 
   private static void assertATransferArrives(List<String> files, String owner) {
-    String sent =
-        TestCli.run(
+    mallard(
             "transfer",
             "--chain",
             files.get(0),
@@ -144,17 +142,17 @@ final class SetupCommandsTest {
             "--key",
             owner,
             "--yes",
-            "--wait");
-    assertTrue(sent.contains("executed"), sent);
+            "--wait")
+        .succeeds("executed");
   }
 
   private static void awaitLiveCheck(Path config) {
     String[] check = {"check", "--live", "--config", config.toString()};
     waitForProcess(
-        () -> "the live check to pass\n" + TestCli.output(check),
+        () -> "the live check to pass\n" + mallard(check).text(),
         TIMEOUT,
         EXPENSIVE_POLL_INTERVAL,
-        () -> TestCli.execute(check) == 0);
+        () -> mallard(check).code() == 0);
   }
 
   /**
@@ -164,21 +162,18 @@ final class SetupCommandsTest {
   private static void assertTransferIsReported(List<String> files, Path config) {
     String sourceFile = files.get(0);
     String destinationFile = files.get(1);
-    String output =
-        TestCli.run("message", "31401-31402-1", "--chain", sourceFile, "--chain", destinationFile);
-    assertTrue(output.contains("executed") && output.contains("chain 31402, block"), output);
-    String node = TestCli.run("message", "31401-31402-1", "--config", config.toString());
-    assertTrue(node.contains("quacked"), node);
-    String status =
-        TestCli.run(
+    mallard("message 31401-31402-1", "--chain", sourceFile, "--chain", destinationFile)
+        .succeeds("executed", "chain 31402, block");
+    mallard("message 31401-31402-1", "--config", config.toString()).succeeds("quacked");
+    mallard(
             "status",
             "--chain",
             sourceFile,
             "--chain",
             destinationFile,
             "--config",
-            config.toString());
-    assertTrue(status.contains("in flight") && status.contains("READY"), status);
+            config.toString())
+        .succeeds("in flight", "READY");
   }
 
   private static MallardNode node(Path config) throws IOException {
@@ -248,10 +243,10 @@ final class SetupCommandsTest {
     List<String> transfer =
         new ArrayList<>(List.of("transfer", "--amount=0.001", "--key", key, "--yes"));
     files.forEach(file -> transfer.addAll(List.of("--chain", file)));
-    TestCli.run(transfer.toArray(String[]::new));
+    mallard(transfer.toArray(String[]::new)).succeeds();
     signers.add(signer.restart());
     transfer.add("--wait");
-    assertTrue(TestCli.run(transfer.toArray(String[]::new)).contains("executed"));
+    mallard(transfer.toArray(String[]::new)).succeeds("executed");
     waitForProcess(() -> "the node to be ready\n" + node.notReadyReason(), TIMEOUT, node::isReady);
   }
 
@@ -263,11 +258,8 @@ final class SetupCommandsTest {
     String[] again = {
       "connect", files.get(0), files.get(1), "--key", admin, "--hand-over", "--yes"
     };
-    String handed = TestCli.run(again);
-    assertTrue(handed.contains("let the validators administer the Outbox"), handed);
-    String over = TestCli.output(again);
-    assertTrue(over.contains("see `mallard council`"), over);
-    String council = TestCli.run("council", "show", "--chain", files.get(0));
-    assertTrue(council.contains("There are no proposals"), council);
+    mallard(again).succeeds("let the validators administer the Outbox");
+    mallard(again).prints("see `mallard council`");
+    mallard("council show", "--chain", files.get(0)).succeeds("There are no proposals");
   }
 }

@@ -1,120 +1,106 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 @Tag("compute")
 class SimCommandTest {
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-
-  private int run(String... arguments) {
-    CommandLine command = MallardTestnet.commandLineFor(arguments);
-    command.setOut(new PrintWriter(out));
-    command.setErr(new PrintWriter(err));
-    return command.execute(arguments);
-  }
 
   @Test
   void passingSeedsExitWithZeroAndPrintASummary(@TempDir Path folder) throws Exception {
     Path json = folder.resolve("runs.json");
-    assertEquals(0, run("sim", "--seeds", "3", "--from", "5", "--json", json.toString()));
-    assertTrue(out.toString().contains("3 seeds (5 to 7)"), out.toString());
+    assertContains(
+        mallard("sim", "--seeds", "3", "--from", "5", "--json", json.toString()).expect(0).out(),
+        "3 seeds (5 to 7)");
     assertTrue(Files.readString(json).contains("\"failed\" : 0"));
   }
 
   @Test
   void mutantExitsWithOneAndPrintsItsTrace(@TempDir Path folder) throws Exception {
     Path svg = folder.resolve("run.svg");
-    int code =
-        run(
-            "sim",
-            "--seed",
-            "1",
-            "--mutant",
-            "ack-before-fsync",
-            "--trace",
-            "--svg",
-            svg.toString());
-    assertEquals(1, code);
-    assertTrue(out.toString().contains("G-3"), out.toString());
+    assertContains(
+        mallard(
+                "sim",
+                "--seed",
+                "1",
+                "--mutant",
+                "ack-before-fsync",
+                "--trace",
+                "--svg",
+                svg.toString())
+            .expect(1)
+            .out(),
+        "G-3");
     assertTrue(Files.readString(svg).startsWith("<svg"));
   }
 
   @Test
   void aSavedPlanRunsAgain(@TempDir Path folder) {
     Path plan = folder.resolve("seed-1.plan");
-    assertEquals(0, run("sim", "--seed", "1", "--save", plan.toString()));
-    assertEquals(0, run("sim", "--plan", plan.toString()));
+    mallard("sim", "--seed", "1", "--save", plan.toString()).expect(0);
+    mallard("sim", "--plan", plan.toString()).expect(0);
   }
 
   @Test
   void aScaleRunTakesItsSizesAndLength() {
-    assertEquals(0, run("sim", "--scale", "--replicas", "2", "--transfers", "3"));
-    assertTrue(out.toString().contains("held p99"), out::toString);
-    assertEquals(3, out.toString().lines().count(), "a header, and rows for equal and Zipf stake");
-    assertEquals(2, run("sim", "--scale", "--transfers", "0"));
-    assertTrue(err.toString().contains("0 transfers, must be 3 to 10000"), err::toString);
+    String table = mallard("sim --scale --replicas 2 --transfers 3").succeeds().out();
+    assertContains(table, "held p99");
+    assertEquals(3, table.lines().count(), "a header, and rows for equal and Zipf stake");
+    mallard("sim", "--scale", "--transfers", "0").isUsageError("0 transfers, must be 3 to 10000");
   }
 
   @Test
   void anOptionOfAnotherModeIsRefusedAndNotIgnored(@TempDir Path folder) {
-    assertEquals(2, run("sim", "--seeds", "2", "--mutant", "ack-before-fsync"));
-    assertTrue(err.toString().contains("--mutant has no effect with --seeds"), err.toString());
-    assertEquals(2, run("sim", "--seed", "1", "--jobs", "2"));
-    assertEquals(2, run("sim", "--seeds", "1", "--models", "cft/cft"));
-    assertEquals(2, run("sim", "--seed", "1", "--from-ms", "100"));
-    assertEquals(2, run("sim", "--plan", folder.resolve("absent.plan").toString()));
-    assertTrue(err.toString().contains("there is no such file"), err.toString());
-    assertEquals(2, run("sim", "--seed", "1", "--svg", folder.resolve("no/x.svg").toString()));
-    assertTrue(err.toString().contains("create it first"), err.toString());
-    assertEquals(2, run("sim", "--seeds", "99999999999"));
+    mallard("sim", "--seeds", "2", "--mutant", "ack-before-fsync")
+        .isUsageError("--mutant has no effect with --seeds");
+    mallard("sim", "--seed", "1", "--jobs", "2").isUsageError();
+    mallard("sim", "--seeds", "1", "--models", "cft/cft").isUsageError();
+    mallard("sim", "--seed", "1", "--from-ms", "100").isUsageError();
+    mallard("sim", "--plan", folder.resolve("absent.plan").toString())
+        .isUsageError("there is no such file");
+    mallard("sim", "--seed", "1", "--svg", folder.resolve("no/x.svg").toString())
+        .isUsageError("create it first");
+    mallard("sim", "--seeds", "99999999999").isUsageError();
   }
 
   @Test
   void unsoundValidatorSetIsRejectedWithItsNumbers() {
-    assertEquals(2, run("sim", "--seeds", "1", "--stakes", "1,1,1/4", "--models", "1:1/bft"));
-    assertTrue(err.toString().contains("2u + r + 1 = 4"), err.toString());
-    assertTrue(err.toString().contains("got 3"), err.toString());
+    mallard("sim", "--seeds", "1", "--stakes", "1,1,1/4", "--models", "1:1/bft")
+        .isUsageError("2u + r + 1 = 4", "got 3");
   }
 
   @Test
   void badInputIsOneMessageThatNamesTheValue() {
-    assertEquals(2, run("sim"));
-    assertEquals(2, run("sim", "--seeds", "0"));
-    assertTrue(err.toString().contains("--seeds is 0"), err.toString());
-    assertEquals(2, run("sim", "--seeds", "5", "--bogus"));
-    assertEquals(2, run("sim", "--seeds", "5", "--jobs", "0"));
-    assertEquals(2, run("sim", "--seed", "1", "--mutant", "no-such"));
-    assertTrue(err.toString().contains("quack-at-u"), err.toString());
-    assertEquals(2, run("sim", "--seed", "1", "--stakes", "1,".repeat(31) + "1/1"));
-    assertTrue(err.toString().contains("32 replicas"), err.toString());
+    mallard("sim").isUsageError();
+    mallard("sim", "--seeds", "0").isUsageError("--seeds is 0");
+    mallard("sim", "--seeds", "5", "--bogus").isUsageError();
+    mallard("sim", "--seeds", "5", "--jobs", "0").isUsageError();
+    mallard("sim", "--seed", "1", "--mutant", "no-such").isUsageError("quack-at-u");
+    mallard("sim", "--seed", "1", "--stakes", "1,".repeat(31) + "1/1").isUsageError("32 replicas");
   }
 
   @Test
   void unusableFileIsRejectedBeforeTheRun(@TempDir Path folder) throws Exception {
-    assertEquals(2, run("sim", "--plan", folder.toString()));
-    assertEquals(2, run("sim", "--seeds", "5", "--json", folder.toString()));
-    assertEquals(2, run("demo", "--json", folder.toString()));
+    mallard("sim", "--plan", folder.toString()).isUsageError();
+    mallard("sim", "--seeds", "5", "--json", folder.toString()).isUsageError();
+    mallard("demo", "--json", folder.toString()).isUsageError();
     Path binary = Files.write(folder.resolve("binary.plan"), new byte[] {(byte) 0xff, 0, 1});
-    assertEquals(2, run("sim", "--plan", binary.toString()));
-    assertTrue(err.toString().contains("binary.plan: is not UTF-8 text"), err::toString);
+    mallard("sim", "--plan", binary.toString()).isUsageError("binary.plan: is not UTF-8 text");
   }
 
   @Test
   void numbersBeyondTheirBoundsAreRefused() {
-    assertEquals(2, run("sim", "--seeds", "5", "--from", Long.toString(Long.MAX_VALUE - 1)));
-    assertTrue(err.toString().contains("--from is 9223372036854775806"), err::toString);
-    assertEquals(2, run("sim", "--mutants", "--runs", "0"));
-    assertEquals(2, run("sim", "--shrink", "1", "--runs", "-5"));
+    mallard("sim", "--seeds", "5", "--from", Long.toString(Long.MAX_VALUE - 1))
+        .isUsageError("--from is 9223372036854775806");
+    mallard("sim", "--mutants", "--runs", "0").isUsageError();
+    mallard("sim", "--shrink", "1", "--runs", "-5").isUsageError();
   }
 }

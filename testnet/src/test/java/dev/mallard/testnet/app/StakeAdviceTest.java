@@ -7,23 +7,23 @@ import static dev.mallard.testnet.app.StakeStubs.coins;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.StakeStubs.recordedBlocks;
 import static dev.mallard.testnet.app.StakeStubs.seconds;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static org.junit.jupiter.api.Assertions.assertAll;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,21 +51,20 @@ final class StakeAdviceTest {
   @Test
   void deployWarnsOfAFloorAboveTheChainsStake() throws IOException {
     installSonic(chain, Duration.ofDays(21));
-    String above = dryRun("--stake=chain", "--stake-floor=101");
+    Result above = dryRun("--stake=chain", "--stake-floor=101");
     assertAll(
         () ->
-            assertContains(
-                above,
+            above.prints(
                 "--stake-floor of 101 native tokens is more than the chain's total weight of 100 native tokens"),
-        () -> assertContains(above, "an epoch needs a total weight of 101 native tokens;"),
-        () -> assertContains(above, "at least 1 native token each"));
-    assertFalse(dryRun("--stake=chain", "--stake-floor=100").contains("is more than"));
+        () -> above.prints("an epoch needs a total weight of 101 native tokens;"),
+        () -> above.prints("at least 1 native token each"));
+    dryRun("--stake=chain", "--stake-floor=100").omits("is more than");
   }
 
   @Test
   void aRefusedJoinShowsTheStakeInTokens() throws IOException {
     installSonic(chain, Duration.ofDays(21));
-    TestCli.run(chain.deployCommand("--stake=chain"));
+    mallard(chain.deployCommand("--stake=chain")).succeeds();
     var registration =
         new Registration(chain.file().registry(), chain.admin(), chain.validator.address());
     Endpoint endpoint = Endpoint.parse("127.0.0.1:7000").orElseThrow();
@@ -81,15 +80,13 @@ final class StakeAdviceTest {
     Address operator = new Address(chain.admin().address());
     module.answer("stakeOf", operator, ONE.shiftLeft(200));
     module.answer("totalStake", coins(5));
-    String impossible = dryRun(CUSTOM);
+    Result impossible = dryRun(CUSTOM);
     assertAll(
-        () -> assertContains(impossible, "the registry records at most 792281625.14"),
-        () -> assertContains(impossible, "more than its totalStake() of 5"));
+        () -> impossible.prints("the registry records at most 792281625.14"),
+        () -> impossible.prints("more than its totalStake() of 5"));
 
     module.answer("stakeOf", operator, coins(5));
-    String possible = dryRun(CUSTOM);
-    assertFalse(
-        possible.contains("records at most") || possible.contains("totalStake()"), possible);
+    dryRun(CUSTOM).omits("records at most", "totalStake()");
   }
 
   @Test
@@ -98,28 +95,24 @@ final class StakeAdviceTest {
     module.answer("stakeOf", new Address(chain.admin().address()), COIN);
     String[] threeDays = chain.deployCommand(CUSTOM, "--unbonding-days=3");
     assertAll(
-        () -> assertContains(TestCli.output(threeDays), "it has no unbonding period"),
+        () -> mallard(threeDays).prints("it has no unbonding period"),
         () ->
-            assertContains(
-                TestCli.output(chain.deployCommand("--stake=chian")),
-                "'chian' is not one of bonds, staking-module, chain"));
+            mallard(chain.deployCommand("--stake=chian"))
+                .prints("'chian' is not one of bonds, staking-module, chain"));
     dryRun("--stake=BONDS");
-    assertContains(
-        TestCli.runFailing(chain.deployCommand("--stake=STAKING_MODULE")), "does not answer");
+    mallard(chain.deployCommand("--stake=STAKING_MODULE")).fails("does not answer");
 
     module.answer("unbondingSeconds", seconds(Duration.ofDays(21)));
-    assertContains(TestCli.output(threeDays), "14 days are needed");
-    assertEquals(2, TestCli.execute(threeDays));
+    mallard(threeDays).expect(2, "14 days are needed");
   }
 
   @Test
   void probeNamesTheFlagThatAShortUnbondingPeriodNeeds() throws IOException {
     StubContract constants = installSonic(chain, Duration.ofDays(14));
-    assertContains(TestCli.run("probe", chain.deployCommand()[1]), "`deploy --stake chain` makes");
+    mallard("probe", chain.deployCommand()[1]).succeeds("`deploy --stake chain` makes");
     constants.answer("withdrawalPeriodTime", seconds(Duration.ofDays(7)));
-    assertContains(
-        TestCli.run("probe", chain.deployCommand()[1]),
-        "`deploy --stake chain --test-network` makes");
+    mallard("probe", chain.deployCommand()[1])
+        .succeeds("`deploy --stake chain --test-network` makes");
   }
 
   @Test
@@ -130,15 +123,16 @@ final class StakeAdviceTest {
       proxy.setRules(
           List.of(call ->
               call.is("eth_getBlockByNumber") ? JsonObject.of("result", block) : call.forward()));
-      String output = TestCli.output("probe", "--rpc=" + proxy.url());
-      assertContains(output, "`deploy --stake chain` would fail", "sticky proposer policy");
+      mallard("probe", "--rpc=" + proxy.url())
+          .prints("`deploy --stake chain` would fail", "sticky proposer policy");
     }
   }
 
   @Test
   void warningsOfShortPeriodsNameTheFlag() throws IOException {
     installSonic(chain, Duration.ofDays(7));
-    TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--epoch-seconds=10"));
+    mallard(chain.deployCommand("--stake=chain", "--test-network", "--epoch-seconds=10"))
+        .succeeds();
     String findings = DeploymentCheck.run(chain.deployed()).toString();
     String flag = " (for test networks only); `deploy` allows this only with --test-network";
     assertAll(
@@ -146,9 +140,7 @@ final class StakeAdviceTest {
         () -> assertContains(findings, "wait only 10 s" + flag));
   }
 
-  private String dryRun(String... options) {
-    return TestCli.run(
-        chain.deployCommand(
-            Stream.concat(Stream.of(options), Stream.of("--dry-run")).toArray(String[]::new)));
+  private Result dryRun(String... options) {
+    return mallard(chain.deployCommand(words(options, "--dry-run"))).succeeds();
   }
 }

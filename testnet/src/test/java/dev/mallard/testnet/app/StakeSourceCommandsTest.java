@@ -10,7 +10,9 @@ import static dev.mallard.testnet.app.StakeStubs.coins;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.StakeStubs.recordedBlocks;
 import static dev.mallard.testnet.app.StakeStubs.seconds;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -38,6 +40,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonArray;
@@ -115,118 +118,111 @@ final class StakeSourceCommandsTest {
   @Test
   void theTrustingPeriodFollowsTheChainAndThenStays() throws Exception {
     StubContract constants = installSonic(chain, Duration.ofDays(30));
-    JsonReport.assertHas(
-        JsonReport.of(0, "probe", chain.deployCommand()[1]), "/validatorSource='sonic_sfc'");
-    assertContains(TestCli.run(chain.deployCommand("--stake=chain")), "take the escrow");
+    mallard("probe", chain.deployCommand()[1], "--json")
+        .succeeds()
+        .has("/validatorSource='sonic_sfc'");
+    mallard(chain.deployCommand("--stake=chain")).succeeds("take the escrow");
     assertEquals(seconds(Duration.ofDays(20)), chain.registry().tableSeconds().send());
 
     constants.answer("withdrawalPeriodTime", seconds(Duration.ofDays(7)));
-    TestCli.run(chain.deployCommand("--stake=chain"));
-    TestCli.run(chain.deployCommand("--stake=chain", "--unbonding-days=30"));
-    assertContains(
-        TestCli.runFailing(chain.deployCommand("--stake=chain", "--unbonding-days=21")),
-        "another --unbonding-days");
-    assertContains(TestCli.runFailing(chain.deployCommand("--stake=bonds")), "another --stake");
+    mallard(chain.deployCommand("--stake=chain")).succeeds();
+    mallard(chain.deployCommand("--stake=chain", "--unbonding-days=30")).succeeds();
+    mallard(chain.deployCommand("--stake=chain", "--unbonding-days=21"))
+        .fails("another --unbonding-days");
+    mallard(chain.deployCommand("--stake=bonds")).fails("another --stake");
 
     chain.reset();
     constants.answer("withdrawalPeriodTime", seconds(Duration.ofMinutes(1)));
-    TestCli.run(chain.deployCommand("--stake=chain", "--test-network"));
+    mallard(chain.deployCommand("--stake=chain", "--test-network")).succeeds();
     assertEquals(seconds(Duration.ofHours(16)), chain.registry().tableSeconds().send());
   }
 
   @Test
   void aValidatorBacksOneBridgeKeyThroughItsNewestOwner() throws Exception {
     installSonic(chain, Duration.ofDays(21));
-    TestCli.run(chain.deployCommand("--stake=chain"));
-    String owner = TestCli.account(folder, "owner", 1);
+    mallard(chain.deployCommand("--stake=chain")).succeeds();
+    String owner = Accounts.keystore(folder, "owner", 1);
     Home node = node();
-    assertContains(TestCli.runFailing(join(node, owner)), "mallard validator authorize");
+    mallard(join(node, owner)).fails("mallard validator authorize");
     String first = authorize(0, Wallet.open(chain.client, 1).address(), "first.json");
-    assertContains(TestCli.runFailing(join(node, chain.key, first)), "names the owner");
-    TestCli.run(join(node, owner, first));
+    mallard(join(node, chain.key, first)).fails("names the owner");
+    mallard(join(node, owner, first)).succeeds();
     assertEquals(Map.of(node.key(), coins(60)), stakes());
 
     // Authorizations are ordered by the second in which they were made, so this one is postdated.
     Path unsigned = folder.resolve("second.json");
-    TestCli.run(
-        "validator",
-        "authorize",
-        chain.path.toString(),
-        "--owner=" + chain.admin().address(),
-        "--validator=" + address(0),
-        "--out=" + unsigned);
+    mallard(
+            "validator authorize",
+            chain.path.toString(),
+            "--owner=" + chain.admin().address(),
+            "--validator=" + address(0),
+            "--out=" + unsigned)
+        .succeeds();
     long later = Authorization.read(unsigned).issuedAt() + 60;
     String typedData =
         Files.readString(unsigned).replaceFirst("(\"issuedAt\": )\\d+", "$1" + later);
     String second = "--authorization=" + Files.writeString(unsigned, typedData);
     Home spare = node();
-    assertContains(TestCli.runFailing(join(spare, chain.key, second)), "is not signed");
-    assertContains(
-        TestCli.runFailing(join(spare, chain.key, second, sign(typedData, 1))),
-        "not signed by its validator");
-    assertContains(
-        TestCli.runFailing(join(spare, chain.key, second, sign(typedData, 0))), "rotate-key");
-    TestCli.run(
-        "validator",
-        "rotate-key",
-        "--config=" + spare.config(),
-        "--old-key=" + node.key(),
-        "--new-key=" + spare.keystore(),
-        "--key=" + chain.key,
-        "--fund=1",
-        "--yes",
-        second,
-        sign(typedData, 0));
+    mallard(join(spare, chain.key, second)).fails("is not signed");
+    mallard(join(spare, chain.key, second, sign(typedData, 1)))
+        .fails("not signed by its validator");
+    mallard(join(spare, chain.key, second, sign(typedData, 0))).fails("rotate-key");
+    mallard(
+            "validator rotate-key",
+            "--config=" + spare.config(),
+            "--old-key=" + node.key(),
+            "--new-key=" + spare.keystore(),
+            "--key=" + chain.key,
+            "--fund=1",
+            "--yes",
+            second,
+            sign(typedData, 0))
+        .succeeds();
     assertEquals(Map.of(spare.key(), coins(60)), stakes());
-    assertContains(TestCli.runFailing(join(node(), owner, first)), "has since authorized");
+    mallard(join(node(), owner, first)).fails("has since authorized");
   }
 
   @Test
   void connectAuditAndCheckReportTrustAndCoverage() throws Exception {
     installSonic(chain, Duration.ofDays(7));
-    TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--epoch-seconds=10"));
+    mallard(chain.deployCommand("--stake=chain", "--test-network", "--epoch-seconds=10"))
+        .succeeds();
     try (SetupChain other = new SetupChain(folder, 31_482, 0)) {
       StubContract.install(other.rpc, STUB)
           .answer("stakeOf", new Address(other.admin().address()), coins(5));
       other.deploy(2, CUSTOM);
       Home node = Home.create(folder).configure(chain.file(), other.file());
-      TestCli.run(join(node, chain.key, authorize(0, chain.admin().address(), "first.json")));
+      mallard(join(node, chain.key, authorize(0, chain.admin().address(), "first.json")))
+          .succeeds();
 
       String a = chain.path.toString();
       String b = other.path.toString();
-      assertContains(
-          TestCli.run(Choices.complete("connect", a, b, "--key", chain.key, "--yes")),
-          "60 % of the chain's stake, less than two thirds",
-          "the owners of the SFC",
-          "unverified custom adapter",
-          "is unknown");
-      assertContains(
-          TestCli.output("check", "--live", "--config=" + node.config()),
-          "the trusting period is only");
-      assertContains(
-          TestCli.run("audit", a, b), "the trusting period is only", "unverified custom adapter");
-      JsonReport.assertHas(
-          JsonReport.of(0, "audit", a, b), "/chains/0/validatorSource/coverage=0.0");
+      mallard(Choices.complete("connect", a, b, "--key", chain.key, "--yes"))
+          .succeeds(
+              "60 % of the chain's stake, less than two thirds",
+              "the owners of the SFC", "unverified custom adapter", "is unknown");
+      mallard("check --live", "--config=" + node.config()).prints("the trusting period is only");
+      mallard("audit", a, b).succeeds("the trusting period is only", "unverified custom adapter");
+      mallard("audit", a, b, "--json").succeeds().has("/chains/0/validatorSource/coverage=0.0");
 
       sendHeartbeat(node);
-      JsonReport.assertHas(
-          JsonReport.of(0, "audit", a, b),
-          "/chains/0/validatorSource/source='sonic_sfc'",
-          "/chains/0/validatorSource/coverage=0.6",
-          "/chains/1/validatorSource/coverage=");
+      mallard("audit", a, b, "--json")
+          .succeeds()
+          .has(
+              "/chains/0/validatorSource/source='sonic_sfc'",
+              "/chains/0/validatorSource/coverage=0.6",
+              "/chains/1/validatorSource/coverage=");
 
       chain.advanceTime(Duration.ofHours(25));
-      assertContains(TestCli.output("audit", a, b), " 0 % of the chain's stake runs a bridge node");
+      mallard("audit", a, b).prints(" 0 % of the chain's stake runs a bridge node");
 
       StubContract sfc = new StubContract(chain.rpc, SFC);
       sendHeartbeat(node);
       sfc.answer("totalActiveStake", coins(30));
-      JsonReport.assertHas(JsonReport.of(0, "audit", a, b), "/chains/0/validatorSource/coverage=");
+      mallard("audit", a, b, "--json").succeeds().has("/chains/0/validatorSource/coverage=");
       sfc.answer("getValidator", new Uint256(1), ZERO, coins(60), ONE); // Another layout.
-      assertContains(
-          TestCli.output("audit", a, b),
-          "does not answer a query with 190,000 gas",
-          "so validators may keep");
+      mallard("audit", a, b)
+          .prints("does not answer a query with 190,000 gas", "so validators may keep");
       assertContains(
           DeploymentCheck.run(chain.deployed()).toString(),
           "deploy a new bridge, and see `mallard migrate`");
@@ -236,7 +232,8 @@ final class StakeSourceCommandsTest {
   @Test
   void aShortUnbondingPeriodIsReportedWhateverTheTrustingPeriod() throws Exception {
     installSonic(chain, Duration.ofDays(13));
-    TestCli.run(chain.deployCommand("--stake=chain", "--test-network", "--unbonding-days=14"));
+    mallard(chain.deployCommand("--stake=chain", "--test-network", "--unbonding-days=14"))
+        .succeeds();
     assertContains(
         DeploymentCheck.run(chain.deployed()).toString(), "unbonding period is only 13 days");
 
@@ -258,12 +255,12 @@ final class StakeSourceCommandsTest {
       failCalls(proxy, "0x" + selector("withdrawalPeriodTime()"), "header not found");
       String[] deploy = chain.deployCommand("--stake=chain", "--unbonding-days=21");
       deploy[1] = "--rpc=" + proxy.url();
-      String refusal = TestCli.runFailing(deploy);
-      assertContains(refusal, "could not read the chain's unbonding period", "try again");
-      assertFalse(refusal.contains("give --unbonding-days"), refusal);
+      mallard(deploy)
+          .fails("could not read the chain's unbonding period", "try again")
+          .omits("give --unbonding-days");
       assertFalse(Files.exists(chain.path));
 
-      TestCli.run(chain.deployCommand("--stake=chain"));
+      mallard(chain.deployCommand("--stake=chain")).succeeds();
       DeployedChain deployed = new DeployedChain(chain.file(), client);
       failCalls(proxy, selector("totalStake()"), "header not found");
       assertThrows(IOException.class, () -> CoverageReader.ofKeys(deployed, List.of()));
@@ -303,13 +300,13 @@ final class StakeSourceCommandsTest {
       String[] deploy = chain.deployCommand("--stake=staking-module", "--unbonding-days=21");
       deploy[1] = "--rpc=" + proxy.url();
       proxy.setRules(List.of(asCosmosWithoutUndelegation("request timed out")));
-      String refusal = TestCli.runFailing(deploy);
-      assertContains(refusal, "could not read the chain's unbonding period", "try again");
-      assertFalse(refusal.contains("--unbonding-days"), refusal);
+      mallard(deploy)
+          .fails("could not read the chain's unbonding period", "try again")
+          .omits("--unbonding-days");
       assertFalse(Files.exists(chain.path));
 
       proxy.setRules(List.of(asCosmosWithoutUndelegation(PRECOMPILE_ERROR)));
-      assertContains(TestCli.run(deploy), "so --unbonding-days is not checked");
+      mallard(deploy).succeeds("so --unbonding-days is not checked");
     }
   }
 
@@ -327,7 +324,7 @@ final class StakeSourceCommandsTest {
               cosmos));
       String[] deploy = chain.deployCommand("--stake=staking-module");
       deploy[1] = "--rpc=" + proxy.url();
-      assertContains(TestCli.runFailing(deploy), "--unbonding-days");
+      mallard(deploy).fails("--unbonding-days");
       assertFalse(Files.exists(chain.path));
     }
   }
@@ -383,18 +380,22 @@ final class StakeSourceCommandsTest {
     // Some other precompile returns this number where the Cosmos one returns a list.
     chain.rpc.order("anvil_setCode", "0x" + "0".repeat(36) + "0800", "0x60645f5260205ff3");
     assertRefused("could not tell", "--stake=chain");
-    assertContains(TestCli.run("probe", chain.deployCommand()[1]), "could not tell");
+    mallard("probe", chain.deployCommand()[1]).succeeds("could not tell");
     assertContains(
-        JsonReport.of(0, "probe", chain.deployCommand()[1]).get("warnings").toString(),
+        mallard("probe", chain.deployCommand()[1], "--json")
+            .succeeds()
+            .json()
+            .get("warnings")
+            .toString(),
         "could not tell");
-    assertContains(TestCli.run(chain.deployCommand()), "could not tell");
+    mallard(chain.deployCommand()).succeeds("could not tell");
   }
 
   @Test
   void releasedCosmosAdaptersAreNotCalledUnverified() throws Exception {
     StubContract module = StubContract.install(chain.rpc, STUB);
     module.answer("stakeOf", new Address(chain.admin().address()), COIN);
-    TestCli.run(chain.deployCommand(CUSTOM));
+    mallard(chain.deployCommand(CUSTOM)).succeeds();
     for (String binary :
         List.of(
             ReleasedContracts.binary(ContractsVersion.UNVERSIONED, CosmosStaking.class),
@@ -492,7 +493,7 @@ final class StakeSourceCommandsTest {
 
   private void assertRefused(String reason, String... options) throws IOException {
     BigInteger balance = chain.client.balance(chain.admin().address());
-    assertContains(TestCli.runFailing(chain.deployCommand(options)), reason);
+    mallard(chain.deployCommand(options)).fails(reason);
     assertEquals(balance, chain.client.balance(chain.admin().address()));
     assertFalse(Files.exists(chain.path));
   }
@@ -503,13 +504,13 @@ final class StakeSourceCommandsTest {
         Numeric.toHexStringNoPrefixZeroPadded(VALIDATORS.get(validator).getPrivateKey(), 64);
     Path key = Files.writeString(folder.resolve("nodekey"), hex);
     Path file = folder.resolve(name);
-    TestCli.run(
-        "validator",
-        "authorize",
-        chain.path.toString(),
-        "--owner=" + owner,
-        "--key=" + key,
-        "--out=" + file);
+    mallard(
+            "validator authorize",
+            chain.path.toString(),
+            "--owner=" + owner,
+            "--key=" + key,
+            "--out=" + file)
+        .succeeds();
     return "--authorization=" + file;
   }
 
@@ -546,10 +547,7 @@ final class StakeSourceCommandsTest {
   }
 
   private static String[] join(Home node, String key, String... options) {
-    return Stream.concat(
-            Stream.of("validator", "join", "--config=" + node.config(), "--key=" + key, "--yes"),
-            Stream.of(options))
-        .toArray(String[]::new);
+    return words("validator join", "--config=" + node.config(), "--key=" + key, "--yes", options);
   }
 
   /** Returns the stake of each candidate, by bridge key. */

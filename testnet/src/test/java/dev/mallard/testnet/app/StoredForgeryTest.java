@@ -3,13 +3,13 @@ package dev.mallard.testnet.app;
 import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.validator.Registration;
@@ -18,10 +18,11 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.HolderChains.Chain;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -53,35 +54,35 @@ final class StoredForgeryTest {
       Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
       Inbox.Entry stored = Forger.withFlags(forger.payout(1, tokens(5)), OutboxEntry.KEEP);
       forger.deliver(List.of(stored), 1);
-      String holder = HolderChains.address(OTHER);
+      String holder = Accounts.address(OTHER);
       var deposit =
           payer.send(NATIVE, source.id, holder, tokens(5), ZERO, ZERO, new byte[0], holder, ZERO);
       chain.send(OTHER, payer, tokens(6), deposit);
 
       chain.asAdmin(payer, payer.setPaused(source.id, true));
-      bridge.run("recover report --accept reorg").expect(0);
+      bridge.run("recover report --accept reorg").succeeds();
       replaceValidators(chains.b, source);
       chain.asAdmin(destination.outbox, destination.outbox.announceReplacement(source.id));
       assertContains(nextStep(status), "keep payouts held");
-      assertContains(TestCli.output(status), WARNING, TINY_LIMIT);
+      mallard(status).prints(WARNING, TINY_LIMIT);
 
       for (int i = 0; i < 2; i++) {
         chain.advanceTime(Duration.ofDays(6));
         chain.asAdmin(payer, payer.prolongPause(source.id));
       }
-      String expired = TestCli.output(status);
+      Result expired = mallard(status);
       assertContains(nextStep(status), TINY_LIMIT);
-      assertContains(expired, WARNING, "cooldown", "until the tiny rate limits are in force");
-      assertFalse(expired.contains("mallard resume"), expired);
+      expired.prints(WARNING, "cooldown", "until the tiny rate limits are in force");
+      expired.omits("mallard resume");
 
       chain.asAdmin(payer, payer.setLimit(NATIVE, source.id, ONE, ONE));
       assertContains(nextStep(status), "mallard resume --at 71 --with 72");
       chain.asAdmin(payer, payer.setPaused(source.id, false));
       chain.send(OTHER, destination.inbox, ZERO, destination.inbox.retry(source.id, stored));
       chain.advanceTime(Duration.ofDays(1));
-      String retried = TestCli.output(status);
-      assertContains(retried, WARNING, "delayed until", "Next: cancel the forged payouts");
-      assertFalse(retried.contains("Change no rate limit"), retried);
+      mallard(status)
+          .prints(WARNING, "delayed until", "Next: cancel the forged payouts")
+          .omits("Change no rate limit");
 
       chain.asAdmin(payer, payer.cancel(ONE));
       assertEquals(ZERO, chain.client.balance(Forger.ACCOUNT));
@@ -90,12 +91,12 @@ final class StoredForgeryTest {
   }
 
   private static String nextStep(String[] status) {
-    return JsonReport.of(1, status).at("/streams/0/next").toString();
+    return mallard(status, "--json").fails().json().at("/streams/0/next").toString();
   }
 
   /** Bonds a new validator up to the stake floor, at the weekly cap, and starts an epoch. */
   private static void replaceValidators(Chain chain, RecoveryChain source) throws Exception {
-    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(OTHER));
+    BridgeKey key = Accounts.key(OTHER);
     BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
     new Registration(registry, Wallet.open(source.client, new UnrecordedKey(key)), key.address())
         .planJoin(key, new Endpoint("127.0.0.1", 700), ONE)

@@ -10,6 +10,7 @@ import dev.mallard.chain.evm.CredentialsSigner;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class StuckTransactionTest {
     proxy = new DialectProxy(anvil.rpcUrl());
     chain = ChainClient.open(71, proxy.url());
     chain.node().order("evm_setAutomine", false);
-    chain.node().order("anvil_setNonce", Wallet.testCredentials(0).getAddress(), "0xa");
+    chain.node().order("anvil_setNonce", Accounts.address(0), "0xa");
     wallet = Wallet.open(chain, 0);
   }
 

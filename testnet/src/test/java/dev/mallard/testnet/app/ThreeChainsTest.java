@@ -1,5 +1,7 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +13,7 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
@@ -64,7 +67,7 @@ final class ThreeChainsTest {
     a = ab.a;
     b = ab.b;
     c = new SetupChain(temp, 31453, 0);
-    TestCli.run(c.deployCommand());
+    mallard(c.deployCommand()).succeeds();
     abandoned = c.file();
     c.reset();
     AuditedBridge.activate(c, 2);
@@ -107,7 +110,7 @@ final class ThreeChainsTest {
       cb = new AuditedBridge(c, b);
 
       assertEquals(Set.of("unwatched/31452/31453"), poll(two, "unwatched"));
-      TestCli.assertContains(two.alerts().get("unwatched"), "is connected to chain 31453");
+      assertContains(two.alerts().get("unwatched"), "is connected to chain 31453");
       assertTrue(two.isReady(), two.alerts()::toString);
       assertEquals(Set.of(), poll(three, "unwatched"));
       assertEquals(ALL_STREAMS, three.streams());
@@ -126,20 +129,21 @@ final class ThreeChainsTest {
         c.bridge().registerWrapped(b.id, usdt, "Tether USD", "USDT", BigInteger.valueOf(18)));
 
     String output =
-        TestCli.runFailing(
-            "token",
-            "add",
-            usdt,
-            "--from=" + b.id,
-            "--to=" + a.id,
-            "--limit=1",
-            "--chain=" + a.path,
-            "--chain=" + b.path,
-            "--chain=" + c.path,
-            "--key=" + b.key,
-            "--yes");
+        mallard(
+                "token add",
+                usdt,
+                "--from=" + b.id,
+                "--to=" + a.id,
+                "--limit=1",
+                "--chain=" + a.path,
+                "--chain=" + b.path,
+                "--chain=" + c.path,
+                "--key=" + b.key,
+                "--yes")
+            .fails()
+            .text();
     assertFalse(b.bridge().isHome(usdt).send(), output);
-    TestCli.assertContains(output, "chain " + c.id, "18 decimals");
+    assertContains(output, "chain " + c.id, "18 decimals");
   }
 
   @Test
@@ -208,15 +212,15 @@ final class ThreeChainsTest {
     ab.relay(a);
     String onward = "comes from chain 31451, and crosses only between that chain and one other";
     String remedy = "to chain 31451 first, and from there to chain 31453";
-    TestCli.assertContains(transfer(b, c, "C31451"), onward, remedy);
-    TestCli.assertContains(transfer(b, c, ab.token(b)), onward, remedy);
-    TestCli.assertContains(transfer(a, c, "C31451"), "has no wrapped token on chain 31453");
-    TestCli.assertContains(transfer(c, b, "C31451"), "does not exist on chain 31453");
-    TestCli.assertContains(transfer(b, c, "NONE"), "is not a token of this bridge");
+    transfer(b, c, "C31451").prints(onward, remedy);
+    transfer(b, c, ab.token(b)).prints(onward, remedy);
+    transfer(a, c, "C31451").prints("has no wrapped token on chain 31453");
+    transfer(c, b, "C31451").prints("does not exist on chain 31453");
+    transfer(b, c, "NONE").prints("is not a token of this bridge");
   }
 
-  private static String transfer(SetupChain from, SetupChain to, String token) {
-    return TestCli.output(
+  private static Result transfer(SetupChain from, SetupChain to, String token) {
+    return mallard(
         "transfer",
         "--dir=" + from.path.getParent(),
         "--from=" + from.id,
@@ -281,7 +285,7 @@ final class ThreeChainsTest {
     List<String> words = new ArrayList<>(List.of("watch", option));
     files.forEach(file -> words.add(file.toString()));
     words.addAll(WatcherProcess.rpcOptions(files));
-    TestCli.assertContains(TestCli.output(words.toArray(String[]::new)), error, "--help");
+    mallard(words.toArray(String[]::new)).prints(error, "--help");
   }
 
   @Test
@@ -308,16 +312,10 @@ final class ThreeChainsTest {
     try (SteppedWatcher watcher = open(folder, a.file(), b.file(), c.file())) {
       assertEquals(both, poll(watcher, "forgery"));
     }
-    TestCli.assertContains(
+    assertContains(
         assertThrows(IOException.class, () -> open(folder, a.file(), b.file())).getMessage(),
         "give the file of its deployment on chain 31453");
-    TestCli.assertContains(
-        TestCli.output(
-            "recover",
-            "status",
-            "--dir=" + b.path.getParent(),
-            "--from=31453",
-            "--evidence=" + folder),
-        "evidence-31453-31452");
+    mallard("recover status", "--dir=" + b.path.getParent(), "--from=31453", "--evidence=" + folder)
+        .prints("evidence-31453-31452");
   }
 }

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,9 +18,10 @@ import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonObject;
@@ -72,8 +74,8 @@ final class TokenCommandTest {
     folder = temp;
     a = new SetupChain(temp, 61, 0);
     b = new SetupChain(temp, 62, 1);
-    first = TestCli.account(temp, "first", VALIDATORS.getFirst());
-    second = TestCli.account(temp, "second", VALIDATORS.getLast());
+    first = Accounts.keystore(temp, "first", VALIDATORS.getFirst());
+    second = Accounts.keystore(temp, "second", VALIDATORS.getLast());
     a.deploy(1);
     b.deploy(2);
     usdt = TokenFixtures.deploy(temp, a.client, "Tether");
@@ -84,17 +86,17 @@ final class TokenCommandTest {
         Files.readString(a.path).replace("tokens = []", "tokens = [\"" + maker + "\"]")
             + "name = \"Pond\"\nnative-symbol = \"DUCK\"\nnative-name = \"Duck Coin\"\n");
     for (int account : VALIDATORS) {
-      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+      BridgeKey key = Accounts.key(account);
       b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
       new Registration(b.file().registry(), b.admin(), key.address())
-          .planJoin(key, new Endpoint("127.0.0.1", account), HolderChains.tokens(10))
+          .planJoin(key, new Endpoint("127.0.0.1", account), Accounts.tokens(10))
           .execute();
     }
     for (SetupChain chain : List.of(a, b)) {
       FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
     }
     for (SetupChain turn : List.of(b, a, b, a)) {
-      connectOutput += TestCli.runTurn(connectCommand(turn));
+      connectOutput += mallard(connectCommand(turn)).endsTurn().text();
     }
     assertContains(connectOutput, "The chains are connected");
   }
@@ -127,12 +129,12 @@ final class TokenCommandTest {
     return line(command + " --yes --key " + key).split(" ", -1);
   }
 
-  private String run(String command, String key) {
-    return TestCli.run(arguments(command, key));
+  private Result run(String command, String key) {
+    return mallard(arguments(command, key)).succeeds();
   }
 
-  private String runUnfinished(String command, String key) {
-    return TestCli.runUnfinished(arguments(command, key));
+  private Result runUnfinished(String command, String key) {
+    return mallard(arguments(command, key)).isUnfinished();
   }
 
   /**
@@ -141,9 +143,9 @@ final class TokenCommandTest {
   private void assertRefused(int code, String command, String key, String reason)
       throws IOException {
     long blocks = a.client.latestBlock() + b.client.latestBlock();
-    String output = TestCli.output(arguments(command, key));
+    String output = mallard(arguments(command, key)).text();
     assertContains(output, reason);
-    assertEquals(code, TestCli.execute(arguments(command, key)), output);
+    mallard(arguments(command, key)).expect(code);
     assertEquals(blocks, a.client.latestBlock() + b.client.latestBlock(), output);
   }
 
@@ -188,31 +190,30 @@ final class TokenCommandTest {
   void aTokenWithoutMetadataIsRegisteredOnlyWithGivenValues() throws Exception {
     String file = Files.readString(a.path);
     Files.writeString(a.path, file.replace(maker, ancient));
-    String output = TestCli.runFailing(connectCommand(b));
+    Result output = mallard(connectCommand(b)).fails();
     Files.writeString(a.path, file);
-    assertContains(output, "reports no name or symbol or decimals", "mallard token add");
+    output.prints("reports no name or symbol or decimals", "mallard token add");
     String add = "token add --limit 1000 " + ancient;
     assertRefused(1, add + " --symbol OLD", b.key, "give --name and --decimals");
 
-    assertContains(
-        runUnfinished(add + " --name Old --symbol OLD --decimals 2", b.key),
-        "2 decimals (not from the token: name, symbol, decimals)");
+    runUnfinished(add + " --name Old --symbol OLD --decimals 2", b.key)
+        .prints("2 decimals (not from the token: name, symbol, decimals)");
     assertRefused(1, add + " --decimals 3", a.key, "permanently has 2 decimals");
-    assertContains(run(add, a.key), "The token is registered");
+    run(add, a.key).prints("The token is registered");
     assertWrapped(ancient, "Old", "OLD", 2);
   }
 
   @Test
   void twoAdministratorsAddATokenInTurn() throws Exception {
     String add = "token add --limit 1000 " + usdt;
-    assertContains(run(add + " --dry-run", b.key), TETHER);
+    run(add + " --dry-run", b.key).prints(TETHER);
     assertEquals(NATIVE, wrapped(usdt));
     assertRefused(1, add, first, "neither an administrator nor a validator");
 
-    assertContains(runUnfinished(add, b.key), "Next: its administrator " + a.admin().address());
+    runUnfinished(add, b.key).prints("Next: its administrator " + a.admin().address());
     assertWrapped(usdt, "Tether USD", "USDT", 6);
     assertFalse(a.bridge().isHome(usdt).send());
-    assertContains(run(add, a.key), "The token is registered");
+    run(add, a.key).prints("The token is registered");
     assertTrue(a.bridge().isHome(usdt).send());
     assertRefused(0, add, first, "The token is registered");
 
@@ -224,11 +225,12 @@ final class TokenCommandTest {
   }
 
   private JsonObject listed(String token) {
-    return TokenFixtures.json(0, line("token list")).getJsonArray("tokens").stream()
-        .map(JsonObject.class::cast)
-        .filter(entry -> entry.getString("address").equals(token))
-        .findFirst()
-        .orElseThrow();
+    return new JsonObject(mallard(line("token list"), "--json").succeeds().out())
+        .getJsonArray("tokens").stream()
+            .map(JsonObject.class::cast)
+            .filter(entry -> entry.getString("address").equals(token))
+            .findFirst()
+            .orElseThrow();
   }
 
   @Test
@@ -255,7 +257,7 @@ final class TokenCommandTest {
     String onB = TokenFixtures.deploy(folder, b.client, "Staked");
     String file = Files.readString(b.path);
     Files.writeString(b.path, file.replace("tokens = []", "tokens = [\"" + onB + "\"]"));
-    String output = TestCli.output(connectCommand(b));
+    String output = mallard(connectCommand(b)).text();
     Files.writeString(b.path, file);
     assertFalse(b.bridge().isHome(onB).send(), output);
   }
@@ -269,37 +271,36 @@ final class TokenCommandTest {
         1, "token add --limit 1000 " + usdt, a.key, "has 18 decimals, but the original has 6");
 
     a.send(a.bridge(), a.bridge().registerHome(usdt));
-    assertContains(
-        TestCli.run(line("token list").split(" ", -1)),
-        "USDT: " + TETHER,
-        "Warning: the wrapped token on chain 62 has 18 decimals, but the original has 6");
+    mallard(line("token list"))
+        .succeeds(
+            "USDT: " + TETHER,
+            "Warning: the wrapped token on chain 62 has 18 decimals, but the original has 6");
   }
 
   @Test
   void afterTheHandOverTheValidatorsRepeatTheSameCommand() throws Exception {
     handOver();
     String add = "token add --limit 1000 " + usdt;
-    assertContains(runUnfinished(add, a.key), "one of its validators must run this command");
-    assertContains(
-        runUnfinished(add, first), "propose to the council: create the wrapped token", TETHER);
+    runUnfinished(add, a.key).prints("one of its validators must run this command");
+    runUnfinished(add, first).prints("propose to the council: create the wrapped token", TETHER);
     assertRefused(75, add, first, "more validators must run this command");
-    assertContains(runUnfinished(add, second), "approve proposal 1: ", TETHER);
+    runUnfinished(add, second).prints("approve proposal 1: ", TETHER);
     JsonObject step =
-        TokenFixtures.json(1, String.join(" ", arguments(add, b.key)))
+        new JsonObject(mallard(arguments(add, b.key), "--json").fails().out())
             .getJsonArray("steps")
             .getJsonObject(0);
     assertEquals("approved", step.getString("state"));
     assertEquals(1, step.getInteger("proposal"));
 
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run(add, b.key), "execute proposal 1", "The token is registered");
+    run(add, b.key).prints("execute proposal 1", "The token is registered");
     assertWrapped(usdt, "Tether USD", "USDT", 6);
 
     String limit = "token limit USDT --from 61 --capacity 864";
     runUnfinished(limit, first);
     runUnfinished(limit, second);
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run(limit, first), "execute proposal 3", "The limit is set");
+    run(limit, first).prints("execute proposal 3", "The limit is set");
     assertLimit(b, wrapped(usdt), a, 864_000_000, 10_000);
   }
 
@@ -331,7 +332,7 @@ final class TokenCommandTest {
         VALIDATORS.getLast(), council, council.approve(BigInteger.ONE, true).encodeFunctionCall());
     b.advanceTime(Duration.ofDays(1));
     assertRefused(1, "council approve 1 --at 62", second, "without a name");
-    assertContains(runUnfinished("token add --limit 1000 " + usdt, first), "proposal 2 has");
+    runUnfinished("token add --limit 1000 " + usdt, first).prints("proposal 2 has");
   }
 
   @Test
@@ -339,23 +340,22 @@ final class TokenCommandTest {
     handOver();
     String call = "council propose TokenBridge.registerWrapped 61 " + usdt + " Tether USDT 6";
     String alone = " --yes --chain " + b.path + " --key ";
-    assertEquals(1, TestCli.execute((call + alone + first).split(" ", -1)));
+    mallard(call + alone + first).fails();
     run(call + " --at 62", first);
-    assertEquals(1, TestCli.execute(("council approve 1" + alone + second).split(" ", -1)));
+    mallard("council approve 1" + alone + second).fails();
   }
 
   @Test
   void theCouncilMayRenameAWrappedTokenAndIsWarnedAtEachStep() throws Exception {
     handOver();
     String renamed = " permanently sets the symbol \"USDT.e\"";
-    assertContains(
-        run(
+    run(
             "council propose --at 62 TokenBridge.registerWrapped 61 " + usdt + " Bridged USDT.e 6",
-            first),
-        "warning: this call" + renamed);
-    assertContains(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
+            first)
+        .prints("warning: this call" + renamed);
+    run("council approve 1 --at 62", second).prints("warning: proposal 1" + renamed);
     b.advanceTime(Duration.ofDays(1));
-    assertContains(run("council approve 1 --at 62", second), "warning: proposal 1" + renamed);
+    run("council approve 1 --at 62", second).prints("warning: proposal 1" + renamed);
     assertWrapped(usdt, "Bridged", "USDT.e", 6);
   }
 
@@ -376,10 +376,10 @@ final class TokenCommandTest {
   @Test
   void aLimitIsGivenInWholeTokensForOneDirection() throws Exception {
     addUsdt();
-    assertContains(
-        run("token limit usdt --to 62 --capacity 1000.5 --per-day 100", b.key),
-        "from Pond (chain 61) to 1000.5 USDT at once, refilled by 99.9648 USDT a day",
-        "setting a limit restores its full capacity");
+    run("token limit usdt --to 62 --capacity 1000.5 --per-day 100", b.key)
+        .prints(
+            "from Pond (chain 61) to 1000.5 USDT at once, refilled by 99.9648 USDT a day",
+            "setting a limit restores its full capacity");
     run("token limit " + wrapped(usdt) + " --from 62 --capacity 8.64", a.key);
     run("token limit native --from 61 --capacity 0.864", b.key);
     assertLimit(b, wrapped(usdt), a, 1_000_500_000, 1_157);
@@ -399,10 +399,10 @@ final class TokenCommandTest {
         2, "token limit USDT --from 61 --capacity 1e40", b.key, "exceeds the maximum rate limit");
     assertRefused(2, "token limit USDT --none --from 61 --to 61", b.key, "is not bridged");
     assertRefused(2, "token limit USDC --none", b.key, "is not a token of this bridge");
-    assertFalse(run("token limit USDT --from 61 --capacity 9 --dry-run", b.key).contains(RELEASES));
-    assertContains(run("token limit USDT --from 61 --none --dry-run", b.key), RELEASES);
+    run("token limit USDT --from 61 --capacity 9 --dry-run", b.key).omits(RELEASES);
+    run("token limit USDT --from 61 --none --dry-run", b.key).prints(RELEASES);
     String call = "council call TokenBridge.setLimit " + usdt + " 62 0 0 --dry-run";
-    assertContains(run(call, a.key), RELEASES);
+    run(call, a.key).prints(RELEASES);
     run("token limit " + usdt + " --from 61 --none", b.key);
     assertLimit(b, wrapped(usdt), a, 0, 0);
   }
@@ -421,32 +421,32 @@ final class TokenCommandTest {
         .write(file);
     String third = " --chain " + file;
 
-    String alone = TestCli.runFailing("token", "list", "--chain=" + a.path, "--chain=" + file);
-    assertContains(alone, "MKR: ", "the list leaves out chain 9", "algod at ");
-    assertFalse(alone.contains("no wrapped token"), alone);
+    mallard("token list", "--chain=" + a.path, "--chain=" + file)
+        .fails("MKR: ", "the list leaves out chain 9", "algod at ")
+        .omits("no wrapped token");
     assertContains(
-        TokenFixtures.json(1, line("token list" + third)).encode(),
+        new JsonObject(mallard(line("token list" + third), "--json").fails().out()).encode(),
         wrapped(maker),
         "\"unreadChains\":[9]");
 
     String limit = "token limit MKR --none --from 61" + third;
     assertRefused(1, limit, b.key, "algod at ");
     assertRefused(1, limit + " --to 9", b.key, "algod at ");
-    assertContains(run(limit + " --to 62", b.key), "done: remove the limit");
+    run(limit + " --to 62", b.key).prints("done: remove the limit");
   }
 
   @Test
   void aKeyWithoutAnEvmAccountLeavesAReadyProposalToOthers() throws Exception {
     handOver();
     String limit = "token limit MKR --from 61 --none";
-    assertContains(runUnfinished(limit, first), RELEASES);
-    assertContains(runUnfinished(limit, second), RELEASES);
+    runUnfinished(limit, first).prints(RELEASES);
+    runUnfinished(limit, second).prints(RELEASES);
     b.advanceTime(Duration.ofDays(1));
 
     assertRefused(
         1,
         limit,
-        TokenFixtures.ed25519Keystore(folder, new Ed25519Key(Wallet.testKey(3))),
+        Accounts.keystore(folder, "own", new Ed25519Key(Wallet.testKey(3))),
         "any account can repeat this command");
   }
 

@@ -1,30 +1,22 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.Mallard;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.TestToken;
-import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.Ed25519Key;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.web3j.tx.gas.DefaultGasProvider;
-import picocli.CommandLine;
 
 /** The contracts of TokenFixtures.sol, compiled once for all tests of a JVM. */
 final class TokenFixtures {
@@ -82,28 +74,5 @@ final class TokenFixtures {
       throws IOException {
     String mint = token(chain, token).mint(holder, units).encodeFunctionCall();
     chain.transact(Wallet.open(chain, 0), token, BigInteger.ZERO, mint);
-  }
-
-  /**
-   * Runs a command line, split at spaces, with {@code --json}. Asserts the exit code, and parses
-   * all of standard output as JSON.
-   */
-  static JsonObject json(int exitCode, String line) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    String[] arguments = (line + " --json").split(" ", -1);
-    CommandLine command = Mallard.commandLineFor(arguments);
-    command.setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
-    assertEquals(exitCode, command.execute(arguments), () -> out + "\n" + err);
-    return new JsonObject(out.toString());
-  }
-
-  /** Writes the keystore of a key that has an account only on Algorand, and returns its path. */
-  static String ed25519Keystore(Path folder, Ed25519Key key) throws IOException {
-    Path password = Files.writeString(folder.resolve("own.password"), "open sesame");
-    return Files.writeString(
-            folder.resolve("own.json"),
-            BridgeKeystore.encrypt(key, password, 1 << 4, new SecureRandom()))
-        .toString();
   }
 }

@@ -1,11 +1,13 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -33,15 +35,14 @@ final class TokenOnNodesTest {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = folder.root().toString();
     try {
-      TestCli.run("testnet", "up", "--stakes", "1/1", "--dir", dir);
+      mallard("testnet up --stakes 1/1", "--dir", dir).succeeds();
       NetworkState state = LocalNetwork.view(folder).state();
       NetworkState.Side origin = state.sides().getFirst();
       String node = state.sides().getLast().nodes().getFirst().restUrl();
       String usdt;
       try (ChainClient chain = ChainClient.open(origin.chainId(), origin.rpcUrl())) {
         usdt = TokenFixtures.deploy(temp, chain, "Tether");
-        TokenFixtures.mint(
-            chain, usdt, HolderChains.address(NetworkPlan.USER), HolderChains.tokens(1));
+        TokenFixtures.mint(chain, usdt, Accounts.address(NetworkPlan.USER), Accounts.tokens(1));
       }
       JsonObject before = get(node + "/v1/deployment");
       assertFalse(before.encode().contains(usdt));
@@ -51,25 +52,22 @@ final class TokenOnNodesTest {
 
       for (NetworkState.Side side : state.sides()) {
         Path home = folder.node(side.nodes().getFirst().process().name());
-        TestCli.runUnfinished(addTokenCommand(usdt, home.resolve("bridge-key.json"), dir));
+        mallard(addTokenCommand(usdt, home.resolve("bridge-key.json"), dir)).isUnfinished();
       }
       String[] again = addTokenCommand(usdt, folder.userKey(), dir);
       waitForProcess(
-          () -> "the token to be registered\n" + TestCli.output(again),
+          () -> "the token to be registered\n" + mallard(again).text(),
           TIMEOUT,
           POLL,
-          () -> TestCli.output(again).contains("The token is registered"));
+          () -> mallard(again).text().contains("The token is registered"));
 
       waitForProcess("the node to list the token", TIMEOUT, POLL, () -> isListed(node, usdt));
       JsonObject quote = get(node + "/v1/quote?from=31337&to=31338&amount=1&token=" + usdt);
       assertEquals(31338, quote.getJsonObject("arrives").getInteger("chain"));
-      assertContains(
-          TestCli.run("transfer", "--token", "USDT", "--amount", "100", "--wait", "--dir", dir),
-          " ETHA;",
-          "send 100 USDT",
-          "on Anvil B (chain 31338)");
+      mallard("transfer --token USDT --amount 100 --wait", "--dir", dir)
+          .succeeds(" ETHA;", "send 100 USDT", "on Anvil B (chain 31338)");
     } finally {
-      TestCli.run("testnet", "down", "--dir", dir);
+      mallard("testnet down", "--dir", dir).succeeds();
     }
   }
 

@@ -4,9 +4,10 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
-import static dev.mallard.testnet.app.HolderChains.address;
-import static dev.mallard.testnet.app.HolderChains.tokens;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +18,8 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.testnet.app.HolderBridge.Side;
-import dev.mallard.testnet.app.HolderChains.Result;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -79,18 +81,18 @@ final class TransferCommandTest extends HolderTestBase {
     String bridge = v2.a.bridge().getContractAddress();
     String transfer = "transfer --amount 1.5 --token " + token;
 
-    assertFalse(v2.run(transfer).expect(0, "approve exactly ").text().contains("reset"));
+    v2.run(transfer).succeeds("approve exactly ").omits("reset");
     assertEquals(BigInteger.ZERO, contract.allowance(address(HOLDER), bridge).send());
     chains.a.send(HOLDER, contract, BigInteger.ZERO, contract.approve(bridge, BigInteger.ONE));
-    assertEquals(needsReset, v2.run(transfer).expect(0).text().contains("reset"));
+    assertEquals(needsReset, v2.run(transfer).succeeds().text().contains("reset"));
     assertEquals(BigInteger.ZERO, contract.allowance(address(HOLDER), bridge).send());
 
-    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
+    v2.deliver(v2.a.lastMessageId(v2.b)).succeeds();
     String wrapped = v2.b.wrapped(v2.a, token);
     BigInteger three = BigInteger.TEN.pow(decimals).multiply(BigInteger.valueOf(3));
     assertEquals(three, chains.b.balance(wrapped, HOLDER));
     String back = v2.transfer("--from 72 --amount 3 --token " + wrapped);
-    v2.deliver(back).expect(0);
+    v2.deliver(back).succeeds();
     assertEquals(tokens(100), chains.a.balance(token, HOLDER));
   }
 
@@ -138,14 +140,15 @@ final class TransferCommandTest extends HolderTestBase {
           line(
               bridge,
               "--token USDT --amount 2 --recipient " + address(OTHER) + " --sender " + sender);
-      JsonObject unfunded = TokenFixtures.json(1, command);
+      JsonObject unfunded = new JsonObject(mallard(command, "--json").fails().out());
       assertContains(unfunded.getJsonArray("warnings").encode(), "\"balance\"");
       assertTrue(unfunded.getJsonArray("calls").isEmpty());
       // Fund the sender with twice the bridge fee. It needs no gas, which the bundler pays.
       BigInteger reserve = new BigInteger(unfunded.getString("fee")).shiftLeft(1);
       chains.a.rpc.order("anvil_setBalance", sender, Numeric.encodeQuantity(reserve));
-      JsonArray calls = TokenFixtures.json(0, command).getJsonArray("calls");
-      assertContains(TestCli.run(command.split(" ", -1)), calls.getJsonObject(1).getString("data"));
+      JsonArray calls =
+          new JsonObject(mallard(command, "--json").succeeds().out()).getJsonArray("calls");
+      mallard(command).succeeds(calls.getJsonObject(1).getString("data"));
       bundle.add(
           new JsonObject().put("to", sender).put("value", "0").put("data", encodeExecute(calls)));
     }
@@ -155,26 +158,30 @@ final class TransferCommandTest extends HolderTestBase {
             .getTransactionHash();
 
     String follow = line(bridge, "--follow " + hash);
-    assertEquals(2, TokenFixtures.json(0, follow).getJsonArray("transfers").size());
-    bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
-    JsonObject early = TokenFixtures.json(1, follow + " --wait --timeout 1");
+    assertEquals(
+        2,
+        new JsonObject(mallard(follow, "--json").succeeds().out())
+            .getJsonArray("transfers")
+            .size());
+    bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds();
+    JsonObject early =
+        new JsonObject(mallard(follow + " --wait --timeout 1", "--json").fails().out());
     assertEquals("sent", early.getJsonArray("transfers").getJsonObject(0).getString("state"));
     chains.finalizeBlocks();
     JsonArray own =
-        TokenFixtures.json(0, follow + " --wait --sender " + DELEGATED).getJsonArray("transfers");
+        new JsonObject(mallard(follow + " --wait --sender " + DELEGATED, "--json").succeeds().out())
+            .getJsonArray("transfers");
     assertEquals(1, own.size());
     assertEquals(bridge.a.lastMessageId(bridge.b), own.getJsonObject(0).getString("id"));
     assertEquals("arrived", own.getJsonObject(0).getString("state"));
     assertEquals(
         BigInteger.valueOf(4_000_000), chains.b.balance(bridge.b.wrapped(bridge.a, token), OTHER));
-    assertContains(
-        TestCli.runFailing(line(version(3 - major), "--follow " + hash).split(" ", -1)),
-        "sent nothing over this bridge");
+    mallard(line(version(3 - major), "--follow " + hash)).fails("sent nothing over this bridge");
   }
 
   @Test
   void aNativeTokenWithoutASymbolIsNamedInWords() {
-    v2.run("transfer --amount 1.5 --dry-run").expect(0, "send 1.5 native tokens to 0x");
+    v2.run("transfer --amount 1.5 --dry-run").succeeds("send 1.5 native tokens to 0x");
   }
 
   @ParameterizedTest
@@ -183,7 +190,7 @@ final class TransferCommandTest extends HolderTestBase {
     TokenBridge destination = v2.b.bridge();
     chains.b.asAdmin(destination, destination.setPaused(chains.a.id, true));
     String id = v2.transfer("--amount 2");
-    v2.deliver(id).expect(0);
+    v2.deliver(id).succeeds();
     chains.b.asAdmin(destination, destination.setPaused(chains.a.id, false));
     ChainFile file = ChainFile.read(v2.b.file());
     String symbol = FunctionEncoder.encode(new Function("symbol", List.of(), List.of()));
@@ -194,7 +201,7 @@ final class TransferCommandTest extends HolderTestBase {
       Files.writeString(proxied, file.withRpc(URI.create(proxy.url())).toToml());
       chains
           .run(command.replace("ID", id), List.of("--chain=" + v2.a.file(), "--chain=" + proxied))
-          .expect(0, tokens(2) + " smallest units (token 0x");
+          .succeeds(tokens(2) + " smallest units (token 0x");
     }
     assertEquals(tokens(2), wrappedBalance(v2));
   }
@@ -205,11 +212,11 @@ final class TransferCommandTest extends HolderTestBase {
     // This code accepts every call, by returning the call's selector.
     chains.b.rpc.order("anvil_setCode", delegate, "0x6004600060003760206000f3");
     chains.b.rpc.order("anvil_setCode", DELEGATED, "0xef0100" + delegate.substring(2));
-    String plain =
-        v2.run("transfer --amount 1 --dry-run --recipient " + DELEGATED).expect(0).text();
-    assertFalse(plain.contains("is a contract"), plain);
-    v2.run("transfer --amount 1 --dry-run --data 0x01 --recipient " + DELEGATED).expect(0);
-    v2.run("transfer --amount 1 --dry-run --data 0x01").expect(1, "There is no contract at");
+    v2.run("transfer --amount 1 --dry-run --recipient " + DELEGATED)
+        .succeeds()
+        .omits("is a contract");
+    v2.run("transfer --amount 1 --dry-run --data 0x01 --recipient " + DELEGATED).succeeds();
+    v2.run("transfer --amount 1 --dry-run --data 0x01").fails("There is no contract at");
   }
 
   @Test
@@ -224,11 +231,9 @@ final class TransferCommandTest extends HolderTestBase {
             List.of(unknown + " --amount 1", "--amount has no meaning"),
             List.of("--follow 0x12", "not a transaction hash"))) {
       String[] arguments = line(v2, wrong.getFirst()).split(" ", -1);
-      assertEquals(2, TestCli.execute(arguments), wrong::toString);
-      assertContains(TestCli.output(arguments), wrong.getLast());
+      mallard(arguments).expect(2, wrong.getLast());
     }
-    assertContains(
-        TestCli.runFailing(line(v2, unknown).split(" ", -1)), "none of the known chains has mined");
+    mallard(line(v2, unknown)).fails("none of the known chains has mined");
   }
 
   private static void pause(Side side, Side other, boolean isPaused) throws IOException {
@@ -244,7 +249,8 @@ final class TransferCommandTest extends HolderTestBase {
   }
 
   private static String state(HolderBridge bridge, int exitCode, String hash) {
-    return TokenFixtures.json(exitCode, line(bridge, "--wait --follow " + hash))
+    return new JsonObject(
+            mallard(line(bridge, "--wait --follow " + hash), "--json").expect(exitCode).out())
         .getJsonArray("transfers")
         .getJsonObject(0)
         .getString("state");
@@ -264,7 +270,7 @@ final class TransferCommandTest extends HolderTestBase {
           Duration.ofMinutes(2),
           () -> running.isDone() || isLocked(bridge));
       assertFalse(running.isDone(), () -> running.resultNow().text());
-      bridge.deliver(bridge.a.lastMessageId(bridge.b)).expect(0);
+      bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds();
       chains.finalizeBlocks();
       waited = running.get();
     }
@@ -273,7 +279,7 @@ final class TransferCommandTest extends HolderTestBase {
 
     pause(bridge.b, bridge.a, false);
     assertEquals("delayed", state(bridge, 1, hash));
-    bridge.run(waited.find("mallard (release \\S+)")).expect(0);
+    bridge.run(waited.find("mallard (release \\S+)")).succeeds();
     assertEquals("arrived", state(bridge, 0, hash));
     assertEquals(tokens(1), wrappedBalance(bridge));
   }
@@ -284,15 +290,13 @@ final class TransferCommandTest extends HolderTestBase {
     chains.b.asAdmin(
         destination,
         destination.setLimit(v2.b.wrapped(v2.a, NATIVE), chains.a.id, tokens(1), BigInteger.ONE));
-    String within = v2.run("transfer --amount 1").expect(0).find(HASH);
-    String beyond = v2.run("transfer --amount 1").expect(0).find(HASH);
-    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
+    String within = v2.run("transfer --amount 1").succeeds().find(HASH);
+    String beyond = v2.run("transfer --amount 1").succeeds().find(HASH);
+    v2.deliver(v2.a.lastMessageId(v2.b)).succeeds();
     chains.finalizeBlocks();
 
     assertEquals("arrived", state(v2, 0, within));
-    assertContains(
-        TestCli.runFailing(line(v2, "--wait --follow " + beyond).split(" ", -1)),
-        "for the rate limit, until 20");
+    mallard(line(v2, "--wait --follow " + beyond)).fails("for the rate limit, until 20");
     chains.b.asAdmin(destination, destination.cancel(BigInteger.ONE));
     assertEquals("cancelled", state(v2, 1, beyond));
   }
@@ -319,19 +323,16 @@ final class TransferCommandTest extends HolderTestBase {
         .run(
             "key send " + address(HolderChains.ADMIN) + " --amount 1200 --dry-run",
             files.subList(0, 2))
-        .expect(0, "It pays 1200 DUCK, plus about 0.0");
-    String message =
-        TestCli.run("message", sent.find("sent ([0-9-]+)"), "--chain=" + a, "--chain=" + b);
-    TestCli.assertContains(message, "transfer: 1.5 DUCK (the native token of chain 71), from ");
+        .succeeds("It pays 1200 DUCK, plus about 0.0");
+    mallard("message", sent.find("sent ([0-9-]+)"), "--chain=" + a, "--chain=" + b)
+        .succeeds("transfer: 1.5 DUCK (the native token of chain 71), from ");
 
-    String admin = TestCli.account(chains.folder, "administrator", HolderChains.ADMIN);
+    String admin = Accounts.keystore(chains.folder, "administrator", HolderChains.ADMIN);
     String call = "council call --dry-run --key " + admin + " " + String.join(" ", files);
     String limit = call + " TokenBridge.setLimit native Lake " + tokens(5) + " " + tokens(1);
-    TestCli.assertContains(
-        TestCli.run(limit.split(" ", -1)), " 72 5", "(5 DUCK at once, then 1 DUCK a second)");
-    assertEquals(2, TestCli.execute(limit.replace("Lake", "Sea").split(" ", -1)));
-    TestCli.assertContains(
-        TestCli.run((call + " Inbox.setAdmin " + address(HOLDER)).split(" ", -1)),
-        "Permanent: once executed, Inbox.setAdmin cannot be undone.");
+    mallard(limit).succeeds(" 72 5", "(5 DUCK at once, then 1 DUCK a second)");
+    mallard(limit.replace("Lake", "Sea")).expect(2);
+    mallard(call + " Inbox.setAdmin " + address(HOLDER))
+        .succeeds("Permanent: once executed, Inbox.setAdmin cannot be undone.");
   }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderChains.tokens;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -31,12 +31,12 @@ final class TransferOpeningTest extends HolderTestBase {
           List.of(counted(from, source, sourceIds), counted(to, destination, destinationIds));
 
       // No node delivers, so the wait ends with its timeout.
-      chains.run("transfer --amount 1 --wait --timeout 1", files).expect(1);
+      chains.run("transfer --amount 1 --wait --timeout 1", files).fails();
     }
 
     assertEquals(2, sourceIds.get(), "one opening, and one check when the transaction is prepared");
     assertEquals(1, destinationIds.get());
-    v2.deliver(v2.a.lastMessageId(v2.b)).expect(0);
+    v2.deliver(v2.a.lastMessageId(v2.b)).succeeds();
     assertEquals(tokens(1), wrappedBalance(v2));
   }
 
@@ -49,7 +49,7 @@ final class TransferOpeningTest extends HolderTestBase {
 
     chains
         .run("transfer --amount 1", List.of("--chain=" + v2.a.file(), "--chain=" + wrong))
-        .expect(1);
+        .fails();
 
     assertEquals(before, v2.a.lastMessageId(v2.b));
   }

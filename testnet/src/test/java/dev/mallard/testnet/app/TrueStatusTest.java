@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,6 +19,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.ChainNetwork.Node;
 import dev.mallard.testnet.demo.forgery.ForgedDelivery;
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -65,9 +66,8 @@ final class TrueStatusTest {
       assertEquals("CannotBeCalled", stored.at("/error/name").asString());
       assertTrue(stored.path("isRetryable").asBoolean());
       assertFalse(stored.path("isFinal").asBoolean());
-      assertContains(
-          TestCli.run("message", id, "--node=http://127.0.0.1:" + node.apiPort),
-          "failed in the gateway");
+      mallard("message", id, "--node=http://127.0.0.1:" + node.apiPort)
+          .succeeds("failed in the gateway");
     }
 
     network.rpc(B).order("anvil_setCode", APPLICATION, ACCEPTING_CODE);
@@ -90,15 +90,15 @@ final class TrueStatusTest {
             .callData(List.of(BigInteger.TEN));
     a.chain().transact(Wallet.open(a.chain(), 1), a.file().inbox().toHex(), ZERO, forgery);
     String id = B + "-" + A + "-2";
-    assertContains(
-        network.asAdmin(
+    network
+        .asAdmin(
             "transfer",
             "--amount=1",
             "--from=" + B,
             "--chain=" + network.file(A),
             "--chain=" + network.file(B),
-            "--accept=stream-diverged"),
-        "sent " + id);
+            "--accept=stream-diverged")
+        .prints("sent " + id);
 
     assertAll(
         () -> assertNeverSucceeds(destination, id),
@@ -126,10 +126,8 @@ final class TrueStatusTest {
     JsonNode message = message(node, id);
     assertEquals("unknown", message.path("status").asString(), message::toString);
     assertFalse(message.path("isFinal").asBoolean());
-    assertContains(
-        TestCli.runFailing("message", id, "--node=http://127.0.0.1:" + node.apiPort),
-        "unknown",
-        "--accept stream-diverged");
+    mallard("message", id, "--node=http://127.0.0.1:" + node.apiPort)
+        .fails("unknown", "--accept stream-diverged");
   }
 
   private void awaitFinalDelivery(String id) throws IOException {
@@ -151,9 +149,11 @@ final class TrueStatusTest {
             .transact(Wallet.open(a.chain(), 1), gateway.getContractAddress(), ZERO, call)
             .getTransactionHash();
     String output =
-        network.asAdmin(
-            "gateway", "pay", unpaid, "--chain", network.file(A), "--chain", network.file(B));
-    String id = new HolderChains.Result(0, output).find("sent ([0-9-]+)");
+        network
+            .asAdmin(
+                "gateway", "pay", unpaid, "--chain", network.file(A), "--chain", network.file(B))
+            .text();
+    String id = Result.find(output, "sent ([0-9-]+)");
     nodes.forEach(node -> node.await(id, () -> message(node, id).has("status")));
     return id;
   }

@@ -1,9 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
@@ -14,6 +12,8 @@ import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -59,12 +59,12 @@ final class ValidatorCommandsTest {
     chain = AnvilChain.start(CHAIN, port, 1, 6, folder);
     client = ChainClient.connect(chain.rpcUrl());
     String file = folder.resolve("a.toml").toString();
-    String admin = TestCli.account(folder, "admin", 0);
+    String admin = Accounts.keystore(folder, "admin", 0);
     String rpc = chain.rpcUrl().toString();
-    TestCli.run(
-        "deploy", "--rpc", rpc, "--key", admin, "--out", file, "--growth-days", "0", "--yes");
+    mallard("deploy", "--rpc", rpc, "--key", admin, "--out", file, "--growth-days", "0", "--yes")
+        .succeeds();
     contracts = ChainFile.read(Path.of(file));
-    owner = TestCli.account(folder, "owner", 1);
+    owner = Accounts.keystore(folder, "owner", 1);
   }
 
   @AfterEach
@@ -78,36 +78,32 @@ final class ValidatorCommandsTest {
     List<Path> first = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       first.add(node(i));
-      assertTrue(run(first.get(i), "join", "--bond", "25").contains("from the first epoch on"));
+      run(first.get(i), "join", "--bond", "25").prints("from the first epoch on");
     }
-    assertTrue(status().contains("the first epoch has not begun"), status());
+    status().prints("the first epoch has not begun");
     activate(4);
     first.forEach(this::sendHeartbeat);
     Path late = node(4);
-    String joined = run(late, "join", "--bond", "20", "--fund", "1");
-    assertTrue(joined.contains("from the next epoch on, if that begins after"), joined);
-    String young = status();
-    assertTrue(
-        young.contains("It can't end now: the epoch reaches its minimum age only at"), young);
-    assertTrue(young.contains("joins with 20, not before"), young);
-    assertTrue(young.contains("25 %"), young);
-    String left = run(first.getFirst(), "leave");
-    assertTrue(left.contains("Keep it running"), left);
+    run(late, "join", "--bond", "20", "--fund", "1")
+        .prints("from the next epoch on, if that begins after");
+    status()
+        .prints(
+            "It can't end now: the epoch reaches its minimum age only at",
+            "joins with 20, not before",
+            "25 %");
+    run(first.getFirst(), "leave").prints("Keep it running");
     sendHeartbeat(late);
     advanceTime(Duration.ofHours(7));
-    String old = status();
-    assertTrue(old.contains("It can end now") && old.contains("leaves"), old);
+    status().prints("It can end now", "leaves");
     call(Wallet.open(client, 0), "endEpoch");
     api.hold(keyOf(first.getFirst()), 0);
-    String gone = ownStatus(first.getFirst());
-    assertTrue(gone.contains("epoch 2") && gone.contains("may be stopped; its bond"), gone);
-    String early = runFailing(first.getFirst(), "withdraw");
-    assertTrue(early.contains("the unbonding period ends at"), early);
+    ownStatus(first.getFirst()).prints("epoch 2", "may be stopped; its bond");
+    runFailing(first.getFirst(), "withdraw").prints("the unbonding period ends at");
     advanceTime(Duration.ofDays(7));
-    assertTrue(status().contains("its bond of 25 native tokens can be withdrawn"), status());
-    assertTrue(run(first.getFirst(), "withdraw").contains("is not a validator"));
-    assertFalse(status().contains("has left"), status());
-    assertTrue(ownStatus(late).contains("validates"), ownStatus(late));
+    status().prints("its bond of 25 native tokens can be withdrawn");
+    run(first.getFirst(), "withdraw").prints("is not a validator");
+    status().omits("has left");
+    ownStatus(late).prints("validates");
   }
 
   @Test
@@ -122,8 +118,7 @@ final class ValidatorCommandsTest {
     run(node, "leave");
     anvil.order("evm_setTime", Instant.now().getEpochSecond());
 
-    String output = run(node, "withdraw");
-    assertTrue(output.contains("produce a block"), output);
+    run(node, "withdraw").prints("produce a block");
     assertEquals(BigInteger.ZERO, client.balance(contracts.registry().toHex()));
   }
 
@@ -135,28 +130,24 @@ final class ValidatorCommandsTest {
   void joiningAgainTopsUpTheBond() throws IOException {
     Path node = node(0);
     run(node, "join");
-    assertTrue(status().contains("joins with 1"), status());
+    status().prints("joins with 1");
     run(node, "join", "--bond", "30");
-    assertTrue(status().contains("joins with 30"), status());
+    status().prints("joins with 30");
     run(node, "leave");
-    assertTrue(
-        ownStatus(node).contains("may be stopped; its bond of 30 native tokens can be withdrawn"),
-        ownStatus(node));
+    ownStatus(node).prints("may be stopped; its bond of 30 native tokens can be withdrawn");
     run(node, "join");
-    assertTrue(status().contains("joins with 30"), status());
-    assertTrue(runFailing(node, "withdraw").contains("has not left"));
-    assertTrue(runFailing(node(1), "leave").contains("is not a validator of chain"));
+    status().prints("joins with 30");
+    runFailing(node, "withdraw").prints("has not left");
+    runFailing(node(1), "leave").prints("is not a validator of chain");
   }
 
   @Test
   void topUpDoesNotAdviseStartingANodeThatValidates() throws IOException {
     Path node = node(0);
-    String joined = run(node, "join", "--bond", "25");
-    assertTrue(joined.contains("then mallard run"), joined);
+    run(node, "join", "--bond", "25").prints("then mallard run");
     activate(1);
     sendHeartbeat(node);
-    String toppedUp = run(node, "join", "--bond", "30");
-    assertFalse(toppedUp.contains("then mallard run"), toppedUp);
+    run(node, "join", "--bond", "30").omits("then mallard run");
   }
 
   @Test
@@ -166,7 +157,7 @@ final class ValidatorCommandsTest {
     activate(1);
     run(node, "leave");
     advanceTime(Duration.ofDays(8));
-    assertTrue(status().contains("the next validator set would be empty"), status());
+    status().prints("the next validator set would be empty");
   }
 
   @Test
@@ -176,21 +167,19 @@ final class ValidatorCommandsTest {
     activate(1);
     Path next = node(1);
     String key = next.resolve("bridge-key.json").toString();
-    String unfunded =
-        TestCli.output(
-            validatorCommand(old, "rotate-key", "--new-key", key).toArray(String[]::new));
-    assertTrue(unfunded.contains("add --fund 1"), unfunded);
-    String output = run(old, "rotate-key", "--new-key", key, "--fund", "1");
-    assertTrue(output.contains("Keep it running") && output.contains("in its place"), output);
-    assertTrue(status().contains("takes over 25 from another key"), status());
-    assertTrue(ownStatus(next).contains("in the place of another key"), ownStatus(next));
-    assertTrue(run(old, "rotate-key", "--new-key", key).contains("in its place"));
-    assertTrue(runFailing(old, "join").contains("another key has replaced"));
+    mallard(validatorCommand(old, "rotate-key", "--new-key", key).toArray(String[]::new))
+        .prints("add --fund 1");
+    run(old, "rotate-key", "--new-key", key, "--fund", "1")
+        .prints("Keep it running", "in its place");
+    status().prints("takes over 25 from another key");
+    ownStatus(next).prints("in the place of another key");
+    run(old, "rotate-key", "--new-key", key).prints("in its place");
+    runFailing(old, "join").prints("another key has replaced");
     advanceTime(Duration.ofHours(7));
     call(Wallet.open(client, 0), "endEpoch");
     api.hold(keyOf(old), 0);
-    assertTrue(ownStatus(old).contains("is not a validator, and may be stopped"), ownStatus(old));
-    assertTrue(ownStatus(next).contains(" validates."), ownStatus(next));
+    ownStatus(old).prints("is not a validator, and may be stopped");
+    ownStatus(next).prints(" validates.");
   }
 
   @Test
@@ -210,7 +199,7 @@ final class ValidatorCommandsTest {
     assertMayStop(false, old);
     api.hold(keyOf(old), 1);
     assertMayStop(false, old);
-    assertContains(run(old, "leave"), "Keep it running: it holds 1 bundle that");
+    run(old, "leave").prints("Keep it running: it holds 1 bundle that");
     api.hold(keyOf(old), 0);
     assertMayStop(true, old);
   }
@@ -222,10 +211,9 @@ final class ValidatorCommandsTest {
     activate(1);
     Path next = node(1);
     String key = next.resolve("bridge-key.json").toString();
-    String output =
-        run(next, "rotate-key", "--old-key", keyOf(lost), "--new-key", key, "--fund", "1");
-    assertFalse(output.contains("Keep it running") || output.contains("Keep the old key"), output);
-    assertContains(output, "If its node still runs", "can get the whole bond slashed until");
+    run(next, "rotate-key", "--old-key", keyOf(lost), "--new-key", key, "--fund", "1")
+        .omits("Keep it running", "Keep the old key")
+        .prints("If its node still runs", "can get the whole bond slashed until");
   }
 
   private static void assertMayStop(boolean expected, Path home) {
@@ -239,7 +227,10 @@ final class ValidatorCommandsTest {
   }
 
   private static JsonNode ownNode(Path home) {
-    return JsonReport.of(0, "validator", "status", "--config", config(home)).required("node");
+    return mallard("validator status", "--config", config(home), "--json")
+        .succeeds()
+        .json()
+        .required("node");
   }
 
   private Path node(int number) throws IOException {
@@ -260,19 +251,20 @@ final class ValidatorCommandsTest {
             List.of());
     Files.writeString(remote, other.toToml());
     String local = folder.resolve("a.toml").toString();
-    TestCli.run(
-        "init",
-        "--chain",
-        local,
-        "--remote",
-        remote.toString(),
-        Choices.rpc(Path.of(local)),
-        "--endpoint",
-        "127.0.0.1:" + (700 + number),
-        "--api-port",
-        String.valueOf(api.port()),
-        "--dir",
-        home.toString());
+    mallard(
+            "init",
+            "--chain",
+            local,
+            "--remote",
+            remote.toString(),
+            Choices.rpc(Path.of(local)),
+            "--endpoint",
+            "127.0.0.1:" + (700 + number),
+            "--api-port",
+            String.valueOf(api.port()),
+            "--dir",
+            home.toString())
+        .succeeds();
     return home;
   }
 
@@ -288,22 +280,22 @@ final class ValidatorCommandsTest {
     return arguments;
   }
 
-  private String run(Path home, String subcommand, String... more) {
-    return TestCli.run(validatorCommand(home, subcommand, more).toArray(String[]::new));
+  private Result run(Path home, String subcommand, String... more) {
+    return mallard(validatorCommand(home, subcommand, more).toArray(String[]::new)).succeeds();
   }
 
-  private String runFailing(Path home, String subcommand) {
+  private Result runFailing(Path home, String subcommand) {
     String[] arguments = validatorCommand(home, subcommand).toArray(String[]::new);
-    assertEquals(1, TestCli.execute(arguments), subcommand);
-    return TestCli.output(arguments);
+    mallard(arguments).fails();
+    return mallard(arguments);
   }
 
-  private String status() {
-    return TestCli.run("validator", "status", "--chain", folder.resolve("a.toml").toString());
+  private Result status() {
+    return mallard("validator status", "--chain", folder.resolve("a.toml").toString()).succeeds();
   }
 
-  private static String ownStatus(Path home) {
-    return TestCli.run("validator", "status", "--config", config(home));
+  private static Result ownStatus(Path home) {
+    return mallard("validator status", "--config", config(home)).succeeds();
   }
 
   private void activate(int validators) throws IOException {

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.BareDeployment.COIN;
-import static dev.mallard.testnet.app.JsonReport.assertHas;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.setup.NodeFolder;
@@ -21,6 +21,8 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -62,7 +64,7 @@ final class ValidatorFeesTest {
     int port = FreePorts.pick(1).getFirst();
     chain = AnvilChain.start(REMOTE, port, 1, 2, folder);
     client = ChainClient.connect(chain.rpcUrl());
-    payer = TestCli.account(folder, "payer", 1);
+    payer = Accounts.keystore(folder, "payer", 1);
   }
 
   @AfterAll
@@ -152,13 +154,12 @@ final class ValidatorFeesTest {
   }
 
   private String[] fees(String... more) {
-    return Stream.concat(Stream.of("validator", "fees", "--config", node.config()), Stream.of(more))
-        .toArray(String[]::new);
+    return words("validator fees", "--config", node.config(), more);
   }
 
-  private String claim(String... more) {
+  private Result claim(String... more) {
     Stream<String> claim = Stream.of("--claim", "--key", payer, "--yes");
-    return TestCli.run(fees(Stream.concat(claim, Stream.of(more)).toArray(String[]::new)));
+    return mallard(fees(Stream.concat(claim, Stream.of(more)).toArray(String[]::new))).succeeds();
   }
 
   private static void assertRow(String output, String row) {
@@ -169,33 +170,34 @@ final class ValidatorFeesTest {
   @Test
   void showsAndClaimsTheShareByStakeAndTheDeliveries() throws IOException {
     connect(2);
-    assertContains(TestCli.run(fees()), "as a validator of chain 31422, epoch 1: nothing earned");
+    mallard(fees()).succeeds("as a validator of chain 31422, epoch 1: nothing earned");
     credit(1, coins(4));
     remote.sendAs(
         remote.inbox.getContractAddress(),
         remote.outbox,
         remote.outbox.creditDelivery(LOCAL_ID, BigInteger.ONE, coins(64), node.key()));
-    assertRow(TestCli.run(fees()), "1 2 60 0 62");
+    assertRow(mallard(fees()).succeeds().text(), "1 2 60 0 62");
 
-    assertContains(claim("--dry-run"), "claim the fees of epoch 1");
+    claim("--dry-run").prints("claim the fees of epoch 1");
     assertEquals(BigInteger.ZERO, client.balance(node.key()));
-    assertContains(claim(), "Claimed 62 native tokens");
+    claim().prints("Claimed 62 native tokens");
     assertEquals(coins(62), client.balance(node.key()));
 
     BigInteger nonce = client.nonce(Wallet.open(client, 1).address());
-    assertRow(claim(), "1 2 60 62 0");
+    assertRow(claim().text(), "1 2 60 62 0");
     assertEquals(nonce, client.nonce(Wallet.open(client, 1).address()));
     credit(1, coins(4));
-    assertRow(TestCli.run(fees()), "1 3 60 62 1");
-    assertHas(
-        JsonReport.of(0, fees()),
-        "/accounts/0/epochs/0/byStake='" + coins(3) + "'",
-        "/accounts/0/due='" + COIN + "'",
-        "/accounts/0/claimed='0'");
-    assertContains(TestCli.run(fees("--key", payer)), "--key has no effect without --claim");
-    assertHas(
-        JsonReport.of(0, fees("--claim", "--key", payer, "--yes")),
-        "/accounts/0/claimed='" + COIN + "'");
+    assertRow(mallard(fees()).succeeds().text(), "1 3 60 62 1");
+    mallard(fees(), "--json")
+        .succeeds()
+        .has(
+            "/accounts/0/epochs/0/byStake='" + coins(3) + "'",
+            "/accounts/0/due='" + COIN + "'",
+            "/accounts/0/claimed='0'");
+    mallard(fees("--key", payer)).succeeds("--key has no effect without --claim");
+    mallard(fees("--claim", "--key", payer, "--yes"), "--json")
+        .succeeds()
+        .has("/accounts/0/claimed='" + COIN + "'");
     assertEquals(coins(63), client.balance(node.key()));
   }
 
@@ -207,7 +209,7 @@ final class ValidatorFeesTest {
         remote.file(REMOTE, chain.rpcUrl()));
     credit(1, coins(4));
 
-    assertContains(claim(), "Claimed 1 native token for");
+    claim().prints("Claimed 1 native token for");
     assertEquals(COIN, client.balance(node.key()));
   }
 
@@ -218,7 +220,7 @@ final class ValidatorFeesTest {
     installValidatorSet(2, 7, 2, node.key());
     credit(2, BigInteger.valueOf(1_000));
 
-    String output = claim();
+    String output = claim().text();
     assertRow(output, "1 1 0 0 1");
     assertContains(output, "Skipping 1 epoch", "--include-small");
     assertEquals(COIN, client.balance(node.key()));
@@ -235,17 +237,18 @@ final class ValidatorFeesTest {
     String file = Files.writeString(folder.resolve("b.toml"), remote.file().toToml()).toString();
 
     String output =
-        TestCli.run(
-            "validator",
-            "fees",
-            "--bridge-key",
-            node.key(),
-            "--chain",
-            file,
-            "--claim",
-            "--key",
-            payer,
-            "--yes");
+        mallard(
+                "validator fees",
+                "--bridge-key",
+                node.key(),
+                "--chain",
+                file,
+                "--claim",
+                "--key",
+                payer,
+                "--yes")
+            .succeeds()
+            .text();
     assertRow(output, "total 1 0 0 1");
     assertContains(output, "Fees held on chain 31422 are not shown");
     assertEquals(COIN, client.balance(node.key()));
@@ -265,11 +268,11 @@ final class ValidatorFeesTest {
             return call.forward();
           }));
       useRemoteRpc(URI.create(proxy.url()));
-      String output = TestCli.run(fees());
+      String output = mallard(fees()).succeeds().text();
       assertRow(output, "total 2 0 0 2");
       assertContains(output, "epochs 6 to 1005", "--to-epoch 5");
       assertTrue(calls.get() < 1_050, calls::toString);
-      assertRow(TestCli.run(fees("--to-epoch", "5")), "total 1 0 0 1");
+      assertRow(mallard(fees("--to-epoch", "5")).succeeds().text(), "total 1 0 0 1");
     }
   }
 
@@ -277,29 +280,26 @@ final class ValidatorFeesTest {
   void reportsMissingOrInvalidInput() throws IOException {
     connect(2);
     credit(1, coins(4));
-    assertContains(TestCli.runFailing(fees("--claim")), "--key");
-    assertEquals(2, TestCli.execute(fees("--bridge-key", "0x12")));
+    mallard(fees("--claim")).fails("--key");
+    mallard(fees("--bridge-key", "0x12")).expect(2);
     String wrongChecksum = "0xF39Fd6e51aad88F6F4ce6aB8827279cffFb92267";
-    assertEquals(2, TestCli.execute(fees("--bridge-key", wrongChecksum)));
-    assertEquals(2, TestCli.execute(fees("--to-epoch", "0")));
-    assertContains(TestCli.runFailing("validator", "fees"), "--config", "--bridge-key");
+    mallard(fees("--bridge-key", wrongChecksum)).expect(2);
+    mallard(fees("--to-epoch", "0")).expect(2);
+    mallard("validator fees").fails("--config", "--bridge-key");
     String empty = Files.createTempDirectory(folder, "empty").toString();
-    assertContains(
-        TestCli.runFailing("validator", "fees", "--bridge-key", node.key(), "--dir", empty),
-        "give its file with --chain");
+    mallard("validator fees", "--bridge-key", node.key(), "--dir", empty)
+        .fails("give its file with --chain");
 
     String ledger = NodeFolder.remoteOf(new RsmId(9), List.of(new Endpoint("127.0.0.1", 701)));
     Files.writeString(Path.of(node.config()), ledger, StandardOpenOption.APPEND);
-    assertContains(TestCli.run(fees()), "Chain 9 has no contracts", "add --claim");
+    mallard(fees()).succeeds("Chain 9 has no contracts", "add --claim");
 
     ChainFile other = remote.file(new RsmId(31423), chain.rpcUrl());
     node.configure(remote.file(LOCAL, closedPort()), other);
-    assertContains(TestCli.runFailing(fees()), "chain 31423: its RPC serves chain 31421");
+    mallard(fees()).fails("chain 31423: its RPC serves chain 31421");
     useRemoteRpc(closedPort());
-    String output = TestCli.runFailing(fees());
-    assertContains(output, "chain 31421: could not reach the RPC endpoint");
-    assertFalse(output.contains("nothing earned"), output);
+    mallard(fees()).fails("chain 31421: could not reach the RPC endpoint").omits("nothing earned");
     Path file = Files.writeString(folder.resolve("reachable.toml"), remote.file().toToml());
-    assertRow(TestCli.run(fees("--chain", file.toString())), "1 1 0 0 1");
+    assertRow(mallard(fees("--chain", file.toString())).succeeds().text(), "1 1 0 0 1");
   }
 }

@@ -3,7 +3,6 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.mallard.app.setup.NodeFolder;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
@@ -16,6 +15,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -49,7 +49,7 @@ final class ValidatorHomes {
     try (Deployment deployment = Families.of(local).open(local, Access.COMMAND)) {
       RegistryPlanner owner =
           deployment
-              .as(new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0))))
+              .as(new UnrecordedKey(Accounts.key(0)))
               .registry(key.address(), Optional.empty());
       owner.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
       owner.planFunding(key.address(), hundred).remaining().run(_ -> {});

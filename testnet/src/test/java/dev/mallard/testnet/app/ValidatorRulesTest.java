@@ -1,9 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.BareDeployment.COIN;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -13,6 +12,8 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -56,7 +57,7 @@ final class ValidatorRulesTest {
     int port = FreePorts.pick(1).getFirst();
     chain = AnvilChain.start(CHAIN, port, 1, 2, folder);
     client = ChainClient.connect(chain.rpcUrl());
-    owner = TestCli.account(folder, "owner", 1);
+    owner = Accounts.keystore(folder, "owner", 1);
     account = Wallet.open(client, 1).address();
     // Commands use the later of chain time and wall-clock time. Advancing the chain's clock by a
     // day makes the tests independent of the wall clock.
@@ -93,24 +94,24 @@ final class ValidatorRulesTest {
         .toArray(String[]::new);
   }
 
-  private static String run(Home node, String subcommand, String... options) {
-    return TestCli.run(arguments(node, subcommand, options));
+  private static Result run(Home node, String subcommand, String... options) {
+    return mallard(arguments(node, subcommand, options)).succeeds();
   }
 
   /**
    * Runs a command that must be refused, asserts that it sent no transaction, and returns its
    * output.
    */
-  private static String refused(Home node, String subcommand, String... options)
+  private static Result refused(Home node, String subcommand, String... options)
       throws IOException {
     BigInteger nonce = client.nonce(account);
-    String output = TestCli.runFailing(arguments(node, subcommand, options));
-    assertEquals(nonce, client.nonce(account), output);
+    Result output = mallard(arguments(node, subcommand, options)).fails();
+    assertEquals(nonce, client.nonce(account), output::toString);
     return output;
   }
 
-  private static String status(Home node) {
-    return TestCli.run("validator", "status", "--config", node.config(), apiOption());
+  private static Result status(Home node) {
+    return mallard("validator status", "--config", node.config(), apiOption()).succeeds();
   }
 
   private static String apiOption() {
@@ -153,24 +154,19 @@ final class ValidatorRulesTest {
   void joinBondsUpToTheAllowanceAndTopsUpLater() throws Exception {
     BareDeployment contracts = deploy(2);
     Home first = activate(contracts, 100).getFirst();
-    assertContains(
-        status(first),
-        "less than 50 native tokens",
-        "10 native tokens in 7 days",
-        "now covers 10 ");
+    status(first)
+        .prints("less than 50 native tokens", "10 native tokens in 7 days", "now covers 10 ");
 
     Home late = node(contracts);
-    assertContains(
-        run(late, "join", "--bond", "15"),
-        "brings the bond to 10 native tokens, of the 15",
-        "Repeat the command");
+    run(late, "join", "--bond", "15")
+        .prints("brings the bond to 10 native tokens, of the 15", "Repeat the command");
     assertEquals(toWei(10), bond(contracts, late));
-    assertContains(run(late, "join", "--bond", "15"), "The bond stays at 10");
-    assertContains(
-        refused(node(contracts), "join"), "Joining requires at least 1 native token", "not before");
+    run(late, "join", "--bond", "15").prints("The bond stays at 10");
+    refused(node(contracts), "join")
+        .prints("Joining requires at least 1 native token", "not before");
 
     contracts.advanceTime(Duration.ofDays(4));
-    assertFalse(run(late, "join", "--bond", "15").contains("Repeat"));
+    run(late, "join", "--bond", "15").omits("Repeat");
     assertEquals(toWei(15), bond(contracts, late));
   }
 
@@ -179,8 +175,7 @@ final class ValidatorRulesTest {
     BareDeployment contracts = deploy(2);
     activate(contracts, 2);
     Home late = node(contracts);
-    assertContains(
-        run(late, "join", "--bond", "3"), "capped at 0.2 ", "brings the bond to 1 native");
+    run(late, "join", "--bond", "3").prints("capped at 0.2 ", "brings the bond to 1 native");
     assertEquals(COIN, bond(contracts, late));
   }
 
@@ -190,17 +185,15 @@ final class ValidatorRulesTest {
     contracts.send(
         contracts.registry, contracts.registry.setRules(BigInteger.ZERO, BigInteger.ZERO, true));
     Home first = activate(contracts, 10).getFirst();
-    assertContains(status(first), "admits each new owner", "New stake is not capped");
+    status(first).prints("admits each new owner", "New stake is not capped");
     contracts.send(contracts.registry, contracts.registry.admit(account, false));
     run(first, "leave");
     run(first, "join");
-    assertContains(
-        refused(first, "join", "--bond", "11"),
-        "`mallard council call StakeRegistry.admit " + account + " true`");
+    refused(first, "join", "--bond", "11")
+        .prints("`mallard council call StakeRegistry.admit " + account + " true`");
 
     Home late = node(contracts);
-    assertContains(
-        refused(late, "join", "--fund", "1"), "StakeRegistry.admit " + account + " true");
+    refused(late, "join", "--fund", "1").prints("StakeRegistry.admit " + account + " true");
     contracts.send(contracts.registry, contracts.registry.admit(account, true));
     run(late, "join", "--bond", "50");
     assertEquals(toWei(50), bond(contracts, late));
@@ -209,27 +202,25 @@ final class ValidatorRulesTest {
     Address registry = new Address(contracts.registry.getContractAddress());
     String council = client.deploy(Wallet.open(client, 0), Council.BINARY, List.of(registry));
     contracts.send(contracts.outbox, contracts.outbox.setAdmin(council));
-    assertContains(
-        refused(late, "join", "--bond", "60"), "`mallard council propose StakeRegistry.admit");
+    refused(late, "join", "--bond", "60").prints("`mallard council propose StakeRegistry.admit");
   }
 
   @Test
   void leaveWarnsOfTheStakeFloor() throws Exception {
     BareDeployment contracts = deploy(2);
     List<Home> nodes = activate(contracts, 30, 30, 40);
-    assertFalse(run(nodes.get(0), "leave").contains("stake floor"));
-    assertContains(
-        run(nodes.get(1), "leave", "--dry-run"),
-        "40 native tokens remain, below the stake floor of 50");
+    run(nodes.get(0), "leave").omits("stake floor");
+    run(nodes.get(1), "leave", "--dry-run")
+        .prints("40 native tokens remain, below the stake floor of 50");
     run(nodes.get(1), "leave");
     contracts.advanceTime(Duration.ofDays(8));
     sendHeartbeat(contracts, nodes.get(2));
-    assertContains(status(nodes.get(2)), "It can't end now", "Only 40 native tokens remain");
+    status(nodes.get(2)).prints("It can't end now", "Only 40 native tokens remain");
 
     run(nodes.get(1), "join");
     sendHeartbeat(contracts, nodes.get(1));
     contracts.send(contracts.registry, contracts.registry.endEpoch());
-    assertContains(refused(nodes.get(0), "join"), "withdraw it after the unbonding period");
+    refused(nodes.get(0), "join").prints("withdraw it after the unbonding period");
   }
 
   @Test
@@ -241,15 +232,14 @@ final class ValidatorRulesTest {
       Instant latest = Instant.ofEpochSecond(began).plus(Duration.ofDays(7));
       run(nodes.get(1), "leave");
       contracts.advanceTime(Duration.ofHours(7));
-      assertContains(status(nodes.get(1)), "have sent no heartbeat", "after that time too");
+      status(nodes.get(1)).prints("have sent no heartbeat", "after that time too");
       sendHeartbeat(contracts, nodes.get(0));
-      assertContains(status(nodes.get(1)), "too much stake is leaving, and until " + latest);
+      status(nodes.get(1)).prints("too much stake is leaving, and until " + latest);
 
       contracts.advanceTime(Duration.ofDays(7));
-      assertContains(
-          status(nodes.get(1)), "It can't end now: too few validators have sent a heartbeat");
+      status(nodes.get(1)).prints("It can't end now: too few validators have sent a heartbeat");
       sendHeartbeat(contracts, nodes.get(0));
-      assertContains(status(nodes.get(1)), "It can end now");
+      status(nodes.get(1)).prints("It can end now");
     }
   }
 
@@ -261,14 +251,14 @@ final class ValidatorRulesTest {
     Instant silent = Instant.ofEpochSecond(began).plus(Duration.ofDays(30));
     contracts.advanceTime(Duration.ofDays(29));
     sendHeartbeat(contracts, stays);
-    assertContains(
-        status(stays),
-        "It can't end now",
-        "end the epoch without it, but not before " + silent,
-        "excluded if still offline after " + silent);
+    status(stays)
+        .prints(
+            "It can't end now",
+            "end the epoch without it, but not before " + silent,
+            "excluded if still offline after " + silent);
     contracts.advanceTime(Duration.ofDays(2));
     sendHeartbeat(contracts, stays);
-    assertContains(status(stays), "It can end now", "is excluded: no heartbeat for 30 days");
+    status(stays).prints("It can end now", "is excluded: no heartbeat for 30 days");
   }
 
   @Test
@@ -276,18 +266,17 @@ final class ValidatorRulesTest {
     BareDeployment contracts = deploy(2);
     Home old = activate(contracts, 25).getFirst();
     Home next = node(contracts);
-    String output = run(old, "rotate-key", "--new-key", next.keystore(), "--fund", "1");
-    assertContains(
-        output, liability(contracts, old) + ", or, if that is sooner, until 7 days after");
+    run(old, "rotate-key", "--new-key", next.keystore(), "--fund", "1")
+        .prints(liability(contracts, old) + ", or, if that is sooner, until 7 days after");
 
     contracts.advanceTime(Duration.ofHours(7));
     contracts.send(contracts.registry, contracts.registry.endEpoch());
     contracts.advanceTime(Duration.ofDays(6));
     api.hold(old.key(), 0);
-    assertContains(status(old), "may be stopped", liability(contracts, old) + ": keep it secret");
-    assertContains(status(next), liability(contracts, old));
+    status(old).prints("may be stopped", liability(contracts, old) + ": keep it secret");
+    status(next).prints(liability(contracts, old));
     contracts.advanceTime(Duration.ofDays(2));
-    assertFalse(status(next).contains(old.key()));
+    status(next).omits(old.key());
   }
 
   private static String liability(BareDeployment contracts, Home node) throws Exception {
@@ -304,20 +293,18 @@ final class ValidatorRulesTest {
     BareDeployment second = deploy(1);
     Home registered = node(first);
     run(registered, "join");
-    assertContains(status(registered), "Warning: chain 31431 has contracts version 1.");
-    assertFalse(status(registered).contains("Stake floor"));
+    status(registered).prints("Warning: chain 31431 has contracts version 1.");
+    status(registered).omits("Stake floor");
     Home rotatedIn = node(first);
     run(registered, "rotate-key", "--new-key", rotatedIn.keystore(), "--fund", "1");
     run(registered, "withdraw");
 
     String firstRegistry = first.registry.getContractAddress();
-    assertContains(
-        refused(configure(second, registered), "join", "--fund", "1"), REUSED, firstRegistry);
-    assertContains(refused(configure(second, rotatedIn), "join"), REUSED, firstRegistry);
+    refused(configure(second, registered), "join", "--fund", "1").prints(REUSED, firstRegistry);
+    refused(configure(second, rotatedIn), "join").prints(REUSED, firstRegistry);
     Home fresh = node(second);
     run(fresh, "join");
-    assertContains(
-        refused(fresh, "rotate-key", "--new-key", registered.keystore(), "--fund", "1"), REUSED);
+    refused(fresh, "rotate-key", "--new-key", registered.keystore(), "--fund", "1").prints(REUSED);
     run(configure(first, registered), "join");
   }
 
@@ -326,17 +313,16 @@ final class ValidatorRulesTest {
     Home veteran = node(deploy(1));
     run(veteran, "join");
     BareDeployment contracts = deploy(2);
-    assertContains(refused(configure(contracts, veteran), "join"), REUSED);
+    refused(configure(contracts, veteran), "join").prints(REUSED);
     Home modern = node(deploy(2));
     run(modern, "join");
-    assertContains(
-        run(configure(contracts, modern), "join", "--dry-run"), "register " + modern.key());
+    run(configure(contracts, modern), "join", "--dry-run").prints("register " + modern.key());
 
     open(contracts, OTHER, DUMMY_ADDRESS);
-    assertContains(run(veteran, "join", "--dry-run"), "register " + veteran.key());
+    run(veteran, "join", "--dry-run").prints("register " + veteran.key());
     open(contracts, new RsmId(31433), BridgeAddress.ZERO.toHex());
-    assertContains(refused(veteran, "join"), REUSED);
-    assertContains(refused(modern, "join"), REUSED);
+    refused(veteran, "join").prints(REUSED);
+    refused(modern, "join").prints(REUSED);
   }
 
   @Test
@@ -367,7 +353,7 @@ final class ValidatorRulesTest {
     try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
       URI rpc = URI.create(proxy.url());
       proxy.setRules(List.of(DialectRules.http(DialectRules.rangeOver(20), 400, "range too wide")));
-      assertContains(refused(configure(contracts, used, rpc), "join"), REUSED);
+      refused(configure(contracts, used, rpc), "join").prints(REUSED);
 
       proxy.setRules(
           List.of(call ->
@@ -375,11 +361,10 @@ final class ValidatorRulesTest {
                   ? DialectProxy.error(-32701, "specify an address")
                   : null));
       Home fresh = configure(contracts, Home.create(folder), rpc);
-      assertContains(refused(fresh, "join"), "could not find out", "--unused-key");
+      refused(fresh, "join").prints("could not find out", "--unused-key");
       run(fresh, "join", "--unused-key");
-      assertContains(
-          run(configure(deploy(2), Home.create(folder), rpc), "join"),
-          "Warning: could not find out");
+      run(configure(deploy(2), Home.create(folder), rpc), "join")
+          .prints("Warning: could not find out");
     }
   }
 }

@@ -2,7 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
-import static dev.mallard.testnet.app.TestCli.assertContains;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,11 +18,10 @@ import dev.mallard.config.ConfigResult;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.node.MallardNode;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +31,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
-import picocli.CommandLine;
 
 /** Tests {@code mallard validator setup} on two anvil chains. */
 @Tag("system")
@@ -59,8 +55,8 @@ final class ValidatorSetupTest {
   void deploy() throws IOException {
     alpha = new SetupChain(folder, 31451, 0);
     beta = new SetupChain(folder, 31452, 0);
-    TestCli.run(alpha.deployCommand("--native-symbol=ALP"));
-    TestCli.run(beta.deployCommand());
+    mallard(alpha.deployCommand("--native-symbol=ALP")).succeeds();
+    mallard(beta.deployCommand()).succeeds();
   }
 
   @Test
@@ -84,25 +80,23 @@ final class ValidatorSetupTest {
             "is not the TokenBridge",
             "--fund=0",
             "give a higher --fund");
-    errors.forEach(
-        (option, error) -> assertContains(TestCli.runFailing(home.setup(option)), error));
+    errors.forEach((option, error) -> mallard(home.setup(option)).fails(error));
     // The balance covers either payment, but not both.
     BigInteger most =
         alpha.client.balance(alpha.admin().address()).divide(TOKEN).subtract(BigInteger.TEN);
-    assertContains(TestCli.runFailing(home.setup("--bond=" + most, "--fund=" + most)), "needs");
-    assertContains(
-        TestCli.run(home.setup("--dry-run", "--bond=1200")), "bond 1200 ALP", "pays 1201 ALP");
+    mallard(home.setup("--bond=" + most, "--fund=" + most)).fails("needs");
+    mallard(home.setup("--dry-run", "--bond=1200")).succeeds("bond 1200 ALP", "pays 1201 ALP");
     assertEquals(nonce, alpha.admin().nonce());
     assertFalse(Files.exists(home.node.config()));
 
-    assertContains(
-        TestCli.run(home.setup()),
-        "pending registry",
-        "pending chain 31452",
-        "repeat the pending checks",
-        "your bridge key: " + home.key.address().toHex(),
-        "Next: mallard run --config");
-    assertContains(TestCli.run(home.setup("--json")), "\"joined\"");
+    mallard(home.setup())
+        .succeeds(
+            "pending registry",
+            "pending chain 31452",
+            "repeat the pending checks",
+            "your bridge key: " + home.key.address().toHex(),
+            "Next: mallard run --config");
+    mallard(home.setup("--json")).succeeds("\"joined\"");
     assertEquals(nonce.add(BigInteger.TWO), alpha.admin().nonce());
   }
 
@@ -110,7 +104,7 @@ final class ValidatorSetupTest {
   void aRepeatedRunAppliesOrRefusesEachChangedOption() throws IOException {
     Home home = new Home(alpha, beta);
     Path data = Files.createTempDirectory(folder, "data");
-    TestCli.run(home.setup("--data=" + data));
+    mallard(home.setup("--data=" + data)).succeeds();
     Path config = home.node.config();
     String before = "# My note.\n" + Files.readString(config);
     Files.writeString(config, before);
@@ -120,27 +114,20 @@ final class ValidatorSetupTest {
     int port = FreePorts.pick(1).getFirst();
     String moved = "--endpoint=127.0.0.1:" + port;
 
-    assertContains(TestCli.runFailing(home.setup("--data=" + data + "2")), "has signed");
-    assertContains(
-        TestCli.runFailing(home.setup("--remote=" + renamed)), "chain-31452.toml differs");
-    assertContains(
-        TestCli.runFailing(home.setup("--chain=" + withWrongBridge(alpha))), "another deployment");
-    assertContains(
-        TestCli.runFailing(home.setup("--rpc=" + beta.file().rpc())), "serves chain 31452");
+    mallard(home.setup("--data=" + data + "2")).fails("has signed");
+    mallard(home.setup("--remote=" + renamed)).fails("chain-31452.toml differs");
+    mallard(home.setup("--chain=" + withWrongBridge(alpha))).fails("another deployment");
+    mallard(home.setup("--rpc=" + beta.file().rpc())).fails("serves chain 31452");
     String rpc = beta.file().rpc() + "/?key=1";
     String ownRpc = "--rpc=" + alpha.file().rpc() + "/?key=1";
-    assertContains(
-        TestCli.run(home.setup(ownRpc, "--remote-rpc=31452=" + rpc, "--dry-run")),
-        "from --remote-rpc. `mallard reload` applies that to a running node.");
-    assertContains(
-        TestCli.run(home.setup(ownRpc, moved, "--dry-run")),
-        "A running node needs a restart, because of net.endpoint, net.port.");
+    mallard(home.setup(ownRpc, "--remote-rpc=31452=" + rpc, "--dry-run"))
+        .succeeds("from --remote-rpc. `mallard reload` applies that to a running node.");
+    mallard(home.setup(ownRpc, moved, "--dry-run"))
+        .succeeds("A running node needs a restart, because of net.endpoint, net.port.");
     assertEquals(before, Files.readString(config));
 
-    assertContains(
-        TestCli.run(home.setup(moved, "--bond=39", "--remote-rpc=31452=" + rpc)),
-        "done: set the node's endpoint",
-        "--bond has no effect");
+    mallard(home.setup(moved, "--bond=39", "--remote-rpc=31452=" + rpc))
+        .succeeds("done: set the node's endpoint", "--bond has no effect");
     assertContains(Files.readString(config), "# My note.", data.toString(), "port = " + port, rpc);
   }
 
@@ -149,36 +136,27 @@ final class ValidatorSetupTest {
     Home home = new Home(alpha, beta);
     var route = beta.file().inbox();
     home.node.writeChain(beta.file().with(beta.file().applications().withRoute(route)));
-    assertContains(
-        TestCli.run(home.setup("--dry-run")),
-        "mallard route unlist " + route.toHex() + " --at 31452 --chain ");
+    mallard(home.setup("--dry-run"))
+        .succeeds("mallard route unlist " + route.toHex() + " --at 31452 --chain ");
   }
 
   @Test
   void aPendingPaymentIsNotRepeated() throws Exception {
     Home home = new Home(alpha, beta);
     String account = home.key.address().toHex();
-    StringWriter out = new StringWriter();
-    String[] arguments = home.setup();
-    CommandLine command = MallardTestnet.commandLineFor(arguments).setOut(new PrintWriter(out));
     alpha.rpc.order("evm_setAutomine", false);
+    alpha.client.send(alpha.admin(), account, TOKEN, "0x", 21_000);
+    mallard(home.setup("--dry-run")).succeeds("can be slashed");
 
-    try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
-      alpha.client.send(alpha.admin(), account, TOKEN, "0x", 21_000);
-      assertContains(TestCli.run(home.setup("--dry-run")), "can be slashed");
-      Future<Integer> exit = executor.submit(() -> command.execute(arguments));
+    try (RunningCommand setup = new RunningCommand(home.setup())) {
       try {
-        waitForProcess(
-            "the command waits or sends",
-            TIMEOUT,
-            () -> exit.isDone() || out.toString().contains("ending transaction"));
+        setup.awaitOutput("ending transaction");
       } finally {
         alpha.rpc.order("evm_setAutomine", true);
         alpha.rpc.order("anvil_mine", 1);
       }
-      assertEquals(0, exit.get(), out::toString);
+      assertContains(setup.awaitEnd().succeeds().out(), "waiting for a pending transaction");
     }
-    assertContains(out.toString(), "waiting for a pending transaction");
     assertEquals(TOKEN, alpha.client.balance(account));
   }
 
@@ -236,19 +214,18 @@ final class ValidatorSetupTest {
   @Test
   void anUnreachableRemoteRegistryIsNotPending() throws IOException {
     Home home = new Home(alpha, beta);
-    TestCli.run(home.init("--remote-rpc=31452=http://127.0.0.1:" + FreePorts.pick(1).getFirst()));
-    assertContains(
-        TestCli.runFailing(home.setup()), "FAIL  registry of chain 31452", "Nothing was sent");
+    mallard(home.init("--remote-rpc=31452=http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
+        .succeeds();
+    mallard(home.setup()).fails("FAIL  registry of chain 31452", "Nothing was sent");
   }
 
   @Test
   void aDryRunInAnEmptyFolderAnnouncesItsKeyAndReportsTheRpcChecks(@TempDir Path empty)
       throws IOException {
     Home home = new Home(alpha, beta);
-    assertContains(
-        TestCli.run(home.setup("--dry-run", "--dir=" + empty)),
-        "Creating a new bridge key in " + empty);
-    assertContains(TestCli.run(home.setup("--dry-run", "--json")), "passes the probe");
+    mallard(home.setup("--dry-run", "--dir=" + empty))
+        .succeeds("Creating a new bridge key in " + empty);
+    mallard(home.setup("--dry-run", "--json")).succeeds("passes the probe");
   }
 
   @Test
@@ -257,7 +234,7 @@ final class ValidatorSetupTest {
     String text = "# A note.\nname = \"Beta\"\n" + Files.readString(beta.path);
     Path source = Files.writeString(folder.resolve("noted.toml"), text);
     String rpc = beta.file().rpc() + "/?key=1";
-    TestCli.run(home.init("--remote=" + source, "--remote-rpc=beta=" + rpc));
+    mallard(home.init("--remote=" + source, "--remote-rpc=beta=" + rpc)).succeeds();
     Path copy = home.node.config().resolveSibling("chain-31452.toml");
     assertEquals(text, Files.readString(copy));
     assertEquals(rpc, Families.read(copy).rpc().toString());
@@ -269,7 +246,7 @@ final class ValidatorSetupTest {
     home.node.writeChain(beta.file());
     String kept = beta.file().rpc() + "/?key=kept\n";
     Path file = Files.writeString(home.node.config().resolveSibling("chain-31452.rpc"), kept);
-    TestCli.run(home.init("--remote-rpc=31452=" + beta.file().rpc() + "/?key=new"));
+    mallard(home.init("--remote-rpc=31452=" + beta.file().rpc() + "/?key=new")).succeeds();
     assertEquals(kept, Files.readString(file));
   }
 
@@ -277,12 +254,12 @@ final class ValidatorSetupTest {
   void nodesStartedBeforeConnectServeWithoutARestart(@TempDir Path own) throws Exception {
     try (SetupChain one = new SetupChain(own, 31453, 0);
         SetupChain other = new SetupChain(own, 31454, 0)) {
-      TestCli.run(one.deployCommand("--native-symbol=ONE"));
-      TestCli.run(other.deployCommand());
+      mallard(one.deployCommand("--native-symbol=ONE")).succeeds();
+      mallard(other.deployCommand()).succeeds();
       Home first = new Home(one, other);
       Home second = new Home(other, one);
-      TestCli.run(first.setup());
-      TestCli.run(second.setup());
+      mallard(first.setup()).succeeds();
+      mallard(second.setup()).succeeds();
       for (SetupChain chain : List.of(one, other)) {
         chain.rpc.order("evm_setTime", Instant.now().getEpochSecond());
         chain.rpc.order("evm_setIntervalMining", 1);
@@ -293,18 +270,18 @@ final class ValidatorSetupTest {
             "the node waits",
             TIMEOUT,
             () -> node.view().status().health().toString().contains("mallard connect"));
-        assertContains(TestCli.run(first.setup()), "pending node, start");
-        TestCli.run(
-            Choices.complete(
-                "connect",
-                one.path.toString(),
-                other.path.toString(),
-                "--coin-value=1",
-                "--key",
-                one.key,
-                "--yes"));
-        assertContains(
-            TestCli.run(
+        mallard(first.setup()).succeeds("pending node, start");
+        mallard(
+                Choices.complete(
+                    "connect",
+                    one.path.toString(),
+                    other.path.toString(),
+                    "--coin-value=1",
+                    "--key",
+                    one.key,
+                    "--yes"))
+            .succeeds();
+        mallard(
                 "transfer",
                 "--chain=" + one.path,
                 "--chain=" + other.path,
@@ -312,15 +289,14 @@ final class ValidatorSetupTest {
                 "--key",
                 one.key,
                 "--yes",
-                "--wait"),
-            "executed");
+                "--wait")
+            .succeeds("executed");
         assertContains(
             node.view().status().health().toString(),
             "connected stake 100 %, needed 66.7 %",
             " ONE, enough for");
       }
-      assertContains(
-          TestCli.run(new Home(one, other).setup("--bond=1")), "in a later epoch", "pending peer");
+      mallard(new Home(one, other).setup("--bond=1")).succeeds("in a later epoch", "pending peer");
     }
   }
 
@@ -328,25 +304,25 @@ final class ValidatorSetupTest {
   void aChainsOwnValidatorJoinsWithAnAuthorizationAndNoBond(@TempDir Path own) throws IOException {
     try (SetupChain sonic = new SetupChain(own, 31456, 0)) {
       installSonic(sonic, Duration.ofDays(21));
-      TestCli.run(sonic.deployCommand("--stake=chain"));
+      mallard(sonic.deployCommand("--stake=chain")).succeeds();
       Path file = own.resolve("authorization.json");
       String hex =
           Numeric.toHexStringNoPrefixZeroPadded(
               StakeStubs.VALIDATORS.getFirst().getPrivateKey(), 64);
-      TestCli.run(
-          "validator",
-          "authorize",
-          sonic.path.toString(),
-          "--owner=" + sonic.admin().address(),
-          "--key=" + Files.writeString(own.resolve("nodekey"), hex),
-          "--out=" + file);
+      mallard(
+              "validator authorize",
+              sonic.path.toString(),
+              "--owner=" + sonic.admin().address(),
+              "--key=" + Files.writeString(own.resolve("nodekey"), hex),
+              "--out=" + file)
+          .succeeds();
       String[] withBond = new Home(sonic, beta).setup("--authorization=" + file);
-      assertContains(TestCli.runFailing(withBond), "omit --bond");
+      mallard(withBond).fails("omit --bond");
       String[] corrected =
           Stream.of(withBond).filter(word -> !word.startsWith("--bond")).toArray(String[]::new);
-      assertContains(TestCli.run(corrected), "done: become the owner", "Next: mallard run");
+      mallard(corrected).succeeds("done: become the owner", "Next: mallard run");
       BigInteger nonce = sonic.admin().nonce();
-      TestCli.run(corrected);
+      mallard(corrected).succeeds();
       assertEquals(nonce, sonic.admin().nonce());
     }
   }

@@ -2,6 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,9 +19,9 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.signer.FakeSigner;
 import dev.mallard.watch.SteppedWatcher;
@@ -113,7 +115,7 @@ final class WatchCommandTest {
   }
 
   static AccountKey guardianKey() {
-    return BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(1));
+    return Accounts.key(1);
   }
 
   /** Returns a watcher that can pause chain B. */
@@ -143,7 +145,7 @@ final class WatchCommandTest {
 
   private void assertAlert(String kind, String... parts) {
     assertTrue(watcher.alerts().containsKey(kind), watcher.alerts()::toString);
-    TestCli.assertContains(watcher.alerts().get(kind), parts);
+    assertContains(watcher.alerts().get(kind), parts);
   }
 
   private Inbox.Entry forge(Forgery kind) throws Exception {
@@ -494,15 +496,14 @@ final class WatchCommandTest {
       try (WatcherProcess first = launch("--webhook=" + hook.url())) {
         await(first, first::isUpToDate);
         assertTrue(first.api().isReady());
-        TestCli.assertContains(
-            TestCli.runFailing(
+        mallard(
                 "watch",
                 a.path.toString(),
                 b.path.toString(),
                 "--rpc=" + a.id + "=" + a.file().rpc(),
                 "--rpc=" + b.id + "=" + b.file().rpc(),
-                "--data-dir=" + folder.resolve("data")),
-            "another watcher");
+                "--data-dir=" + folder.resolve("data"))
+            .fails("another watcher");
         bridge.transfer(a, 1, HOLDER);
         bridge.deliver(a, List.of(forge(Forgery.PAYOUT)));
         await(first, () -> posted.toString().contains("no guardian's key"));
@@ -519,7 +520,7 @@ final class WatchCommandTest {
                   "--at=" + b.id,
                   "--pause-unchecked=never")) {
         await(second, () -> isPaused() && posted.toString().contains("resolved"));
-        TestCli.assertContains(posted.toString(), "mallard recover report --from " + a.id);
+        assertContains(posted.toString(), "mallard recover report --from " + a.id);
         try (Stream<Path> files = Files.list(folder.resolve("data"))) {
           assertEquals(1, files.filter(file -> file.toString().contains("evidence-")).count());
         }
@@ -574,8 +575,6 @@ final class WatchCommandTest {
     if (!options.contains("--rpc")) {
       words.addAll(WatcherProcess.rpcOptions(List.of(a.path, b.path)));
     }
-    String output = TestCli.output(words.toArray(String[]::new));
-    TestCli.assertContains(output, error, "--help");
-    assertFalse(output.contains("secret"), output);
+    mallard(words.toArray(String[]::new)).prints(error, "--help").omits("secret");
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +12,7 @@ import dev.mallard.app.cli.governance.EvidenceOptions;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.model.stream.StandingProof;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.evidence.DataFolder;
 import io.vertx.core.json.JsonObject;
@@ -20,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,17 +94,13 @@ final class WatchEvidenceTest {
         .standing(a.file(), chains.open(b.file()), List.of());
   }
 
-  private String dismiss(String... options) {
-    return TestCli.output(
-        Stream.concat(
-                Stream.of(
-                    "recover",
-                    "dismiss",
-                    "--chain=" + a.path,
-                    "--chain=" + b.path,
-                    "--evidence=" + folder),
-                Stream.of(options))
-            .toArray(String[]::new));
+  private Result dismiss(String... options) {
+    return mallard(
+        "recover dismiss",
+        "--chain=" + a.path,
+        "--chain=" + b.path,
+        "--evidence=" + folder,
+        options);
   }
 
   @Test
@@ -118,8 +116,8 @@ final class WatchEvidenceTest {
     assertFalse(poll().containsKey("not_paused"));
     assertTrue(b.bridge().isPaused(a.id).send());
 
-    TestCli.assertContains(dismiss("--yes"), "--proof");
-    TestCli.assertContains(dismiss("--yes", "--proof=" + proofs.getFirst().file()), "Dismissed");
+    dismiss("--yes").prints("--proof");
+    dismiss("--yes", "--proof=" + proofs.getFirst().file()).prints("Dismissed");
     assertEquals(proofs.subList(1, 2), standing(folder));
   }
 
@@ -147,15 +145,15 @@ final class WatchEvidenceTest {
 
   @Test
   void aDismissalNeedsAConfirmationAndReachesTheRunningWatcher() throws Exception {
-    TestCli.assertContains(dismiss(), "had sent only 1", "add --yes");
-    TestCli.assertContains(dismiss("--yes", "--proof=other.json"), "not the file of a standing");
+    dismiss().prints("had sent only 1", "add --yes");
+    dismiss("--yes", "--proof=other.json").prints("not the file of a standing");
     Path file = standing(folder).getFirst().file();
     dismiss("--yes");
     assertEquals(1, standing(folder).size());
-    TestCli.assertContains(dismiss("--yes", "--proof=" + file), "Dismissed " + file);
+    dismiss("--yes", "--proof=" + file).prints("Dismissed " + file);
     assertFalse(poll().containsKey("forgery"));
     assertTrue(Files.exists(file));
-    TestCli.assertContains(dismiss(), "No proof stands");
+    dismiss().prints("No proof stands");
   }
 
   @Test
@@ -189,6 +187,6 @@ final class WatchEvidenceTest {
   }
 
   private void assertRefused(Path data, String error) {
-    TestCli.assertContains(assertThrows(IOException.class, () -> standing(data)).toString(), error);
+    assertContains(assertThrows(IOException.class, () -> standing(data)).toString(), error);
   }
 }

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,7 +36,7 @@ final class WatchOlderContractsTest {
       a.advanceTime(Duration.ZERO);
       watcher.poll(chains.open(b.file()).time());
       assertEquals(Set.of("notice"), watcher.alerts().keySet());
-      TestCli.assertContains(watcher.alerts().get("notice"), "the contracts are version 1.0");
+      assertContains(watcher.alerts().get("notice"), "the contracts are version 1.0");
 
       bridge.transfer(a, 1, AuditedBridge.HOLDER);
       bridge.deliver(a, List.of(bridge.forged(a, 2, 9_000)));

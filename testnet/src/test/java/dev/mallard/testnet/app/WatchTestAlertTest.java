@@ -1,7 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static dev.mallard.testnet.harness.Cli.mallard;
 
 import dev.mallard.fixture.StubHttpServer;
 import java.io.IOException;
@@ -58,10 +57,7 @@ final class WatchTestAlertTest {
                       .replace("HOOK", "--webhook " + server.url() + "/secret-path")
                       .replace("FILE", key.toString()));
       String[] command = {"watch", "@" + arguments, "--test-alert"};
-      String output = TestCli.output(command);
-      TestCli.assertContains(output, text);
-      assertFalse(output.contains("secret"), output);
-      assertEquals(exitCode, TestCli.execute(command));
+      mallard(command).expect(exitCode, text).omits("secret");
     }
   }
 }

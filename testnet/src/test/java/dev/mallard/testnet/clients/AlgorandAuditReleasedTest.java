@@ -16,6 +16,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -63,7 +64,7 @@ final class AlgorandAuditReleasedTest extends AlgorandAuditTestBase {
     deliverAll();
     assertAfterPruning(duck, InFlight.CLAIMS, 2);
     assertEquals(amount(duck, 6), row(audit(), duck).wrapped().supply());
-    cli.expect(0, AUDIT, "contracts version 2.0", "DUCK of chain 31337 (" + address.toHex());
+    cli.run(AUDIT).succeeds("contracts version 2.0", "DUCK of chain 31337 (" + address.toHex());
   }
 
   @Test
@@ -88,7 +89,7 @@ final class AlgorandAuditReleasedTest extends AlgorandAuditTestBase {
   /** Deploys and registers a token, which the user holds and has approved. */
   private BridgeAddress newErc20() throws IOException {
     ChainClient chain = bridge.evm.chain().chain();
-    Wallet holder = Wallet.open(chain, new UnrecordedKey(FolderCli.key(1)));
+    Wallet holder = Wallet.open(chain, new UnrecordedKey(Accounts.key(1)));
     String address =
         chain.deploy(
             holder, TestToken.BINARY, List.of(new Utf8String("Duck"), new Utf8String("DUCK")));

@@ -4,7 +4,6 @@ import static dev.mallard.testnet.clients.ManualBridge.EVM;
 import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.message.EventSearch;
@@ -55,15 +54,14 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     assertAfterPruning(ETHER, InFlight.REFUNDS, 3);
     List<OutboxEntry> pending = acceptAll();
     assertAfterPruning(ETHER, InFlight.REFUNDS, 3);
-    cli.expect(
-        0,
-        AUDIT,
-        "(2 pending)",
-        "free slots for delayed payouts: 32",
-        bridge.admin.address().toString(),
-        "bonded stake 10 ALGO,",
-        "(asset " + tokens.wrappedEther + ")",
-        "slashable stake: 6.666667 ALGO");
+    cli.run(AUDIT)
+        .succeeds(
+            "(2 pending)",
+            "free slots for delayed payouts: 32",
+            bridge.admin.address().toString(),
+            "bonded stake 10 ALGO,",
+            "(asset " + tokens.wrappedEther + ")",
+            "slashable stake: 6.666667 ALGO");
     bridge.passRounds(ManualBridge.WINDOW_ROUNDS + 1);
     for (OutboxEntry entry : pending) {
       bridge.giveUp(entry);
@@ -89,15 +87,14 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     bridge.execute(transfer);
     assertInFlight(ALGO, InFlight.REFUNDS, 2);
     prune();
-    String text =
-        cli.expect(
+    cli.run(AUDIT)
+        .expect(
             69,
-            AUDIT,
             "not compared",
             "2 ALGO of the escrow may be in flight",
             "use an archival algod",
-            "Verdict: none");
-    assertFalse(text.contains("MISMATCH"), text);
+            "Verdict: none")
+        .omits("MISMATCH");
     tokens.limitOnEvm(tokens.wrappedAlgo, true);
     bridge.deliverToEvm();
     assertAfterPruning(ALGO, InFlight.DELAYED, 2);
@@ -122,12 +119,9 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     }
     assertInFlight(ALGO, InFlight.CLAIMS, 2 + 3 * more);
     prune();
-    cli.expect(
-        69,
-        AUDIT,
-        "6 ALGO of the escrow may be in flight",
-        "without a box",
-        "use an archival algod");
+    cli.run(AUDIT)
+        .expect(
+            69, "6 ALGO of the escrow may be in flight", "without a box", "use an archival algod");
   }
 
   @Test
@@ -169,23 +163,23 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     asset.give(user.signer(), 5 * UNIT);
     Address escrow = tokens.reader.client().address();
     asset.freeze(escrow, true);
-    cli.expect(0, AUDIT, "has frozen the escrow; nothing is owed");
+    cli.run(AUDIT).succeeds("has frozen the escrow; nothing is owed");
     asset.freeze(escrow, false);
     tokens.sendToEvm(user, asset.id(), 5 * UNIT, EVM_USER);
     deliverAll();
-    cli.expect(
-        0, AUDIT, "Warning: GOLD of chain 4160: its clawback address " + asset.issuer().address());
+    cli.run(AUDIT)
+        .succeeds("Warning: GOLD of chain 4160: its clawback address " + asset.issuer().address());
 
     String only = "the audit failed for GOLD. Every other token is fully backed";
     asset.freeze(escrow, true);
-    cli.expect(1, AUDIT, "a shortfall of 5 GOLD, because the issuer has frozen", only);
+    cli.run(AUDIT).fails("a shortfall of 5 GOLD, because the issuer has frozen", only);
     asset.freeze(escrow, false);
     asset.clawBack(escrow, 2 * UNIT);
-    cli.expect(1, AUDIT, "a shortfall of 2 GOLD, because the issuer has clawed back", only);
+    cli.run(AUDIT).fails("a shortfall of 2 GOLD, because the issuer has clawed back", only);
     asset.clawBack(escrow, 3 * UNIT);
     asset.destroy();
-    cli.expect(1, AUDIT, "a shortfall of 5 GOLD, because the issuer has destroyed", only);
-    cli.expect(1, AUDIT + " --json", "\"destroyed\"", "\"shortfall\"");
+    cli.run(AUDIT).fails("a shortfall of 5 GOLD, because the issuer has destroyed", only);
+    cli.run(AUDIT + " --json").fails("\"destroyed\"", "\"shortfall\"");
   }
 
   @Test
@@ -193,7 +187,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     toAlgorand(ETHER, 2, Fate.ARRIVES);
     OutboxEntry forged = withAmount(bridge.evm.sent().getLast().entry(), amount(ETHER, 9));
     bridge.accept(forged);
-    cli.expect(1, AUDIT, "that chain 4160 executed did not match what chain 31337 sent");
+    cli.run(AUDIT).fails("that chain 4160 executed did not match what chain 31337 sent");
     assertTrue(new StreamCheck(chains.open(evmFile()), chains.open(proxied())).run().isPresent());
     bridge.execute(forged);
     bridge.deliverToEvm();
@@ -207,13 +201,12 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
             .orElseThrow();
     bridge.deliverToEvm(withAmount(sent, amount(ALGO, 5)));
     prune();
-    cli.expect(
-        1,
-        AUDIT,
-        "ETH of chain 31337: the escrow is 0.07 ETH short",
-        "ALGO of chain 4160: the escrow is 4 ALGO short",
-        "that chain 31337 executed did not match what chain 4160 sent",
-        "Send nothing");
+    cli.run(AUDIT)
+        .fails(
+            "ETH of chain 31337: the escrow is 0.07 ETH short",
+            "ALGO of chain 4160: the escrow is 4 ALGO short",
+            "that chain 31337 executed did not match what chain 4160 sent",
+            "Send nothing");
   }
 
   @Test
@@ -241,11 +234,11 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
   @Test
   void theLastCertificateOnAlgorandMustNameTheEvmChainsBlock() throws IOException {
     acceptWithHashOfBlock(0);
-    assertFalse(cli.expect(0, AUDIT).contains("not checked for a reorg"));
+    cli.run(AUDIT).succeeds().omits("not checked for a reorg");
     acceptWithHashOfBlock(-1);
-    cli.expect(1, AUDIT, "names another block");
+    cli.run(AUDIT).fails("names another block");
     prune();
-    cli.expect(0, AUDIT, "were not checked for a reorg", "--node");
+    cli.run(AUDIT).succeeds("were not checked for a reorg", "--node");
   }
 
   /** Certifies a new transfer with the hash of the block at an offset from its own. */

@@ -21,6 +21,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 @SuppressWarnings("NullAway.Init")
 abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
   static final String AUDIT = "audit ./proxy/algorand.toml ./evm.toml";
-  static final BridgeAddress EVM_USER = FolderCli.key(1).address();
+  static final BridgeAddress EVM_USER = Accounts.key(1).address();
 
   /** One ALGO, or 0.01 of the wrapped native token. */
   static final long UNIT = 1_000_000;

@@ -114,7 +114,7 @@ final class AlgorandAuditWalkTest extends AlgorandAuditTestBase {
   }
 
   private void claim() throws IOException {
-    cli.expect(0, "claim" + cli.keyOptions(1));
+    cli.run("claim" + cli.keyOptions(1)).succeeds();
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.mallard.testnet.clients;
 import static dev.mallard.stake.BridgeAddress.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.app.cli.ExitCode;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.MessageId;
@@ -49,7 +48,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     for (int amount = 1; amount <= 2; amount++) {
       ids.add(tokens.sendToEvm(holder, 0, amount * ALGO, EVM_HOLDER));
       deliver(0, ids.getLast(), "is delivered: executed");
-      cli.expect(0, "council call TokenBridge.cancel " + amount + bridge.asAdmin);
+      cli.run("council call TokenBridge.cancel " + amount + bridge.asAdmin).succeeds();
     }
     deliverNext(claim(ids.getFirst(), "There is no open claim"));
     MessageId rejected = sendEther();
@@ -61,18 +60,18 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     BigInteger ether = ether();
     bridge.pruneBlocks();
 
-    cli.expect(
-        0, "claim --dry-run" + asHolder, "refund " + ids.getFirst(), "refund " + ids.getLast());
+    cli.run("claim --dry-run" + asHolder)
+        .succeeds("refund " + ids.getFirst(), "refund " + ids.getLast());
     claim(ids.getLast(), ids.getLast() + " is refunded to " + holder.address());
     claim(ids.getLast(), "There is no open claim");
     assertEquals(algo + 2 * ALGO, holder.spendable());
     deliverNext(
-        cli.expect(
-            0,
-            "claim" + asPayer,
-            ids.getFirst() + " is refunded",
-            "confirm the cancelled refund",
-            "a claim opens on chain 4160"));
+        cli.run("claim" + asPayer)
+            .succeeds(
+                ids.getFirst() + " is refunded",
+                "confirm the cancelled refund",
+                "a claim opens on chain 4160")
+            .text());
     deliverNext(
         claim(rejected, "done: prove to the Outbox", "done: confirm a refund to chain 31337"));
 
@@ -92,30 +91,26 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     tokens.limitOnAlgorand(ManualTokens.ALGO, true);
     deliverNext(deliver(0, refund, "failed"));
     String cancel = "council call TokenBridge.cancel " + arrival + " --at 4160";
-    cli.expect(1, cancel + asPayer, "the administrator of chain 4160 is " + bridge.admin.address());
+    cli.run(cancel + asPayer).fails("the administrator of chain 4160 is " + bridge.admin.address());
 
     String export = cancel + " --yes --export ./out --account " + bridge.admin.address();
     String tooLate =
         Pattern.compile("/\\S+[.]txn")
             .matcher(
-                cli.expect(
-                    ExitCode.UNFINISHED,
-                    export + " --first-round 900000",
-                    "Permanent: ",
-                    "about 749 hours earlier"))
+                cli.run(export + " --first-round 900000")
+                    .isUnfinished("Permanent: ", "about 749 hours earlier")
+                    .text())
             .results()
             .findFirst()
             .orElseThrow()
             .group();
-    cli.expect(ExitCode.UNFINISHED, export + " --discard " + tooLate, "Wrote ");
-    cli.expect(
-        1,
-        "council call TokenBridge.cancel " + refund + " --at 4160 --dry-run" + bridge.asAdmin,
-        "its sender can lose the tokens");
+    cli.run(export + " --discard " + tooLate).isUnfinished("Wrote ");
+    cli.run("council call TokenBridge.cancel " + refund + " --at 4160 --dry-run" + bridge.asAdmin)
+        .fails("its sender can lose the tokens");
 
     cancelOnAlgorand(arrival);
     cancelOnAlgorand(refund);
-    cli.expect(1, cancel + bridge.asAdmin, "no payout is waiting");
+    cli.run(cancel + bridge.asAdmin).fails("no payout is waiting");
     deliverNext(claim(arrival, "There is no open claim"));
     claim(arrival, arrival + " is refunded to " + EVM_HOLDER.toHex());
     deliverNext(claim(refund, "done: confirm a refund to chain 4160"));
@@ -150,10 +145,10 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     for (MessageId id : List.of(failed, cancelled)) {
       claim(id, "is blocked: the validator set of chain 31337 expired at");
     }
-    cli.expect(0, "council call Outbox.announceReplacement 31337 --at 4160" + bridge.asAdmin);
+    cli.run("council call Outbox.announceReplacement 31337 --at 4160" + bridge.asAdmin).succeeds();
     bridge.advanceTime(Duration.ofDays(1));
     bridge.beginEpochs();
-    cli.expect(0, "council call Inbox.renewTable 31337 --at 4160" + bridge.asAdmin);
+    cli.run("council call Inbox.renewTable 31337 --at 4160" + bridge.asAdmin).succeeds();
 
     for (MessageId id : List.of(failed, cancelled)) {
       claim(id, id + " is refunded");
@@ -179,7 +174,7 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     claim(shown, shown + " is refunded");
     bridge.passRounds(2 * ManualBridge.WINDOW_ROUNDS);
     deliverNext(deliver(0, unshown, "failed (not executed within its window)"));
-    cli.expect(0, "claim" + asPayer, unshown + " is refunded");
+    cli.run("claim" + asPayer).succeeds(unshown + " is refunded");
 
     assertAllRefunded();
     assertEquals(ether.add(ETHER).add(ETHER), ether());
@@ -206,14 +201,14 @@ final class AlgorandClaimTest extends ManualHolderTestBase {
     evm.node().order("anvil_setCode", contract, code);
 
     for (List<MessageId> ids : List.of(algoTransfers, etherTransfers)) {
-      cli.expect(0, "claim --dry-run" + asHolder, "retry the response to " + ids.getFirst());
+      cli.run("claim --dry-run" + asHolder).succeeds("retry the response to " + ids.getFirst());
       claim(ids.getFirst(), ids.getFirst() + " is refunded");
-      cli.expect(
-          0, "retry " + ids.getLast() + asPayer, "done: retry the response to " + ids.getLast());
+      cli.run("retry " + ids.getLast() + asPayer)
+          .succeeds("done: retry the response to " + ids.getLast());
     }
 
-    cli.expect(1, "retry " + algoTransfers.getLast() + asPayer, "a transfer is refunded instead");
-    cli.expect(0, "retry " + etherTransfers.getLast() + asPayer, "nothing to retry");
+    cli.run("retry " + algoTransfers.getLast() + asPayer).fails("a transfer is refunded instead");
+    cli.run("retry " + etherTransfers.getLast() + asPayer).succeeds("nothing to retry");
     assertAllRefunded();
     assertEquals(algo + 2 * ALGO, holder.spendable());
     assertEquals(ether.add(ETHER).add(ETHER), ether());

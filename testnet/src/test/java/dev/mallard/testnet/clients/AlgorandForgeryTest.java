@@ -20,6 +20,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.ForgedValues;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.watch.view.RpcView;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** Follows "After a forgery" of docs/operate/ALGORAND.md in both directions. */
 @Tag("clients")
 final class AlgorandForgeryTest extends AlgorandAuditTestBase {
-  private static final BridgeKey FORGER = FolderCli.key(0);
+  private static final BridgeKey FORGER = Accounts.key(0);
   private static final StreamId TO_ALGORAND = new StreamId(EVM, ALGORAND);
   private static final String HOLD = "council call TokenBridge.prolongPause 31337 --at 4160";
   private static final String RUNBOOK = "\"After a forgery\" in docs/operate/ALGORAND.md";
@@ -54,7 +55,7 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
     // The escrow is empty, so this refund waits without funds until the theft is cancelled.
     forgeOnAlgorand(
         List.of(ForgedValues.failure(1, deposit.sender(), deposit.payload()), expiredSet(2)));
-    cli.expect(1, AUDIT, EXPIRY);
+    cli.run(AUDIT).fails(EXPIRY);
     asAdmin(1, resume, "2 payouts", theft);
     asAdmin(0, "council call TokenBridge.cancel " + theft + " --at 4160");
     asAdmin(1, resume, "could be released: 4160-31337-1");
@@ -94,7 +95,7 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
     asAdmin(1, resume, "can cause more payouts", RUNBOOK);
     forgeOnEvm(List.of(withAmount(exit, amount(ETHER, 299)), expiredSet(2)));
 
-    cli.expect(1, AUDIT, EXPIRY);
+    cli.run(AUDIT).fails(EXPIRY);
     asAdmin(1, resume, "101 payouts");
     assertLargest(EVM, "101");
     asAdmin(0, "council call TokenBridge.cancel 101 --at 31337");
@@ -178,14 +179,12 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
 
   private void assertCommandsRead(StreamId forged) throws IOException {
     Deployment victim = open(forged.destination());
-    cli.expect(0, "token list", "ALGO");
-    cli.expect(0, "release --list", "Payout ");
-    cli.expect(0, "validator fees --bridge-key " + FORGER.address().toHex());
+    cli.run("token list").succeeds("ALGO");
+    cli.run("release --list").succeeds("Payout ");
+    cli.run("validator fees --bridge-key " + FORGER.address().toHex()).succeeds();
     asAdmin(0, "claim --dry-run");
-    cli.expect(
-        1,
-        "transfer --amount 1 --dry-run --from " + forged.destination() + cli.keyOptions(1),
-        EXPIRY);
+    cli.run("transfer --amount 1 --dry-run --from " + forged.destination() + cli.keyOptions(1))
+        .fails(EXPIRY);
     assertFalse(
         victim.pin(forged.source(), Snapshot.Scope.TOKENS).accounts().delayedPayouts().isEmpty());
     MessageId last =
@@ -194,7 +193,7 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
       asAdmin(0, "deliver " + last + node.option(), "is delivered");
     }
     assertTrue(open(forged.source()).inbox().isSettledUpTo(last));
-    cli.expect(1, AUDIT, EXPIRY, "did not match");
+    cli.run(AUDIT).fails(EXPIRY, "did not match");
   }
 
   private void assertConnectorReads() throws IOException {
@@ -223,10 +222,12 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
   }
 
   private void assertLargest(RsmId chain, String... names) {
-    cli.expect(2, "release --largest 1", "--largest requires --list");
-    cli.expect(2, "release --list --largest 0", "at least 1");
+    cli.run("release --largest 1").expect(2, "--largest requires --list");
+    cli.run("release --list --largest 0").expect(2, "at least 1");
     String output =
-        cli.expect(0, "release --list --largest 1 --at " + chain, DUST + " smaller payouts");
+        cli.run("release --list --largest 1 --at " + chain)
+            .succeeds(DUST + " smaller payouts")
+            .text();
     assertEquals(
         List.of(names),
         output
@@ -271,6 +272,6 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
   }
 
   private void asAdmin(int exitCode, String command, String... parts) {
-    cli.expect(exitCode, command + bridge.asAdmin, parts);
+    cli.run(command + bridge.asAdmin).expect(exitCode, parts);
   }
 }

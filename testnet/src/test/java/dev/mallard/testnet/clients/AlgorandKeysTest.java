@@ -19,6 +19,7 @@ import dev.mallard.keys.AlgorandMnemonic;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -66,28 +67,28 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
   @Test
   void aMnemonicPaysOnlyOnAlgorandAndUntilItIsRekeyed() throws IOException {
     String show = "key show ./own.json --chain ./algorand.toml";
-    cli.expect(0, show + " --chain ./evm.toml", "100 ALGO", "does not exist on chain " + EVM);
-    cli.expect(0, SEND + AS_OWN, OWN.toString());
+    cli.run(show + " --chain ./evm.toml").succeeds("100 ALGO", "does not exist on chain " + EVM);
+    cli.run(SEND + AS_OWN).succeeds(OWN.toString());
     Address escrow = bridge.algorand.tokens().client().address();
-    cli.expect(1, SEND + " " + escrow + AS_OWN, "would be lost");
+    cli.run(SEND + " " + escrow + AS_OWN).fails("would be lost");
 
-    String hex = FolderCli.key(1).address().toHex();
+    String hex = Accounts.key(1).address().toHex();
     String onEvm = "key send " + hex + " --amount 1 --chain ./evm.toml";
     String asRekeyed = bridge.asAdmin + " --account " + OWN;
-    cli.expect(1, onEvm + AS_OWN, "Ed25519");
-    cli.expect(1, onEvm + asRekeyed, "--account names an Algorand account");
-    cli.expect(2, onEvm + bridge.asAdmin + " --account " + hex, "the family evm has none");
-    cli.expect(1, SEND + asRekeyed + " --dry-run", "is not rekeyed");
+    cli.run(onEvm + AS_OWN).fails("Ed25519");
+    cli.run(onEvm + asRekeyed).fails("--account names an Algorand account");
+    cli.run(onEvm + bridge.asAdmin + " --account " + hex).expect(2, "the family evm has none");
+    cli.run(SEND + asRekeyed + " --dry-run").fails("is not rekeyed");
 
     rekey(AlgorandWallet.signerOf(KEY), bridge.admin.address());
-    cli.expect(1, SEND + AS_OWN, "was rekeyed to " + bridge.admin.address());
-    cli.expect(0, show, "was rekeyed to " + bridge.admin.address());
-    cli.expect(0, SEND + asRekeyed);
+    cli.run(SEND + AS_OWN).fails("was rekeyed to " + bridge.admin.address());
+    cli.run(show).succeeds("was rekeyed to " + bridge.admin.address());
+    cli.run(SEND + asRekeyed).succeeds();
     assertEquals(2 * ALGO, algod.client().account(RECIPIENT).amount());
     assertEquals(98 * ALGO - 3_000, algod.client().account(OWN).amount());
 
     String deploy = "deploy --chain-id 7 --out ./7.toml --rpc " + bridge.algorand.file().rpc();
-    cli.expect(0, deploy + asRekeyed, OWN.toString());
+    cli.run(deploy + asRekeyed).succeeds(OWN.toString());
     AlgorandChainFile deployed = (AlgorandChainFile) Families.read(temp.resolve("7.toml"));
     assertEquals(OWN, AlgorandChain.connect(deployed).reader().globals().admin());
   }
@@ -99,32 +100,30 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
         new Address(AlgorandMnemonic.keys(words).skip(1).findFirst().orElseThrow().publicKey());
     Files.writeString(temp.resolve("words"), words);
     Files.writeString(temp.resolve("hd.password"), "open sesame");
-    cli.expect(0, "key import ./hd.json --mnemonic-file ./words --address " + account);
+    cli.run("key import ./hd.json --mnemonic-file ./words --address " + account).succeeds();
     algod.fund(account, 10 * ALGO);
-    cli.expect(0, SEND + " --key ./hd.json --yes");
+    cli.run(SEND + " --key ./hd.json --yes").succeeds();
     assertEquals(9 * ALGO - 1_000, algod.client().account(account).amount());
 
     rekey(bridge.admin, account);
-    cli.expect(
-        0, "pause --key ./hd.json --yes --account " + bridge.admin.address(), "is paused until");
+    cli.run("pause --key ./hd.json --yes --account " + bridge.admin.address())
+        .succeeds("is paused until");
   }
 
   @Test
   void anAdministratorRekeyedToAMnemonicActsOnItsSide() throws IOException {
     rekey(bridge.admin, OWN);
     String asRekeyed = AS_OWN + " --account " + bridge.admin.address();
-    cli.expect(1, "pause --at 4160" + bridge.asAdmin, "was rekeyed to " + OWN);
-    cli.expect(1, "pause" + AS_OWN, "the guardian of chain 4160 is " + bridge.admin.address());
+    cli.run("pause --at 4160" + bridge.asAdmin).fails("was rekeyed to " + OWN);
+    cli.run("pause" + AS_OWN).fails("the guardian of chain 4160 is " + bridge.admin.address());
 
-    cli.expect(
-        75,
-        "price --set --coin-value 0.01 --wei-per-gas 300000000000" + asRekeyed,
-        "Still to do on chain " + EVM);
+    cli.run("price --set --coin-value 0.01 --wei-per-gas 300000000000" + asRekeyed)
+        .isUnfinished("Still to do on chain " + EVM);
     assertEquals(300_000, bridge.algorand.reader().stream(EVM).orElseThrow().value().price());
-    cli.expect(0, "pause" + asRekeyed, "is paused until", "Not paused for chain 4160");
-    cli.expect(0, "resume --accept no-evidence" + asRekeyed, "is not paused");
-    cli.expect(0, "council call Outbox.announceReplacement " + EVM + " --at 4160" + asRekeyed);
-    cli.expect(0, "price --from 4160", "transfers pay the lowest price");
+    cli.run("pause" + asRekeyed).succeeds("is paused until", "Not paused for chain 4160");
+    cli.run("resume --accept no-evidence" + asRekeyed).succeeds("is not paused");
+    cli.run("council call Outbox.announceReplacement " + EVM + " --at 4160" + asRekeyed).succeeds();
+    cli.run("price --from 4160").succeeds("transfers pay the lowest price");
   }
 
   @Test
@@ -133,16 +132,16 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
         "connect ./evm.toml ./algorand.toml --coin-value 200 --no-limit --accept shortened-delay";
     rekey(bridge.admin, OWN);
     String asRekeyed = AS_OWN + " --account " + bridge.admin.address();
-    cli.expect(75, connect + asRekeyed);
-    cli.expect(0, connect + bridge.asAdmin);
-    cli.expect(0, connect + asRekeyed);
+    cli.run(connect + asRekeyed).isUnfinished();
+    cli.run(connect + bridge.asAdmin).succeeds();
+    cli.run(connect + asRekeyed).succeeds();
     long wrapped = bridge.algorand.tokens().token(ManualTokens.ETHER).orElseThrow().asset();
 
     String transfer = "transfer --from 4160 --to " + EVM + " --token native --amount 2";
     for (String sender : List.of(AS_OWN, asRekeyed)) {
-      cli.expect(0, "token opt-in " + wrapped + sender);
-      cli.expect(2, transfer + sender, "--recipient");
-      cli.expect(0, transfer + " --recipient " + FolderCli.key(1).address().toHex() + sender);
+      cli.run("token opt-in " + wrapped + sender).succeeds();
+      cli.run(transfer + sender).expect(2, "--recipient");
+      cli.run(transfer + " --recipient " + Accounts.key(1).address().toHex() + sender).succeeds();
     }
     assertEquals(2, bridge.algorand.tokens().tickets(Bytes.EMPTY).size());
     assertTrue(algod.client().holding(OWN, wrapped).isPresent());
@@ -157,9 +156,9 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     String add = "token add " + asset.id() + " --no-limit";
     String asAdmin = AS_OWN + " --account " + bridge.admin.address();
     rekey(bridge.admin, OWN);
-    cli.expect(75, add + asAdmin);
-    cli.expect(0, add + bridge.asAdmin);
-    cli.expect(0, add + asAdmin);
+    cli.run(add + asAdmin).isUnfinished();
+    cli.run(add + bridge.asAdmin).succeeds();
+    cli.run(add + asAdmin).succeeds();
     // The fixture delivers with the administrator's own key.
     rekey(AlgorandWallet.signerOf(KEY).signingFor(bridge.admin.address()), bridge.admin.address());
 
@@ -170,40 +169,37 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
     asset.freeze(OWN, true);
     bridge.deliverToEvm();
     bridge.deliverToAlgorand();
-    cli.expect(0, "claim" + AS_OWN, OWN + " is frozen");
+    cli.run("claim" + AS_OWN).succeeds(OWN + " is frozen");
 
     rekey(holder.signer(), bridge.admin.address());
     String asHolder = bridge.asAdmin + " --account " + OWN;
     String redirect = "release " + id + " --to " + issuer.address();
-    cli.expect(0, "claim" + asHolder, OWN + " is frozen");
-    cli.expect(1, redirect + bridge.asAdmin, "only its owner");
-    cli.expect(1, redirect + AS_OWN, "was rekeyed");
-    cli.expect(0, redirect + asHolder, "done: release payout");
+    cli.run("claim" + asHolder).succeeds(OWN + " is frozen");
+    cli.run(redirect + bridge.asAdmin).fails("only its owner");
+    cli.run(redirect + AS_OWN).fails("was rekeyed");
+    cli.run(redirect + asHolder).succeeds("done: release payout");
     assertEquals(before.add(BigInteger.valueOf(ALGO)), asset.balance(issuer.address()));
   }
 
   @Test
   void aBondStaysWithItsAccountAfterRekeying() throws IOException {
     algod.fund(OWN, 1_000 * ALGO);
-    cli.expect(
-        0,
-        "init --chain ./algorand.toml --remote ./evm.toml --dir ./node --endpoint 127.0.0.1:"
-            + FreePorts.pick(1).getFirst()
-            + " --rpc "
-            + TokenUrl.with(algod.url(), algod.token()));
+    cli.run(
+            "init --chain ./algorand.toml --remote ./evm.toml --dir ./node --endpoint 127.0.0.1:"
+                + FreePorts.pick(1).getFirst()
+                + " --rpc "
+                + TokenUrl.with(algod.url(), algod.token()))
+        .succeeds();
     String config = " --config ./node/node.toml";
-    cli.expect(
-        0,
-        "validator join --bond 100 --fund 1" + config + AS_OWN,
-        "done: register",
-        "done: send 1 ALGO");
+    cli.run("validator join --bond 100 --fund 1" + config + AS_OWN)
+        .succeeds("done: register", "done: send 1 ALGO");
 
     rekey(AlgorandWallet.signerOf(KEY), bridge.admin.address());
     String asOwner = bridge.asAdmin + " --account " + OWN;
-    cli.expect(1, "validator leave" + config + AS_OWN, "was rekeyed");
-    cli.expect(
-        1, "validator leave" + config + bridge.asAdmin, OWN + " has registered", "--account");
-    cli.expect(0, "validator join --bond 101" + config + asOwner, "done: update the stake");
-    cli.expect(0, "validator leave" + config + asOwner, "done: remove");
+    cli.run("validator leave" + config + AS_OWN).fails("was rekeyed");
+    cli.run("validator leave" + config + bridge.asAdmin)
+        .fails(OWN + " has registered", "--account");
+    cli.run("validator join --bond 101" + config + asOwner).succeeds("done: update the stake");
+    cli.run("validator leave" + config + asOwner).succeeds("done: remove");
   }
 }

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.chain.MessageId;
@@ -11,6 +10,7 @@ import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -41,31 +41,31 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
                   Bytes.repeat((byte) 1, bytes))
               .entry());
     }
-    cli.expect(0, "message 31337-4160-2", ": in flight", "`mallard claim 31337-4160-2`");
-    assertFalse(cli.expect(0, "message 31337-4160-3").contains("claim"));
-    cli.expect(1, "message 31337-4160-4", "was not found");
+    cli.run("message 31337-4160-2").succeeds(": in flight", "`mallard claim 31337-4160-2`");
+    cli.run("message 31337-4160-3").succeeds().omits("claim");
+    cli.run("message 31337-4160-4").fails("was not found");
     bridge.accept(entries.getFirst());
     bridge.deliverToAlgorand();
-    cli.expect(0, "message 31337-4160-1", ": pending", "its window ends with round");
-    cli.expect(0, "status", "chain 4160 has accepted, but not yet executed, 1 of");
+    cli.run("message 31337-4160-1").succeeds(": pending", "its window ends with round");
+    cli.run("status").succeeds("chain 4160 has accepted, but not yet executed, 1 of");
     assertEquals(
         "{'source':31337,'destination':4160,'sent':3,'arrived':2,'inFlight':1,'pending':1}",
         json("status").at("/streams/1").toString().replace('"', '\''));
-    cli.expect(0, "claim 31337-4160-1" + bridge.asAdmin, "has no open claim");
+    cli.run("claim 31337-4160-1" + bridge.asAdmin).succeeds("has no open claim");
 
     bridge.passRounds(2 * ManualBridge.WINDOW_ROUNDS);
     bridge.giveUp(entries.getFirst());
     bridge.deliverToEvm();
-    cli.expect(
-        0, "message 31337-4160-2", ": failed", "the payload is too long", "has not been told");
+    cli.run("message 31337-4160-2")
+        .succeeds(": failed", "the payload is too long", "has not been told");
     String asOther = cli.keyOptions(1);
-    cli.expect(
-        0, "claim" + asOther, "`mallard claim 31337-4160-1`", "`mallard claim 31337-4160-2`");
+    cli.run("claim" + asOther)
+        .succeeds("`mallard claim 31337-4160-1`", "`mallard claim 31337-4160-2`");
     assertEquals(1, sender.reported().size());
-    cli.expect(0, "claim 31337-4160-2" + asOther, "done: tell the sender");
-    cli.expect(0, "claim 31337-4160-1" + asOther, "done: tell the sender");
-    cli.expect(0, "claim 31337-4160-1" + asOther, "has told its sender");
-    cli.expect(0, "claim" + asOther, "no open claim and no delayed payout.");
+    cli.run("claim 31337-4160-2" + asOther).succeeds("done: tell the sender");
+    cli.run("claim 31337-4160-1" + asOther).succeeds("done: tell the sender");
+    cli.run("claim 31337-4160-1" + asOther).succeeds("has told its sender");
+    cli.run("claim" + asOther).succeeds("no open claim and no delayed payout.");
     assertEquals("settled", json("message 31337-4160-1").path("claim").asString());
     assertEquals(
         entries.reversed().stream().map(entry -> List.of(Outcome.FAILED, entry.payload())).toList(),
@@ -76,9 +76,9 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
 
   @Test
   void aMessageStaysKnownAfterAlgodHasPrunedItsBlock() throws IOException {
-    cli.expect(1, "message 4160-31337-1", "was not found");
-    cli.expect(0, "council call Outbox.announceReplacement 31337 --at 4160" + bridge.asAdmin);
-    cli.expect(0, "council call Outbox.announceReplacement 4160 --at 31337" + bridge.asAdmin);
+    cli.run("message 4160-31337-1").fails("was not found");
+    cli.run("council call Outbox.announceReplacement 31337 --at 4160" + bridge.asAdmin).succeeds();
+    cli.run("council call Outbox.announceReplacement 4160 --at 31337" + bridge.asAdmin).succeeds();
     bridge.deliverToEvm();
     bridge.deliverToAlgorand();
     JsonNode message = json("message 4160-31337-1");
@@ -87,13 +87,13 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
     assertEquals(
         algod.client().pendingTransaction(id).confirmedRound(),
         message.at("/stages/0/block").asLong());
-    cli.expect(0, "message 4160-31337-1", ": executed", "transaction " + id);
-    cli.expect(0, "deliver 4160-31337-1" + bridge.asAdmin, "was already delivered: executed");
+    cli.run("message 4160-31337-1").succeeds(": executed", "transaction " + id);
+    cli.run("deliver 4160-31337-1" + bridge.asAdmin).succeeds("was already delivered: executed");
 
     bridge.pruneBlocks();
-    cli.expect(
-        0, "message 4160-31337-1", ": executed", "it was sent, but", "has pruned the blocks");
-    cli.expect(0, "message 31337-4160-1", ": arrived", "has pruned the blocks");
+    cli.run("message 4160-31337-1")
+        .succeeds(": executed", "it was sent, but", "has pruned the blocks");
+    cli.run("message 31337-4160-1").succeeds(": arrived", "has pruned the blocks");
   }
 
   @Test
@@ -103,34 +103,34 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
     tokens.limitOnEvm(tokens.wrappedAlgo, true);
     tokens.limitOnAlgorand(ManualTokens.ETHER, true);
     holder.execute(bridge.apps, List.of(Transaction.optIn(holder.signer(), tokens.wrappedEther)));
-    MessageId out = tokens.sendToEvm(holder, 0, 5_000_000, FolderCli.key(3).address());
+    MessageId out = tokens.sendToEvm(holder, 0, 5_000_000, Accounts.key(3).address());
     bridge.deliverToEvm();
-    cli.expect(0, "message " + out, out + ": delayed", "mallard release " + out);
+    cli.run("message " + out).succeeds(out + ": delayed", "mallard release " + out);
     tokens.cancelLastOnEvm();
     MessageId in =
         tokens.sendToAlgorand(0, BridgeAddress.ZERO, BigInteger.TEN.pow(18), holder.address());
     bridge.deliverToAlgorand();
-    cli.expect(0, "deliver " + in + bridge.asAdmin);
+    cli.run("deliver " + in + bridge.asAdmin).succeeds();
     bridge.pruneBlocks();
 
-    cli.expect(0, "message " + in, in + ": delayed", "has pruned", "to " + holder.address());
-    cli.expect(
-        0,
-        "message " + out,
-        out + ": failed",
-        "has pruned",
-        "5 ALGO (the native token of chain 4160), from " + holder.address(),
-        "mallard claim " + out);
-    cli.expect(0, "claim " + out + bridge.asAdmin);
+    cli.run("message " + in).succeeds(in + ": delayed", "has pruned", "to " + holder.address());
+    cli.run("message " + out)
+        .succeeds(
+            out + ": failed",
+            "has pruned",
+            "5 ALGO (the native token of chain 4160), from " + holder.address(),
+            "mallard claim " + out);
+    cli.run("claim " + out + bridge.asAdmin).succeeds();
     // An undelivered entry is pruned, so a warning precedes the document.
     String output =
-        cli.expect(
-            0, "message " + out + " --json", "was not checked for forged entries: the RPC of");
+        cli.run("message " + out + " --json")
+            .succeeds("was not checked for forged entries: the RPC of")
+            .text();
     JsonNode report = JsonMapper.shared().readTree(output.substring(output.indexOf('{')));
     assertEquals("paid", report.path("refund").asString());
   }
 
   private JsonNode json(String command) {
-    return JsonMapper.shared().readTree(cli.expect(0, command + " --json"));
+    return JsonMapper.shared().readTree(cli.run(command + " --json").succeeds().text());
   }
 }

@@ -1,14 +1,15 @@
 package dev.mallard.testnet.clients;
 
 import static dev.mallard.testnet.clients.ManualBridge.EVM;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("clients")
 final class AlgorandOperationsTest extends ManualBridgeTestBase {
   private static final BigInteger WEI_PER_MICRO_ALGO = BigInteger.TEN.pow(12);
-  private static final BridgeAddress VALIDATOR = FolderCli.key(0).address();
+  private static final BridgeAddress VALIDATOR = Accounts.key(0).address();
 
   private StreamBox stream() throws IOException {
     return bridge.algorand.reader().stream(EVM).orElseThrow().value();
@@ -37,7 +38,7 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
   }
 
   private JsonObject direction(String options) {
-    return new JsonObject(cli.expect(0, "price --json --from " + options))
+    return new JsonObject(cli.run("price --json --from " + options).succeeds().text())
         .getJsonArray("directions")
         .getJsonObject(0);
   }
@@ -46,49 +47,46 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
   void aPauseStopsTransfersAndTheNextMustWait() throws IOException {
     ManualTokens tokens = new ManualTokens(bridge);
     AlgorandWallet user = tokens.fund(1);
-    cli.expect(0, "pause --dry-run" + bridge.asAdmin, "pause all traffic");
-    cli.expect(0, "pause --contract Inbox" + bridge.asAdmin, "--contract skips it");
+    cli.run("pause --dry-run" + bridge.asAdmin).succeeds("pause all traffic");
+    cli.run("pause --contract Inbox" + bridge.asAdmin).succeeds("--contract skips it");
     assertEquals(0, stream().pausedUntil());
 
     for (int run = 0; run < 2; run++) {
-      cli.expect(0, "pause" + bridge.asAdmin, "is paused until", "is paused for chain 4160");
+      cli.run("pause" + bridge.asAdmin).succeeds("is paused until", "is paused for chain 4160");
     }
     IOException refused =
         assertThrows(IOException.class, () -> tokens.sendToEvm(user, 0, 1, VALIDATOR));
-    assertTrue(refused.toString().contains("paused"), refused::toString);
-    cli.expect(1, "resume" + cli.keyOptions(1), "Not resumed for chain " + EVM);
-    cli.expect(
-        0,
-        "resume --accept no-evidence" + bridge.asAdmin,
-        "is not paused.",
-        "is not paused for chain 4160");
+    assertContains(refused.toString(), "paused");
+    cli.run("resume" + cli.keyOptions(1)).fails("Not resumed for chain " + EVM);
+    cli.run("resume --accept no-evidence" + bridge.asAdmin)
+        .succeeds("is not paused.", "is not paused for chain 4160");
     tokens.sendToEvm(user, 0, 1, VALIDATOR);
 
     String pause = "pause --at 4160" + bridge.asAdmin;
-    cli.expect(1, pause + " --with 5", "not connected to chain 5");
+    cli.run(pause + " --with 5").fails("not connected to chain 5");
     Instant allowed = Instant.ofEpochSecond(stream().pausedUntil()).plus(Duration.ofHours(9));
-    cli.expect(1, pause, "before " + allowed);
+    cli.run(pause).fails("before " + allowed);
     bridge.advanceTime(Duration.ofHours(9));
-    cli.expect(0, pause, "is paused until");
+    cli.run(pause).succeeds("is paused until");
     bridge.advanceTime(Duration.ofDays(7));
-    cli.expect(0, "resume" + bridge.asAdmin, "There is no pause to end on chain 4160");
+    cli.run("resume" + bridge.asAdmin).succeeds("There is no pause to end on chain 4160");
   }
 
   @Test
   void theOutboxAcceptsEachStepOfASchedule() throws IOException {
-    cli.expect(2, set(99_999), "give at least 100000000000");
-    cli.expect(2, set(1_000_000_000_001L), "more than the Outbox");
-    cli.expect(2, set(300_000) + " --message-gas 700000", "has fixed it at 600000");
-    cli.expect(2, "price --wei-per-gas 0 --from " + EVM, "minimum transaction fees");
-    cli.expect(0, set(2_000_019), "1 step", "2.000019 ALGO for a million gas");
+    cli.run(set(99_999)).expect(2, "give at least 100000000000");
+    cli.run(set(1_000_000_000_001L)).expect(2, "more than the Outbox");
+    cli.run(set(300_000) + " --message-gas 700000").expect(2, "has fixed it at 600000");
+    cli.run("price --wei-per-gas 0 --from " + EVM).expect(2, "minimum transaction fees");
+    cli.run(set(2_000_019)).succeeds("1 step", "2.000019 ALGO for a million gas");
 
     var _ = new ManualTokens(bridge);
     for (long expected : List.of(1_000_009L, 500_004L)) {
-      cli.expect(0, set(100_000), "when step 2 is due");
+      cli.run(set(100_000)).succeeds("when step 2 is due");
       assertEquals(expected, stream().price());
     }
     // The pause sends the first entry, and postpones a move of the range.
-    cli.expect(0, "pause --at 4160" + bridge.asAdmin);
+    cli.run("pause --at 4160" + bridge.asAdmin).succeeds();
     for (long expected : List.of(250_002L, 200_001L, 100_000L)) {
       JsonObject step =
           direction("4160 --wei-per-gas 100000000000")
@@ -99,21 +97,21 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
       algod.advanceTime(
           Duration.ofSeconds(
               due - new AlgorandDeployment(bridge.algorand).time().getEpochSecond() - 1));
-      cli.expect(1, set(100_000), "no step is possible now");
+      cli.run(set(100_000)).fails("no step is possible now");
       assertThrows(
           IOException.class,
           () -> bridge.run(List.of(bridge.apps.outbox().setPrice(bridge.admin, EVM, expected))));
       algod.advanceTime(Duration.ofSeconds(1));
-      cli.expect(0, set(100_000));
+      cli.run(set(100_000)).succeeds();
       assertEquals(expected, stream().price());
     }
     assertEquals(1_000_009, stream().priceCentre());
-    cli.expect(0, set(100_000), "Nothing to change");
+    cli.run(set(100_000)).succeeds("Nothing to change");
   }
 
   @Test
   void measuresDeliveriesAndClaimsTheirFeesOnBothSides() throws IOException {
-    cli.expect(0, "price ./evm.toml ./algorand.toml --coin-value 10 --set" + bridge.asAdmin);
+    cli.run("price ./evm.toml ./algorand.toml --coin-value 10 --set" + bridge.asAdmin).succeeds();
     assertEquals(
         "20000000000", direction(EVM.toString()).getJsonObject("price").getString("weiPerGas"));
     ManualTokens tokens = new ManualTokens(bridge);
@@ -141,20 +139,16 @@ final class AlgorandOperationsTest extends ManualBridgeTestBase {
           each.getJsonObject("current").getString("earnedWei"));
     }
 
-    cli.expect(
-        0,
-        "price --coin-value 0.1",
-        "pays about 0.14 ALGO",
-        "gwei of that chain's native token",
-        "the price covers deliveries");
+    cli.run("price --coin-value 0.1")
+        .succeeds(
+            "pays about 0.14 ALGO",
+            "gwei of that chain's native token",
+            "the price covers deliveries");
 
     String fees = "validator fees --bridge-key " + VALIDATOR.toHex();
     before = balance();
-    cli.expect(
-        0,
-        fees + " --claim" + cli.keyOptions(1),
-        "account on chain 4160.",
-        "account on chain " + EVM + ".");
+    cli.run(fees + " --claim" + cli.keyOptions(1))
+        .succeeds("account on chain 4160.", "account on chain " + EVM + ".");
     assertEquals(fee.longValueExact(), balance() - before);
   }
 }

@@ -12,6 +12,7 @@ import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
@@ -57,25 +58,22 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
     transfer(bridge, OUT + "--amount 5", OLD);
     transfer(bridge, IN + "--amount 2", OLD);
     List<String> weaknesses = generation().weaknesses();
-    cli.expect(0, "audit", weaknesses.toArray(String[]::new));
+    cli.run("audit").succeeds(weaknesses.toArray(String[]::new));
     tokens.limitOnAlgorand(ETHER, true);
-    cli.expect(0, "audit", "can be bypassed with these older contracts");
+    cli.run("audit").succeeds("can be bypassed with these older contracts");
     tokens.limitOnAlgorand(ETHER, false);
     String checked = new AlgorandDeployment(bridge.algorand).check().toString();
     assertTrue(weaknesses.stream().allMatch(checked::contains), checked);
-    cli.expect(
-        1,
-        "council call TokenBridge.prolongPause 31337 --at 4160" + cli.keyOptions(0),
-        "release 0.3.0, which cannot hold payouts");
+    cli.run("council call TokenBridge.prolongPause 31337 --at 4160" + cli.keyOptions(0))
+        .fails("release 0.3.0, which cannot hold payouts");
 
     ManualBridge successor = deploySuccessor(Files.createDirectory(temp.resolve("new")));
     ManualTokens newTokens = new ManualTokens(successor);
-    cli.expect(
-        1,
-        "migrate --chain ./evm.toml --chain ./algorand.toml --successor ./new/evm.toml"
-            + " --successor ./new/algorand.toml"
-            + cli.keyOptions(1),
-        "only EVM chains");
+    cli.run(
+            "migrate --chain ./evm.toml --chain ./algorand.toml --successor ./new/evm.toml"
+                + " --successor ./new/algorand.toml"
+                + cli.keyOptions(1))
+        .fails("only EVM chains");
 
     long before = user.spendable();
     transfer(bridge, IN + "--token ALGO --amount 5");
@@ -83,7 +81,7 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
     transfer(bridge, OUT + "--token " + tokens.wrappedEther + " --amount 2");
     assertEquals(List.of(BigInteger.ZERO, BigInteger.ZERO), wrappedSupplies(bridge));
 
-    assertFalse(transfer(successor, OUT + "--amount 5").contains(OLD));
+    transfer(successor, OUT + "--amount 5").omits(OLD);
     transfer(successor, IN + "--amount 2");
     assertEquals(
         List.of(BigInteger.valueOf(5_000_000), BigInteger.valueOf(2_000_000_000_000_000_000L)),
@@ -91,7 +89,7 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
     assertEquals(
         BigInteger.valueOf(200_000_000),
         algod.client().holding(user.address(), newTokens.wrappedEther).orElseThrow().amount());
-    assertFalse(successor.cli.expect(0, "audit").contains(OLD));
+    successor.cli.run("audit").succeeds().omits(OLD);
   }
 
   @Test
@@ -111,10 +109,8 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
 
   @Test
   void aRefusalIsExplainedByTheOldProgram() throws IOException {
-    cli.expect(
-        1,
-        OUT + "--amount 1 --deadline 999999999999" + cli.keyOptions(1),
-        "Outbox: the deadline is out of range");
+    cli.run(OUT + "--amount 1 --deadline 999999999999" + cli.keyOptions(1))
+        .fails("Outbox: the deadline is out of range");
   }
 
   @Test
@@ -142,9 +138,9 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
   }
 
   /** Sends and delivers a transfer, and returns the command's output. */
-  private static String transfer(ManualBridge via, String command, String... parts)
+  private static Result transfer(ManualBridge via, String command, String... parts)
       throws IOException {
-    String output = via.cli.expect(0, command + via.cli.keyOptions(1), parts);
+    Result output = via.cli.run(command + via.cli.keyOptions(1)).succeeds(parts);
     via.deliverToAlgorand();
     via.deliverToEvm();
     return output;

@@ -45,32 +45,29 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     MessageId algo = tokens.sendToEvm(holder, 0, ALGO, EVM_HOLDER);
     deliver(0, ether);
     deliver(0, algo);
-    cli.expect(1, "release " + ether + asPayer, "the rate limit delays the payout until 20");
-    cli.expect(0, "claim " + ether + asPayer, "the rate limit delays the payout until 20");
+    cli.run("release " + ether + asPayer).fails("the rate limit delays the payout until 20");
+    cli.run("claim " + ether + asPayer).succeeds("the rate limit delays the payout until 20");
     JsonNode listed =
-        JsonMapper.shared().readTree(cli.expect(0, "release --list --json")).path("payouts");
+        JsonMapper.shared()
+            .readTree(cli.run("release --list --json").succeeds().text())
+            .path("payouts");
     assertEquals(ether.toString(), listed.at("/0/name").asString());
     assertEquals(holder.address().toString(), listed.at("/0/account").asString());
     assertEquals(1, listed.at("/1/number").asInt());
     bridge.advanceTime(Duration.ofDays(7));
     bridge.run(List.of(bridge.apps.inbox().pause(bridge.admin, ManualBridge.EVM)));
-    cli.expect(0, "release --list", "waits: the bridge is paused until 20");
+    cli.run("release --list").succeeds("waits: the bridge is paused until 20");
     deliver(1, bridge.evm.sent().getLast().id(), "is paused for chain 31337");
     bridge.run(List.of(bridge.apps.inbox().resume(bridge.admin, ManualBridge.EVM)));
     // A rekeyed account, like a mnemonic's, exists only on Algorand.
-    cli.expect(
-        0,
-        "claim " + algo + asPayer + " --account " + holder.address(),
-        "this key has no account on chain 31337");
+    cli.run("claim " + algo + asPayer + " --account " + holder.address())
+        .succeeds("this key has no account on chain 31337");
 
-    cli.expect(0, "release " + algo + asPayer, "done: release payout 1");
-    cli.expect(
-        0,
-        "release" + asPayer,
-        "done: release payout " + ether,
-        "1 ETH (asset " + tokens.wrappedEther);
+    cli.run("release " + algo + asPayer).succeeds("done: release payout 1");
+    cli.run("release" + asPayer)
+        .succeeds("done: release payout " + ether, "1 ETH (asset " + tokens.wrappedEther);
 
-    cli.expect(1, "release " + ether + asPayer, "was paid or cancelled");
+    cli.run("release " + ether + asPayer).fails("was paid or cancelled");
     assertEquals(100_000_000, holding(holder, tokens.wrappedEther));
     assertEquals(
         BigInteger.valueOf(ALGO), bridge.evm.chain().balance(tokens.wrappedAlgo, EVM_HOLDER));
@@ -87,22 +84,22 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     deliverNext(deliver(0, id, "failed"));
     String redirect = "release " + id + " --to " + payer.address();
 
-    cli.expect(
-        0, "claim" + asHolder, holder.address() + " is frozen by the issuer", "--to ADDRESS");
-    cli.expect(1, redirect + asPayer, "only its owner, " + holder.address());
-    cli.expect(1, redirect + asHolder, payer.address() + " has not opted in");
-    cli.expect(1, "release " + id + " --to " + escrow + asHolder, "belongs to the bridge");
+    cli.run("claim" + asHolder)
+        .succeeds(holder.address() + " is frozen by the issuer", "--to ADDRESS");
+    cli.run(redirect + asPayer).fails("only its owner, " + holder.address());
+    cli.run(redirect + asHolder).fails(payer.address() + " has not opted in");
+    cli.run("release " + id + " --to " + escrow + asHolder).fails("belongs to the bridge");
     optIn(payer, asset.id());
     asset.freeze(escrow, true);
-    cli.expect(1, redirect + asHolder, "has frozen the escrow");
+    cli.run(redirect + asHolder).fails("has frozen the escrow");
     asset.freeze(escrow, false);
     asset.clawBack(escrow, 1);
-    cli.expect(1, redirect + asHolder, "has clawed back the escrow");
+    cli.run(redirect + asHolder).fails("has clawed back the escrow");
     bridge.run(
         List.of(Transaction.transferAsset(bridge.admin, asset.id(), escrow, BigInteger.ONE)));
-    cli.expect(0, redirect + asHolder, "done: release payout");
+    cli.run(redirect + asHolder).succeeds("done: release payout");
 
-    cli.expect(1, redirect + asHolder, "was paid or cancelled");
+    cli.run(redirect + asHolder).fails("was paid or cancelled");
     assertEquals(ALGO, holding(payer, asset.id()));
     assertEquals(0, holding(holder, asset.id()));
   }
@@ -118,9 +115,9 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     String redirect = "release " + id + " --to " + empty + asHolder;
     assertThrows(
         IOException.class, () -> bridge.run(List.of(Transaction.pay(bridge.admin, empty, 60_000))));
-    cli.expect(1, redirect, "below its minimum balance: send it 0.1 ALGO");
+    cli.run(redirect).fails("below its minimum balance: send it 0.1 ALGO");
     bridge.run(List.of(Transaction.pay(bridge.admin, empty, 100_000)));
-    cli.expect(0, redirect, "0.04 ALGO");
+    cli.run(redirect).succeeds("0.04 ALGO");
     assertEquals(140_000, algod.client().account(empty).amount());
     assertAllRefunded();
   }
@@ -148,13 +145,13 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     cancelOnAlgorand(forged);
     assets.getLast().freeze(holder.address(), false);
 
-    cli.expect(1, "release" + asPayer, "--accept stream-diverged");
+    cli.run("release" + asPayer).fails("--accept stream-diverged");
     assertEquals(0, holding(holder, assets.getLast().id()));
     String release = "release --accept stream-diverged" + asPayer;
-    cli.expect(1, release, "has destroyed it", unfunded + " has its funds now");
+    cli.run(release).fails("has destroyed it", unfunded + " has its funds now");
     assertEquals(ALGO, holding(holder, assets.getLast().id()));
     bridge.advanceTime(Duration.ofDays(8));
-    cli.expect(0, release, "done: release payout " + unfunded);
+    cli.run(release).succeeds("done: release payout " + unfunded);
     assertEquals(algo + ALGO, holder.spendable());
   }
 
@@ -175,14 +172,14 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     bridge.advanceTime(Duration.ofDays(8));
 
     assertAll(
-        () -> cli.expect(0, "claim " + toAlgorand + asHolder, "may be forged"),
-        () -> cli.expect(0, "claim " + toEvm + asHolder, "may be forged"));
-    cli.expect(1, "release " + toEvm + asHolder, "cannot be confirmed");
-    cli.expect(1, "release " + toAlgorand + asHolder, "--accept stream-diverged");
-    cli.expect(0, "release --list", "Payout " + toAlgorand, "Payout 1 on chain 31337");
+        () -> cli.run("claim " + toAlgorand + asHolder).succeeds("may be forged").text(),
+        () -> cli.run("claim " + toEvm + asHolder).succeeds("may be forged").text());
+    cli.run("release " + toEvm + asHolder).fails("cannot be confirmed");
+    cli.run("release " + toAlgorand + asHolder).fails("--accept stream-diverged");
+    cli.run("release --list").succeeds("Payout " + toAlgorand, "Payout 1 on chain 31337");
 
     tokens.cancelLastOnEvm();
-    cli.expect(1, "release " + toEvm + asHolder, "No payout is waiting");
+    cli.run("release " + toEvm + asHolder).fails("No payout is waiting");
   }
 
   /**
@@ -261,7 +258,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
     claim(toAlgorand, "The refund is a delayed payout");
     bridge.advanceTime(Duration.ofDays(7));
     BridgeAddress other = BridgeAddress.fromHex("0x" + "42".repeat(20));
-    cli.expect(0, "release 3 --at 31337 --to " + other.toHex() + asHolder);
+    cli.run("release 3 --at 31337 --to " + other.toHex() + asHolder).succeeds();
 
     assertAllRefunded();
     assertEquals(algo + ALGO, holder.spendable());
@@ -282,16 +279,12 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
       last = sendEther();
     }
     try (ManualNode forger = new ManualNode(bridge, entry -> entry.withPayload(Bytes.of(1)))) {
-      cli.expect(
-          1,
-          "deliver " + first + forger.option() + asPayer,
-          "serves other entries than the Inbox has accepted");
-      cli.expect(
-          1,
-          "deliver " + last + forger.option() + asPayer,
-          "serves bundles that the Inbox refuses");
-      cli.expect(
-          1, "deliver " + last + node.option() + cli.keyOptions(3), "has 0 ALGO and needs about");
+      cli.run("deliver " + first + forger.option() + asPayer)
+          .fails("serves other entries than the Inbox has accepted");
+      cli.run("deliver " + last + forger.option() + asPayer)
+          .fails("serves bundles that the Inbox refuses");
+      cli.run("deliver " + last + node.option() + cli.keyOptions(3))
+          .fails("has 0 ALGO and needs about");
       deliver(0, last + " --dry-run", "deliver messages 3 to 130");
       assertEquals(2, bridge.source().pending());
 
@@ -321,7 +314,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
         tokens.contract.cancelRange(ManualTokens.REMOTE, BigInteger.ONE, BigInteger.valueOf(18)));
     tokens.limitOnEvm(ZERO, false);
     // Claims run newest first, and the reserve pays for 16, so the two oldest overflow.
-    cli.expect(0, "claim" + asPayer, "confirm the cancelled refund");
+    cli.run("claim" + asPayer).succeeds("confirm the cancelled refund");
     deliver(0, bridge.evm.sent().getLast().id());
     OutboxClient.Message filler =
         new OutboxClient.Message(ManualBridge.EVM, EVM_HOLDER, 10_000, 0, 0, Bytes.EMPTY);
@@ -336,7 +329,7 @@ final class AlgorandRemedyCommandsTest extends ManualHolderTestBase {
             "done: pay for the storage",
             "and of up to 1 kept after it"));
     assertEquals(ether.add(ETHER), ether());
-    cli.expect(0, "claim" + asPayer, "done: confirm a refund");
+    cli.run("claim" + asPayer).succeeds("done: confirm a refund");
 
     assertAllRefunded();
     assertEquals(ether.add(ETHER.multiply(BigInteger.valueOf(18))), ether());

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.clients;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +19,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.testnet.app.WatchedChains;
 import dev.mallard.testnet.app.WatcherProofs;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
   void bothExpiredSetsAreReplacedAfterNoticeAndTheStreamsContinue() throws IOException {
     bridge.advanceTime(Duration.ofDays(32));
     asAdmin(1, RENEW + ON_ALGORAND, "no replacement", ANNOUNCE + ON_ALGORAND);
-    cli.expect(1, ANNOUNCE + ON_ALGORAND + cli.keyOptions(1), "is " + bridge.admin.address());
+    cli.run(ANNOUNCE + ON_ALGORAND + cli.keyOptions(1)).fails("is " + bridge.admin.address());
     asAdmin(0, ANNOUNCE + ON_ALGORAND);
     asAdmin(1, ANNOUNCE + ON_ALGORAND, "already announced");
     asAdmin(0, ANNOUNCE + ON_EVM);
@@ -114,14 +116,14 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     asAdmin(0, RENEW + ON_EVM);
     bridge.deliverToEvm();
 
-    cli.expect(1, deposit, "has confirmed expired at", "accepts no deposits");
+    cli.run(deposit).fails("has confirmed expired at", "accepts no deposits");
     IOException refused =
         assertThrows(
-            IOException.class, () -> tokens.sendToEvm(user, 0, 1, FolderCli.key(1).address()));
-    assertTrue(refused.toString().contains("last confirmed validator set"), refused::toString);
+            IOException.class, () -> tokens.sendToEvm(user, 0, 1, Accounts.key(1).address()));
+    assertContains(refused.toString(), "last confirmed validator set");
 
     bridge.deliverToAlgorand();
-    cli.expect(0, deposit);
+    cli.run(deposit).succeeds();
   }
 
   @Test
@@ -155,9 +157,9 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     String hold = "council call TokenBridge.prolongPause";
     AlgorandWallet user = new ManualTokens(bridge).fund(1);
     String deposit = "transfer --from 4160 --amount 5" + cli.keyOptions(1);
-    cli.expect(0, deposit);
+    cli.run(deposit).succeeds();
     bridge.deliverToEvm();
-    cli.expect(1, hold + ON_ALGORAND + cli.keyOptions(1), "with hold_payouts(31337)");
+    cli.run(hold + ON_ALGORAND + cli.keyOptions(1)).fails("with hold_payouts(31337)");
     asAdmin(1, hold + " 7 --at 4160", "not connected to chain 7");
     asAdmin(0, hold + ON_ALGORAND, "hold payouts from chain 31337", "for 7 days", "held until");
     long end = bridge.algorand.reader().stream(ManualBridge.EVM).orElseThrow().value().holdEnd();
@@ -165,13 +167,13 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     bridge.advanceTime(Duration.ofMinutes(10));
     asAdmin(0, hold + ON_ALGORAND, "to it, " + until, "Payouts are held " + until);
 
-    cli.expect(1, deposit, "paused");
-    cli.expect(0, "transfer --to 4160 --token ALGO --amount 5" + cli.keyOptions(1), "paused");
+    cli.run(deposit).fails("paused");
+    cli.run("transfer --to 4160 --token ALGO --amount 5" + cli.keyOptions(1)).succeeds("paused");
     long before = user.spendable();
     bridge.deliverToAlgorand();
     assertEquals(before, user.spendable());
-    cli.expect(0, "audit", "payouts from chain 31337 and deposits to it are paused");
-    cli.expect(0, "release --list", "paused by the administrator");
+    cli.run("audit").succeeds("payouts from chain 31337 and deposits to it are paused");
+    cli.run("release --list").succeeds("paused by the administrator");
     asAdmin(0, ANNOUNCE + ON_ALGORAND);
     bridge.advanceTime(Duration.ofDays(3));
     asAdmin(1, RENEW + ON_ALGORAND, "the notice has not passed");
@@ -226,12 +228,12 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
     asAdmin(1, RENEW + ON_EVM, "is slashed");
 
     String asOther = cli.keyOptions(1);
-    algod.fund(BridgeKeyAccount.address(FolderCli.key(1).address()), 1_000_000);
-    cli.expect(1, WITHDRAW + ON_ALGORAND + asOther, "the administrator of chain 4160");
+    algod.fund(BridgeKeyAccount.address(Accounts.key(1).address()), 1_000_000);
+    cli.run(WITHDRAW + ON_ALGORAND + asOther).fails("the administrator of chain 4160");
     bridge.advanceTime(Duration.ofDays(31));
     asAdmin(1, RENEW + ON_EVM, "has expired");
     asAdmin(1, RENEW + ON_ALGORAND, "lapsed at");
-    cli.expect(0, WITHDRAW + ON_ALGORAND + asOther);
+    cli.run(WITHDRAW + ON_ALGORAND + asOther).succeeds();
     asAdmin(1, WITHDRAW + ON_ALGORAND, "no replacement");
   }
 
@@ -264,6 +266,6 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
   }
 
   private void asAdmin(int exitCode, String command, String... parts) {
-    cli.expect(exitCode, command + bridge.asAdmin, parts);
+    cli.run(command + bridge.asAdmin).expect(exitCode, parts);
   }
 }

@@ -3,7 +3,6 @@ package dev.mallard.testnet.clients;
 import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.flow.audit.ForgeryLoss;
@@ -22,7 +21,8 @@ final class AlgorandShortfallTest extends AlgorandAuditTestBase {
   @Test
   void lossesAreInTheUnitOfTheOriginChain() throws IOException {
     tokens.limitOnAlgorand(ALGO, false);
-    cli.expect(0, AUDIT, "from chain 31337 could take 300 ALGO of the escrow", "`mallard watch`");
+    cli.run(AUDIT)
+        .succeeds("from chain 31337 could take 300 ALGO of the escrow", "`mallard watch`");
     tokens.limitOnAlgorand(ALGO, true);
     tokens.limitOnAlgorand(ETHER, true);
     AuditReport report = audit();
@@ -38,12 +38,9 @@ final class AlgorandShortfallTest extends AlgorandAuditTestBase {
     OutboxEntry forged = withAmount(bridge.evm.sent().getLast().entry(), amount(ETHER, 9));
     bridge.accept(forged);
     bridge.execute(forged);
-    assertFalse(cli.expect(1, AUDIT).contains("--acknowledge-shortfall"));
-    cli.expect(
-        1,
-        ACKNOWLEDGED + "31337:native:" + amount(ETHER, 7),
-        "0.07 ETH is acknowledged",
-        "did not match what chain 31337 sent");
+    cli.run(AUDIT).fails().omits("--acknowledge-shortfall");
+    cli.run(ACKNOWLEDGED + "31337:native:" + amount(ETHER, 7))
+        .fails("0.07 ETH is acknowledged", "did not match what chain 31337 sent");
   }
 
   @Test
@@ -56,8 +53,8 @@ final class AlgorandShortfallTest extends AlgorandAuditTestBase {
     asset.clawBack(tokens.reader.client().address(), 2 * UNIT);
 
     String command = ACKNOWLEDGED + audit().shortfalls().getFirst().value().orElseThrow();
-    cli.expect(0, command, "2 GOLD is acknowledged", "has clawed back");
+    cli.run(command).succeeds("2 GOLD is acknowledged", "has clawed back");
     asset.clawBack(tokens.reader.client().address(), UNIT);
-    cli.expect(1, command, "a further 1 GOLD");
+    cli.run(command).fails("a further 1 GOLD");
   }
 }

@@ -12,6 +12,7 @@ import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
@@ -70,15 +71,18 @@ public final class AlgorandStory {
         "key send "
             + wallet.address()
             + " "
-            + bridge.algorand.wallet(FolderCli.key(2)).address()
+            + bridge.algorand.wallet(Accounts.key(2)).address()
             + " --amount 1"
             + rpc
             + key);
     commands.run("deploy --chain-id 7 --out ./new/a.toml" + rpc + key);
-    bridge.cli.expect(0, "deploy --out ./new/b.toml --rpc " + anvil.rpcUrl() + key);
+    bridge.cli.run("deploy --out ./new/b.toml --rpc " + anvil.rpcUrl() + key).succeeds();
     commands.run(Story.setup(own.resolve("a"), 10, "./new/a.toml", "./new/b.toml") + key);
     commands.run(Story.setup(own.resolve("leaver"), 12, "./new/a.toml", "./new/b.toml") + key);
-    bridge.cli.expect(0, Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml") + key);
+    bridge
+        .cli
+        .run(Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml") + key)
+        .succeeds();
     commands.run("validator join --config ./new/a/node.toml --bond 40 --fund 21" + key);
     commands.run(
         "connect ./new/b.toml ./new/a.toml --coin-value 10000 --limit 1000"
@@ -91,11 +95,11 @@ public final class AlgorandStory {
     commands.run("validator leave" + leaver);
     AlgorandChain chain =
         AlgorandChain.connect((AlgorandChainFile) Families.read(folder.resolve("new/a.toml")));
-    AlgorandWallet stayer = chain.wallet(new UnrecordedKey(FolderCli.key(10)));
+    AlgorandWallet stayer = chain.wallet(new UnrecordedKey(Accounts.key(10)));
     bridge.advanceTime(Duration.ofDays(8));
     stayer.execute(
         chain.apps(),
-        List.of(chain.apps().registry().awake(stayer.signer(), FolderCli.key(10).address())));
+        List.of(chain.apps().registry().awake(stayer.signer(), Accounts.key(10).address())));
     stayer.execute(chain.apps(), chain.apps().registry().endEpoch(stayer.signer(), 1));
     bridge.advanceTime(Duration.ofDays(90));
     commands.run("validator withdraw" + leaver);
@@ -151,7 +155,7 @@ public final class AlgorandStory {
     commands.run("token slots 64" + admin);
     commands.run(
         "validator fees --claim --include-small --bridge-key "
-            + FolderCli.key(0).address().toHex()
+            + Accounts.key(0).address().toHex()
             + holder);
     commands.run("pause --at 4160" + admin);
     commands.run("resume --at 4160 --accept no-evidence" + admin);

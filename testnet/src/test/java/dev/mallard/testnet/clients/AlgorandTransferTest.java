@@ -18,6 +18,7 @@ import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.AlgodForwarding;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Test;
 final class AlgorandTransferTest extends ManualBridgeTestBase {
   private static final String OUT = "transfer --from 4160 ";
   private static final String IN = "transfer --to 4160 ";
-  private static final BridgeAddress EVM_USER = FolderCli.key(1).address();
+  private static final BridgeAddress EVM_USER = Accounts.key(1).address();
   private static final String VIA_PROXY = "--chain ./evm.toml --chain ./proxy/algorand.toml";
   private static final String TICKET = "--follow (0x\\w{40})";
   private static final String TRANSACTION = "sending transaction (\\w+)";
@@ -83,10 +84,8 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
 
     sent = asUser(0, OUT + "--amount 2.5 --json", "\"ticket\"", "\"received\"");
     follow(0, sent);
-    cli.expect(
-        0,
-        "transfer --wait --json --follow " + find(TICKET, sent) + " --sender " + user.address(),
-        "\"arrived\"");
+    cli.run("transfer --wait --json --follow " + find(TICKET, sent) + " --sender " + user.address())
+        .succeeds("\"arrived\"");
     long before = user.spendable();
     follow(0, asUser(0, IN + "--token ALGO --amount 2.5"));
     assertEquals(before + 2_500_000, user.spendable());
@@ -118,8 +117,8 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     asUser(1, OUT + "--amount 0.001 --deadline 999999999999", "the deadline is out of range");
     asUser(2, OUT + "--amount 0.001 --deadline " + Long.MAX_VALUE, "is too far in the future");
     new EvmNode(bridge.evm.chain().file().rpc())
-        .order("anvil_setBalance", FolderCli.key(2).address().toHex(), "0xffffffffffffffff");
-    cli.expect(1, IN + "--amount 1" + cli.keyOptions(2), "needs about 0.20");
+        .order("anvil_setBalance", Accounts.key(2).address().toHex(), "0xffffffffffffffff");
+    cli.run(IN + "--amount 1" + cli.keyOptions(2)).fails("needs about 0.20");
     assertEquals(round, lastRound());
     assertEquals(entries, bridge.evm.sent().size());
 
@@ -222,9 +221,9 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     Address account = bridge.algorand.wallet(imported).address();
     algod.fund(account, 5_000_000);
     String options = "--amount 1 --yes --key ./ed.json";
-    cli.expect(2, OUT + options, "give --recipient");
-    cli.expect(1, IN + options, "Algorand");
-    cli.expect(0, OUT + options + " --recipient " + EVM_USER);
+    cli.run(OUT + options).expect(2, "give --recipient");
+    cli.run(IN + options).fails("Algorand");
+    cli.run(OUT + options + " --recipient " + EVM_USER).succeeds();
 
     user.execute(
         bridge.apps,
@@ -232,14 +231,12 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     asUser(2, IN + "--amount 1", "give --recipient");
     asUser(1, OUT + "--amount 1", "was rekeyed");
     String rekeyed = " --account " + user.address();
-    follow(0, cli.expect(0, OUT + options + rekeyed + " --recipient " + EVM_USER));
+    follow(0, cli.run(OUT + options + rekeyed + " --recipient " + EVM_USER).succeeds().text());
     assertEquals(2_000_000, bridge.evm.chain().balance(tokens.wrappedAlgo, EVM_USER).longValue());
 
-    cli.expect(0, "token opt-in " + tokens.wrappedEther + " --yes --key ./ed.json" + rekeyed);
-    cli.expect(
-        0,
-        IN + "--amount 0.001 --sender " + EVM_USER + " --recipient " + user.address(),
-        user.address().bytes().toUnprefixedHexString());
+    cli.run("token opt-in " + tokens.wrappedEther + " --yes --key ./ed.json" + rekeyed).succeeds();
+    cli.run(IN + "--amount 0.001 --sender " + EVM_USER + " --recipient " + user.address())
+        .succeeds(user.address().bytes().toUnprefixedHexString());
   }
 
   @Test
@@ -259,8 +256,8 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
         List.of(BridgeAddress.fromHex(find(TICKET, lost))), tokens.reader.tickets(Bytes.EMPTY));
     bridge.deliverToEvm();
     bridge.makeFinal();
-    cli.expect(0, "transfer --wait --follow " + find(TICKET, lost), "executed");
-    cli.expect(1, "transfer --follow " + EVM_USER, "is at round " + lastRound());
+    cli.run("transfer --wait --follow " + find(TICKET, lost)).succeeds("executed");
+    cli.run("transfer --follow " + EVM_USER).fails("is at round " + lastRound());
   }
 
   @Test
@@ -287,11 +284,8 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     hiddenRound = lastRound();
 
     try (var _ = startProxy()) {
-      cli.expect(
-          1,
-          "transfer --wait " + VIA_PROXY + " --follow " + find(TRANSACTION, sent),
-          "its outcome is unknown",
-          "archival");
+      cli.run("transfer --wait " + VIA_PROXY + " --follow " + find(TRANSACTION, sent))
+          .fails("its outcome is unknown", "archival");
     }
   }
 
@@ -314,7 +308,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   }
 
   private String asUser(int exitCode, String command, String... parts) {
-    return cli.expect(exitCode, command + key, parts);
+    return cli.run(command + key).expect(exitCode, parts).text();
   }
 
   private void refused(String command, String code) {
@@ -326,8 +320,8 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     bridge.deliverToAlgorand();
     bridge.deliverToEvm();
     bridge.makeFinal();
-    cli.expect(
-        exitCode, "transfer --wait --timeout 30 --follow " + find(TRANSACTION, output), parts);
+    cli.run("transfer --wait --timeout 30 --follow " + find(TRANSACTION, output))
+        .expect(exitCode, parts);
   }
 
   private static String find(String pattern, String output) {

@@ -15,6 +15,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.watch.SteppedWatcher;
@@ -123,10 +124,10 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
     String payout = "31337-4160-" + forged.index();
     assertTrue(watcher.alert("forged_payouts").orElseThrow().endsWith(payout));
     if (generation().equals(Generation.CURRENT)) {
-      cli.expect(0, "council call TokenBridge.prolongPause 31337 --at 4160" + bridge.asAdmin);
+      cli.run("council call TokenBridge.prolongPause 31337 --at 4160" + bridge.asAdmin).succeeds();
     }
     assertTrue(watcher.status().toString().contains("cancel a refund only if"));
-    cli.expect(0, "council call TokenBridge.cancel " + payout + " --at 4160" + bridge.asAdmin);
+    cli.run("council call TokenBridge.cancel " + payout + " --at 4160" + bridge.asAdmin).succeeds();
     await(() -> watcher.lacksAlert("forged_payouts"));
     assertEquals(amount(ALGO, 300), row(audit(), ALGO).origin().escrow());
   }
@@ -162,12 +163,12 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
       bridge.advanceTime(Duration.ofDays(1));
       pollLater(stepped);
       assertTrue(pause(proxied(), ManualBridge.EVM).isActive(), stepped.alerts()::toString);
-      cli.expect(
-          0,
-          "recover dismiss --yes --evidence "
-              + temp.resolve("data")
-              + " --proof "
-              + evidenceFile());
+      cli.run(
+              "recover dismiss --yes --evidence "
+                  + temp.resolve("data")
+                  + " --proof "
+                  + evidenceFile())
+          .succeeds();
       pollLater(stepped);
       assertFalse(stepped.alerts().containsKey("forgery"));
     }
@@ -267,7 +268,7 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
         chains,
         List.of(
             new WatchedEndpoints(List.of(source), Optional.empty()),
-            new WatchedEndpoints(List.of(bridge.algorand.file()), Optional.of(FolderCli.key(0)))),
+            new WatchedEndpoints(List.of(bridge.algorand.file()), Optional.of(Accounts.key(0)))),
         1,
         Duration.ZERO,
         pauseUnchecked,

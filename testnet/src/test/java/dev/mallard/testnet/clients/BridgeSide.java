@@ -9,7 +9,7 @@ import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.node.NodeLauncher;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.ChildProcess;
@@ -125,7 +125,7 @@ final class BridgeSide implements AutoCloseable {
         "validator",
         "authorize",
         file(),
-        "--owner=" + Wallet.testCredentials(owner).getAddress(),
+        "--owner=" + Accounts.address(owner),
         "--key=" + network.keyFile(validator),
         "--out=" + authorization);
     runAs(

@@ -51,7 +51,7 @@ final class EvmOnlyCommandsTest {
         "recover status",
       })
   void refusesABridgeWithoutEnoughEvmChains(String command) {
-    new FolderCli(temp).expect(1, command, REFUSAL);
+    new FolderCli(temp).run(command).expect(1, REFUSAL).text();
   }
 
   @ParameterizedTest
@@ -64,7 +64,7 @@ final class EvmOnlyCommandsTest {
       })
   void refusesANamedAlgorandChain(String command) throws IOException {
     writeEvmChain(2);
-    String output = new FolderCli(temp).expect(1, command);
+    String output = new FolderCli(temp).run(command).expect(1).text();
     assertTrue(output.strip().endsWith(REFUSAL), output);
   }
 
@@ -73,53 +73,64 @@ final class EvmOnlyCommandsTest {
   void aHoldersCommandAsksTheAlgod(String command) throws IOException {
     FolderCli cli = new FolderCli(temp);
 
-    cli.expect(1, command + cli.keyOptions(0), "algod at ");
+    cli.run(command + cli.keyOptions(0)).expect(1, "algod at ").text();
   }
 
   @Test
   void eachFamilyTakesOnlyItsOwnNameOfAPayout() {
     FolderCli cli = new FolderCli(temp);
 
-    cli.expect(2, "release 3 --at 9", "give the transfer's ID");
-    cli.expect(2, "release 9-1-3 --to " + TOKEN, "--to needs a payout's number");
-    cli.expect(2, "release 3 --at 1 --to " + Address.ofApplication(5), "the chain's family is evm");
-    cli.expect(2, "council call TokenBridge.cancel 3 --at 9", "by its transfer's ID");
-    cli.expect(2, "council call TokenBridge.cancel 9-1-3", "by its number");
+    cli.run("release 3 --at 9").expect(2, "give the transfer's ID").text();
+    cli.run("release 9-1-3 --to " + TOKEN).expect(2, "--to needs a payout's number").text();
+    cli.run("release 3 --at 1 --to " + Address.ofApplication(5))
+        .expect(2, "the chain's family is evm")
+        .text();
+    cli.run("council call TokenBridge.cancel 3 --at 9").expect(2, "by its transfer's ID").text();
+    cli.run("council call TokenBridge.cancel 9-1-3").expect(2, "by its number").text();
   }
 
   @Test
   void auditSaysThatNothingWasAudited() {
     new FolderCli(temp)
-        .expect(69, "audit ./9.toml ./1.toml", "nothing was audited", unusedPort.getAuthority());
+        .run("audit ./9.toml ./1.toml")
+        .expect(69, "nothing was audited", unusedPort.getAuthority())
+        .text();
   }
 
   @Test
   void pauseRefusesToChooseAContractOnAlgorandAndGoesOnAfterAFailure() throws IOException {
     FolderCli cli = new FolderCli(temp);
-    cli.expect(2, "pause --at 9 --contract Inbox", "one switch for all its contracts");
-    cli.expect(1, "pause" + cli.keyOptions(0), "chain 1: ", "chain 9: algod at ");
+    cli.run("pause --at 9 --contract Inbox").expect(2, "one switch for all its contracts").text();
+    cli.run("pause" + cli.keyOptions(0)).expect(1, "chain 1: ", "chain 9: algod at ").text();
   }
 
   @Test
   void councilNamesTheCallsThatAlgorandHas() {
     new FolderCli(temp)
-        .expect(1, "council propose Inbox.renewTable 1 --at 9", "has no council", "council call");
-    new FolderCli(temp).expect(1, "council show --at 9", "TokenBridge.prolongPause");
-    new FolderCli(temp).expect(1, "council show --at 5", "not one of the known chains: 1, 9");
+        .run("council propose Inbox.renewTable 1 --at 9")
+        .expect(1, "has no council", "council call")
+        .text();
+    new FolderCli(temp).run("council show --at 9").expect(1, "TokenBridge.prolongPause").text();
+    new FolderCli(temp)
+        .run("council show --at 5")
+        .expect(1, "not one of the known chains: 1, 9")
+        .text();
   }
 
   @Test
   void transferRefusesTheOptionsThatOnlyEvmChainsHave() throws IOException {
     FolderCli cli = new FolderCli(temp);
 
-    cli.expect(2, "transfer --amount 1 --to 9 --data 0x01", "cannot call its recipient");
-    cli.expect(2, "transfer --amount 1 --from 9 --gas 50000", "cannot call its recipient");
-    cli.expect(
-        2, "transfer --amount 1 --from 9 --sender " + TOKEN + " --recipient " + TOKEN, "use --key");
-    cli.expect(
-        2,
-        "transfer --amount 1 --to 9 --recipient " + TOKEN + cli.keyOptions(0),
-        "not a valid address on chain 9");
+    cli.run("transfer --amount 1 --to 9 --data 0x01").expect(2, "cannot call its recipient").text();
+    cli.run("transfer --amount 1 --from 9 --gas 50000")
+        .expect(2, "cannot call its recipient")
+        .text();
+    cli.run("transfer --amount 1 --from 9 --sender " + TOKEN + " --recipient " + TOKEN)
+        .expect(2, "use --key")
+        .text();
+    cli.run("transfer --amount 1 --to 9 --recipient " + TOKEN + cli.keyOptions(0))
+        .expect(2, "not a valid address on chain 9")
+        .text();
   }
 
   @ParameterizedTest
@@ -129,7 +140,9 @@ final class EvmOnlyCommandsTest {
     writeEvmChain(91);
     writeEvmChain(92);
     FolderCli cli = new FolderCli(temp);
-    cli.expect(2, "transfer --amount 1" + options + cli.keyOptions(0), "give --from and --to");
+    cli.run("transfer --amount 1" + options + cli.keyOptions(0))
+        .expect(2, "give --from and --to")
+        .text();
   }
 
   private void writeEvmChain(long id) throws IOException {

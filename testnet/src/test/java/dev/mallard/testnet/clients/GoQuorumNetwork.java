@@ -1,9 +1,9 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.TestValidatorList;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.QbftGenesis;
 import dev.mallard.testnet.localnet.chain.QbftNodeKey;
 import dev.mallard.testnet.localnet.process.CommandResult;
@@ -83,9 +83,7 @@ final class GoQuorumNetwork extends ClientNetwork {
     ObjectNode genesis = (ObjectNode) JsonMapper.shared().readTree(GENESIS);
     ObjectNode accounts = genesis.putObject("alloc");
     for (int account : FUNDED_ACCOUNTS) {
-      accounts
-          .putObject(Wallet.testCredentials(account).getAddress())
-          .put("balance", FUNDS.toString());
+      accounts.putObject(Accounts.address(account)).put("balance", FUNDS.toString());
     }
     if (list == ValidatorList.IN_HEADERS) {
       return genesis.put(

@@ -7,17 +7,18 @@ import static dev.mallard.testnet.clients.BridgeSide.ADMIN;
 import static dev.mallard.testnet.clients.BridgeSide.USER;
 import static dev.mallard.testnet.clients.ClientNetwork.TOKEN;
 import static dev.mallard.testnet.clients.ClientNetwork.VALIDATORS;
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.SentSearch;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.GoQuorumNetwork.ValidatorList;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
@@ -183,12 +184,6 @@ final class GoQuorumSonicTest {
     return TOKEN.multiply(BigInteger.valueOf(count));
   }
 
-  private static void assertContains(String output, String... parts) {
-    for (String part : parts) {
-      assertTrue(output.contains(part), () -> "\"" + part + "\" is missing in:\n" + output);
-    }
-  }
-
   /** One direction of the bridge, with the nodes and the contracts at each end. */
   private record Direction(
       BridgeSide from, DeployedChain source, BridgeSide to, DeployedChain destination) {
@@ -197,7 +192,7 @@ final class GoQuorumSonicTest {
     void sendThereAndBack() throws IOException {
       BridgeAddress wrapped =
           destination.wrapped(source.number(), BridgeAddress.ZERO).orElseThrow();
-      BridgeAddress user = BridgeAddress.fromHex(Wallet.testCredentials(USER).getAddress());
+      BridgeAddress user = BridgeAddress.fromHex(Accounts.address(USER));
       BridgeAddress payee = BridgeAddress.fromHex("0x" + "be".repeat(20));
       transfer(from, to, "native", 3, user);
       assertEquals(tokens(3), destination.balance(wrapped, user));

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.config.SecretFile;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
-import dev.mallard.testnet.repeat.Interrupter.Result;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.nio.file.Files;
@@ -60,17 +60,17 @@ final class InterruptedStepsTest {
             "deploy --chain-id 7 --out ./new/a.toml --rpc-token-file ./new/token --rpc "
                 + algod.url(),
             Point.NEVER)
-        .expect(0);
-    run("deploy --out ./new/b.toml --rpc " + anvil.rpcUrl(), Point.NEVER).expect(0);
-    run(Story.setup(own.resolve("a"), 10, "./new/a.toml", "./new/b.toml"), Point.NEVER).expect(0);
-    run(Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml"), Point.NEVER).expect(0);
+        .succeeds();
+    run("deploy --out ./new/b.toml --rpc " + anvil.rpcUrl(), Point.NEVER).succeeds();
+    run(Story.setup(own.resolve("a"), 10, "./new/a.toml", "./new/b.toml"), Point.NEVER).succeeds();
+    run(Story.setup(own.resolve("b"), 11, "./new/b.toml", "./new/a.toml"), Point.NEVER).succeeds();
   }
 
   @Test
   void aRejectedGroupThatMustNotExecuteTwiceKeepsItsBytes() throws Exception {
     ManualTokens tokens = new ManualTokens(bridge);
     deployAnotherPair();
-    run(CONNECT, Point.NEVER).expect(0);
+    run(CONNECT, Point.NEVER).succeeds();
     List<String> rebuilt = new ArrayList<>();
     for (String line :
         List.of(
@@ -79,7 +79,7 @@ final class InterruptedStepsTest {
             "validator join --config ./new/a/node.toml --bond 40",
             "validator join --config ./new/a/node.toml --bond 40 --fund 30")) {
       chain.rejectNext();
-      run(line, Point.NEVER).expect(1);
+      run(line, Point.NEVER).fails();
       algod.makeBlock();
       // Only new bytes are interrupted.
       Result repeat = run(line, Point.BEFORE_SENDING);
@@ -116,6 +116,6 @@ final class InterruptedStepsTest {
     assertTrue(interrupter.run(CONNECT + bridge.asAdmin, points::next).isKilled());
     client.node().order("anvil_setNextBlockBaseFeePerGas", "0x77359400");
     client.node().order("anvil_mine", 1);
-    run(CONNECT, Point.NEVER).expect(0);
+    run(CONNECT, Point.NEVER).succeeds();
   }
 }

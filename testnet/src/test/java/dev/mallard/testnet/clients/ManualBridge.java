@@ -42,6 +42,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -63,7 +64,7 @@ final class ManualBridge {
 
   private static final long ALGO = 1_000_000;
   private static final long DAY = Duration.ofDays(1).toSeconds();
-  private static final BridgeKey KEY = FolderCli.key(0);
+  private static final BridgeKey KEY = Accounts.key(0);
   private static final StreamId TO_EVM = new StreamId(ALGORAND, EVM);
 
   final FolderCli cli;
@@ -130,15 +131,15 @@ final class ManualBridge {
   /** The EVM side makes the calls that a council would propose. */
   private void connect(Deployer deployer) throws IOException {
     ChainFile file = evm.chain().file();
-    cli.expect(0, "council call Outbox.open 4160" + asAdmin);
-    cli.expect(1, "council call Inbox.addSource 4160" + asAdmin, "`mallard connect` on chain 4160");
+    cli.run("council call Outbox.open 4160" + asAdmin).succeeds();
+    cli.run("council call Inbox.addSource 4160" + asAdmin).fails("`mallard connect` on chain 4160");
     deployer.connect(
         apps,
         new OutboxClient.Route(EVM, file.outbox(), file.inbox(), BundleLimits.V1, 600_000, 200_000),
         4,
         Bytes.wrap(evm.chain().tableUpdate(BigInteger.ONE)));
-    cli.expect(0, "council call Inbox.addSource 4160" + asAdmin);
-    cli.expect(0, "council call Outbox.setPrice 4160 1000000000 600000" + asAdmin);
+    cli.run("council call Inbox.addSource 4160" + asAdmin).succeeds();
+    cli.run("council call Outbox.setPrice 4160 1000000000 600000" + asAdmin).succeeds();
   }
 
   /**

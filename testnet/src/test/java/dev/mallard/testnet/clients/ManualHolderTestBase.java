@@ -8,6 +8,7 @@ import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 abstract class ManualHolderTestBase extends ManualBridgeTestBase {
   static final long ALGO = 1_000_000;
   static final BigInteger ETHER = BigInteger.TEN.pow(18);
-  static final BridgeAddress EVM_HOLDER = FolderCli.key(1).address();
+  static final BridgeAddress EVM_HOLDER = Accounts.key(1).address();
 
   ManualTokens tokens;
   AlgorandWallet holder;
@@ -43,14 +44,14 @@ abstract class ManualHolderTestBase extends ManualBridgeTestBase {
         .chain()
         .chain()
         .node()
-        .order("anvil_setBalance", FolderCli.key(2).address().toHex(), "0x3635c9adc5dea00000");
+        .order("anvil_setBalance", Accounts.key(2).address().toHex(), "0x3635c9adc5dea00000");
     asHolder = cli.keyOptions(1);
     asPayer = cli.keyOptions(2);
     node = new ManualNode(bridge, UnaryOperator.identity());
   }
 
   String deliver(int exitCode, Object id, String... parts) throws IOException {
-    return cli.expect(exitCode, "deliver " + id + node.option() + asPayer, parts);
+    return cli.run("deliver " + id + node.option() + asPayer).expect(exitCode, parts).text();
   }
 
   /** Runs the deliveries that a command has printed, of which there must be one. */
@@ -68,17 +69,16 @@ abstract class ManualHolderTestBase extends ManualBridgeTestBase {
   }
 
   String claim(MessageId id, String... parts) {
-    return cli.expect(0, "claim " + id + asPayer, parts);
+    return cli.run("claim " + id + asPayer).succeeds(parts).text();
   }
 
   void cancelOnAlgorand(MessageId id) {
-    cli.expect(
-        0,
-        "council call TokenBridge.cancel "
-            + id
-            + " --at 4160 --accept refund-lost"
-            + bridge.asAdmin,
-        "done: cancel payout " + id);
+    cli.run(
+            "council call TokenBridge.cancel "
+                + id
+                + " --at 4160 --accept refund-lost"
+                + bridge.asAdmin)
+        .succeeds("done: cancel payout " + id);
   }
 
   /** Sends ether, which Algorand rejects unless the holder has opted in. */
@@ -110,8 +110,8 @@ abstract class ManualHolderTestBase extends ManualBridgeTestBase {
   void assertAllRefunded() throws IOException {
     bridge.deliverToEvm();
     bridge.deliverToAlgorand();
-    cli.expect(0, "claim" + asHolder, "There is no open claim");
-    cli.expect(0, "release --list", "No payout is waiting.");
+    cli.run("claim" + asHolder).succeeds("There is no open claim");
+    cli.run("release --list").succeeds("No payout is waiting.");
     assertEquals(
         BigInteger.ZERO, bridge.evm.chain().balance(ZERO, bridge.evm.chain().file().bridge()));
     assertEquals(BigInteger.ZERO, tokens.reader.token(ManualTokens.ALGO).orElseThrow().required());

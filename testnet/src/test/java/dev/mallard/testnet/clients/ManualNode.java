@@ -18,6 +18,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.FakeBundleNode;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -34,7 +35,7 @@ final class ManualNode extends FakeBundleNode {
   private final UnaryOperator<OutboxEntry> alter;
   private final Map<StreamId, List<OutboxEntry>> entries = new HashMap<>();
   private final Map<MessageId, Hash32> accumulators = new HashMap<>();
-  private final BridgeKey validator = FolderCli.key(0);
+  private final BridgeKey validator = Accounts.key(0);
   private long round;
 
   /** Starts a node that changes each entry after it has been certified. */

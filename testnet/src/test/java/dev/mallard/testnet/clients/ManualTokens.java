@@ -17,6 +17,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -68,7 +69,7 @@ final class ManualTokens {
 
   /** Returns the Algorand account of a test key, after paying it 50 ALGO. */
   AlgorandWallet fund(int account) throws IOException {
-    AlgorandWallet wallet = bridge.algorand.wallet(new UnrecordedKey(FolderCli.key(account)));
+    AlgorandWallet wallet = bridge.algorand.wallet(new UnrecordedKey(Accounts.key(account)));
     bridge.run(List.of(Transaction.pay(bridge.admin, wallet.address(), 50_000_000)));
     return wallet;
   }
@@ -102,7 +103,7 @@ final class ManualTokens {
       int account, BridgeAddress token, BigInteger amount, BridgeAddress recipient, Bytes data)
       throws IOException {
     Wallet sender =
-        Wallet.open(bridge.evm.chain().chain(), new UnrecordedKey(FolderCli.key(account)));
+        Wallet.open(bridge.evm.chain().chain(), new UnrecordedKey(Accounts.key(account)));
     BigInteger callGas = BigInteger.valueOf(20_000);
     BigInteger fee = callView(contract.quote(REMOTE, callGas, BigInteger.valueOf(data.size())));
     BigInteger value = token.equals(BridgeAddress.ZERO) ? fee.add(amount) : fee;

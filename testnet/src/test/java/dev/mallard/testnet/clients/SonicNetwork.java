@@ -2,6 +2,7 @@ package dev.mallard.testnet.clients;
 
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class SonicNetwork extends ClientNetwork {
       Map<String, String> payment =
           Map.of(
               "from", address(0),
-              "to", Wallet.testCredentials(account).getAddress(),
+              "to", Accounts.address(account),
               "value", Numeric.encodeQuantity(FUNDS));
       payments.add(call(0, "eth_sendTransaction", payment).asString());
     }

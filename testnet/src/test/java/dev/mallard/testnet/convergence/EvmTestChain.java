@@ -15,6 +15,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.DialectProxy;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.chain.FullBlocks;
 import java.io.IOException;
@@ -104,7 +105,7 @@ final class EvmTestChain implements TestChain {
 
   @Override
   public String user() {
-    return Wallet.testCredentials(0).getAddress();
+    return Accounts.address(0);
   }
 
   @Override

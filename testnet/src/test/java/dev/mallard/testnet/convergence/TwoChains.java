@@ -1,16 +1,13 @@
 package dev.mallard.testnet.convergence;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static dev.mallard.testnet.harness.Cli.mallard;
 
-import dev.mallard.app.Mallard;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +57,8 @@ final class TwoChains implements AutoCloseable {
   void connect(List<List<Integer>> stakes) throws IOException {
     String admin = Story.key(folder, "admin", 0);
     for (int side = 0; side < 2; side++) {
-      run("deploy --out " + file(side) + " " + chains.get(side).deployOptions() + admin);
+      mallard("deploy --out " + file(side) + " " + chains.get(side).deployOptions() + admin)
+          .succeeds();
     }
     var _ = miner.scheduleWithFixedDelay(this::makeBlocks, 0, BLOCK_MILLIS, TimeUnit.MILLISECONDS);
     int port = FreePorts.range(2 * stakes.stream().mapToInt(List::size).sum());
@@ -68,30 +66,32 @@ final class TwoChains implements AutoCloseable {
       for (int i = 0; i < stakes.get(side).size(); i++, port += 2) {
         Path home = folder.resolve("node-" + chains.get(side).outgoing().source() + "-" + i);
         Story.key(home, "bridge-key", 10 + nodes.size());
-        run(
-            ("validator setup --dir "
-                    + home
-                    + " --chain "
-                    + file(side)
-                    + " --remote "
-                    + file(1 - side))
-                + (" --endpoint 127.0.0.1:" + port + " --api-port " + (port + 1))
-                + (" " + Choices.rpc(file(side)))
-                + " --listen-host 127.0.0.1 --set chain.head-age-seconds-max=86400"
-                + (" --fund 1000 --bond " + stakes.get(side).get(i) + admin));
+        mallard(
+                ("validator setup --dir "
+                        + home
+                        + " --chain "
+                        + file(side)
+                        + " --remote "
+                        + file(1 - side))
+                    + (" --endpoint 127.0.0.1:" + port + " --api-port " + (port + 1))
+                    + (" " + Choices.rpc(file(side)))
+                    + " --listen-host 127.0.0.1 --set chain.head-age-seconds-max=86400"
+                    + (" --fund 1000 --bond " + stakes.get(side).get(i) + admin))
+            .succeeds();
         nodes.add(new TestNode(home));
       }
     }
     int coinValue = chains.getLast() instanceof AlgorandTestChain ? 10_000 : 1;
-    run(
-        "connect "
-            + file(0)
-            + " "
-            + file(1)
-            + " --no-limit --coin-value "
-            + coinValue
-            + Choices.admit(IntStream.range(10, 10 + nodes.size()).toArray())
-            + admin);
+    mallard(
+            "connect "
+                + file(0)
+                + " "
+                + file(1)
+                + " --no-limit --coin-value "
+                + coinValue
+                + Choices.admit(IntStream.range(10, 10 + nodes.size()).toArray())
+                + admin)
+        .succeeds();
     for (int side = 0; side < 2; side++) {
       chains.get(side).open(file(side));
       chains.get(side).limit(true);
@@ -131,18 +131,7 @@ final class TwoChains implements AutoCloseable {
   /** Runs a command on both chains with an account that has no role. */
   void runAsThirdParty(String command) throws IOException {
     String key = Story.key(Files.createTempDirectory(folder, "key"), "third-party", 1);
-    run(command + " --chain " + file(0) + " --chain " + file(1) + key);
-  }
-
-  private static void run(String command) {
-    String[] arguments = command.split(" ", -1);
-    StringWriter out = new StringWriter();
-    int code =
-        Mallard.commandLineFor(arguments)
-            .setOut(new PrintWriter(out))
-            .setErr(new PrintWriter(out))
-            .execute(arguments);
-    assertEquals(0, code, () -> command + "\n" + out);
+    mallard(command + " --chain " + file(0) + " --chain " + file(1) + key).succeeds();
   }
 
   /** Prints a step of the test among the nodes' warnings. */

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 
 /** The game's accounts, in the order of anvil's test accounts. Each is the same on both chains. */
@@ -31,6 +31,6 @@ enum Account {
   }
 
   String address() {
-    return Wallet.testCredentials(index).getAddress();
+    return Accounts.address(index);
   }
 }

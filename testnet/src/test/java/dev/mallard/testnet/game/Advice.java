@@ -3,6 +3,7 @@ package dev.mallard.testnet.game;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.harness.Result;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,7 @@ record Advice(boolean isHealthy, List<Step> steps) {
   /** Reads the advice for the stream from the source. */
   static Advice read(Commands commands, Path evidence) {
     String options = " --from " + commands.network().source.id + " --evidence " + evidence;
-    Commands.Result result = commands.execute("recover status --json" + options);
+    Result result = commands.execute("recover status --json" + options);
     JsonNode report = JsonMapper.shared().readTree(result.out());
     assertTrue(report.has("streams"), () -> "`recover status` failed: " + result);
     assertEquals(1, report.get("streams").size(), () -> "the stream is missing in " + result);
@@ -60,7 +61,7 @@ record Advice(boolean isHealthy, List<Step> steps) {
 
   /** Checks that the text for both streams gives the same advice. */
   void checkText(Commands commands, Path evidence) {
-    Commands.Result text = commands.execute("recover status --evidence " + evidence);
+    Result text = commands.execute("recover status --evidence " + evidence);
     assertEquals(isHealthy ? 0 : 1, text.code(), text::toString);
     assertTrue(isHealthy || text.out().contains("Next: " + steps.getFirst().text()), text::out);
   }

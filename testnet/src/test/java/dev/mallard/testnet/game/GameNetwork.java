@@ -4,14 +4,12 @@ import static dev.mallard.testnet.game.Asset.tokens;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,12 +97,9 @@ final class GameNetwork implements AutoCloseable {
     return List.copyOf(keys);
   }
 
-  /** The keystore takes almost no work to unlock, because commands do that thousands of times. */
   private void saveKeystore(BridgeKey key, Path folder) throws IOException {
     String address = key.address().toHex();
-    Path password = Files.writeString(folder.resolve(address + ".password"), "open sesame");
-    String encrypted = BridgeKeystore.encrypt(key, password, 1 << 4, new SecureRandom());
-    keystores.put(address, Files.writeString(folder.resolve(address + ".json"), encrypted));
+    keystores.put(address, Path.of(Accounts.keystore(folder, address, key)));
   }
 
   private void appointGuardian(GameChain chain) throws IOException {

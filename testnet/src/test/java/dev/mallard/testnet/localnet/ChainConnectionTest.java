@@ -1,5 +1,6 @@
 package dev.mallard.testnet.localnet;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,10 +28,10 @@ import dev.mallard.bridge.flow.connect.Stages;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -62,9 +63,9 @@ final class ChainConnectionTest {
       Plan stalePlan = FirstEpoch.read(end, Set.of()).plan();
       register(end, keys.get(1));
       String refusal = refusalOf(stalePlan);
-      assertTrue(refusal.contains(keys.get(1).bridge().address().toHex() + " has joined"), refusal);
+      assertContains(refusal, keys.get(1).bridge().address().toHex() + " has joined");
       String closed = refusalOf(registration(end, keys.get(2)));
-      assertTrue(closed.contains("about to begin"), closed);
+      assertContains(closed, "about to begin");
       execute(FirstEpoch.read(end, Set.of()).plan());
       assertTrue(end.hasEpoch());
     }
@@ -97,7 +98,7 @@ final class ChainConnectionTest {
           assertThrows(
               IOException.class,
               () -> FirstEpochs.checkExcluded(List.of(new EvmDeployment(end)), Set.of(member)));
-      assertTrue(late.getMessage().contains("no longer be excluded"), late.getMessage());
+      assertContains(late.getMessage(), "no longer be excluded");
     }
   }
 
@@ -113,14 +114,14 @@ final class ChainConnectionTest {
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
       WritableChain end = deploy(chain, client);
       IOException empty = assertThrows(IOException.class, () -> FirstEpoch.read(end, Set.of()));
-      assertTrue(empty.getMessage().contains("register first"), empty.getMessage());
+      assertContains(empty.getMessage(), "register first");
       register(end, keys.get(0));
       IOException unknownKey =
           assertThrows(
               IOException.class,
               () ->
                   FirstEpochs.checkExcluded(List.of(new EvmDeployment(end)), Set.of(unregistered)));
-      assertTrue(unknownKey.getMessage().contains(unregistered.toHex()), unknownKey.getMessage());
+      assertContains(unknownKey.getMessage(), unregistered.toHex());
     }
   }
 
@@ -183,7 +184,7 @@ final class ChainConnectionTest {
 
   @Test
   void aChainStaysOpenDuringAWaitAndItsNonceIsReadAgain() throws IOException {
-    BridgeKey admin = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+    BridgeKey admin = Accounts.key(0);
     try (AnvilChain chain = chain(81, FreePorts.pick(1).getFirst());
         ChainClient client = ChainClient.connect(chain.rpcUrl());
         Chains chains = new Chains(Access.COMMAND)) {

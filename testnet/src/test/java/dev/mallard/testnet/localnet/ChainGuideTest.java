@@ -29,6 +29,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -61,7 +62,7 @@ final class ChainGuideTest {
   @TempDir private Path temp = Path.of("");
 
   private static BridgeAddress account(int index) {
-    return BridgeAddress.fromHex(Wallet.testCredentials(index).getAddress());
+    return BridgeAddress.fromHex(Accounts.address(index));
   }
 
   private AnvilChain chain(RsmId id, int port) throws IOException {

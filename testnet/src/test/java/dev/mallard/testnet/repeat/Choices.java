@@ -1,7 +1,7 @@
 package dev.mallard.testnet.repeat;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Families;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.RegisteredKeys;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ public final class Choices {
   /** Returns the options that admit test accounts, each after a space. */
   public static String admit(int... accounts) {
     return IntStream.of(accounts)
-        .mapToObj(account -> " --admit " + Wallet.testCredentials(account).getAddress())
+        .mapToObj(account -> " --admit " + Accounts.address(account))
         .collect(Collectors.joining());
   }
 

@@ -19,8 +19,8 @@ import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -431,7 +431,7 @@ final class EvmRunnerTest {
             body.replace("finalized", "unknown")
                 .replaceAll("qbft_\\w+([^\\[]*)\\[[^]]*", "eth_accounts$1[");
     try (EvmNetwork network = new EvmNetwork(URI.create(proxy.url()))) {
-      BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+      BridgeKey key = Accounts.key(0);
       Command pay = payment("a");
       pay.atStart = () -> network.planPayments(key, List.of(), BigInteger.ONE, (_, _) -> {});
       pay.run();

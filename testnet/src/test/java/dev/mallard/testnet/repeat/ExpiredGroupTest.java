@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.config.SecretFile;
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,19 +44,18 @@ final class ExpiredGroupTest {
       long before = algod.client().account(account(2)).amount();
 
       chain.hide(HISTORY);
-      interrupter.run(pay, () -> Point.NEVER).expect(1);
+      interrupter.run(pay, () -> Point.NEVER).fails();
       assertEquals(before, algod.client().account(account(2)).amount());
 
       chain.hide(point == Point.AFTER_INCLUSION ? "/v2/transactions/pending/.*" : "");
-      interrupter.run(pay, () -> Point.NEVER).expect(0);
+      interrupter.run(pay, () -> Point.NEVER).succeeds();
       chain.hide(HISTORY);
-      interrupter.run(pay, () -> Point.NEVER).expect(0);
+      interrupter.run(pay, () -> Point.NEVER).succeeds();
       assertEquals(ALGO, algod.client().account(account(2)).amount());
     }
   }
 
   private static Address account(int index) {
-    return AlgorandWallet.signerOf(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(index)))
-        .address();
+    return AlgorandWallet.signerOf(Accounts.key(index)).address();
   }
 }

@@ -1,7 +1,5 @@
 package dev.mallard.testnet.repeat;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -10,6 +8,7 @@ import dev.mallard.app.SendingCommand;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -77,15 +76,6 @@ public final class Interrupter implements AutoCloseable {
   @FunctionalInterface
   public interface Responder {
     byte[] respond(ObservedChain chain, String path, byte[] body) throws IOException;
-  }
-
-  /** How a command ended. */
-  public record Result(boolean isKilled, int code, String out, String err) {
-    public Result expect(int expected) {
-      assertFalse(isKilled);
-      assertEquals(expected, code, out + err);
-      return this;
-    }
   }
 
   /** Uses a folder that holds all files of the commands. In arguments, "./" stands for it. */
@@ -165,7 +155,13 @@ public final class Interrupter implements AutoCloseable {
       includeIfAwaited(thread);
     }
     restore(filesAtKill == null ? files() : filesAtKill, false);
-    return new Result(filesAtKill != null, exit.get(), out.toString(), err.toString());
+    int code = exit.get();
+    return new Result(
+        line,
+        filesAtKill == null ? code : Result.KILLED,
+        out.toString(),
+        err.toString(),
+        out.toString() + err);
   }
 
   private synchronized void includeIfAwaited(Thread command) throws IOException {

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.repeat;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.evm.client.ChainClient;
@@ -16,7 +16,7 @@ import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 final class MissingRunnerTest {
   private static final String PAYEE = "0x" + "5a".repeat(20);
-  private static final BridgeKey KEY = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+  private static final BridgeKey KEY = Accounts.key(0);
 
   @TempDir private Path folder;
   @AutoClose private AnvilProcess anvil;
@@ -123,6 +123,6 @@ final class MissingRunnerTest {
 
   private static void assertRefused(Throwable failure) {
     String message = assertInstanceOf(IllegalStateException.class, failure).getMessage();
-    assertTrue(message.contains("must not send without a record"), message);
+    assertContains(message, "must not send without a record");
   }
 }

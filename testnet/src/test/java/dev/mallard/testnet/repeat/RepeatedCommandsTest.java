@@ -13,9 +13,9 @@ import dev.mallard.fixture.Seeds;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter.Point;
-import dev.mallard.testnet.repeat.Interrupter.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -240,7 +240,7 @@ final class RepeatedCommandsTest {
     assertFalse(transactions.isEmpty(), context);
     assertFalse(interrupter.hasUnderpriced(), context);
     if (hasKey) {
-      interrupter.run(keyed, points).expect(0);
+      interrupter.run(keyed, points).succeeds();
       assertEquals(List.of(), interrupter.newTransactions(), "a key outlives " + line);
     }
     if (kills == 0 && command.matches(REFUSING)) {

@@ -1,10 +1,9 @@
 package dev.mallard.testnet.repeat;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.config.SecretFile;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +37,7 @@ public interface Story {
     Path password = Files.createDirectories(folder).resolve(name + ".password");
     Path keystore = folder.resolve(name + ".json");
     SecretFile.write(password, "open sesame");
-    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(account));
+    BridgeKey key = Accounts.key(account);
     SecretFile.write(keystore, BridgeKeystore.encrypt(key, password, 2, new SecureRandom()));
     return " --yes --key " + keystore;
   }

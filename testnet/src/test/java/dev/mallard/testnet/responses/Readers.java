@@ -32,9 +32,10 @@ import dev.mallard.node.follow.ChainListener;
 import dev.mallard.node.follow.LinkFollower;
 import dev.mallard.node.follow.LinkListener;
 import dev.mallard.node.follow.OutboxRecovery;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -75,7 +76,7 @@ record Readers(Interrupter proxies, Path folder) {
    */
   String command(String line, List<Path> files) throws Exception {
     FolderSnapshot before = FolderSnapshot.of(folder);
-    Interrupter.Result result = proxies.run(line);
+    Result result = proxies.run(line);
     List<Path> changed = before.changedFiles();
     if (line.contains(" --dry-run")) {
       assertEquals(List.of(), changed, () -> line + " has changed files:\n" + result);
@@ -102,8 +103,7 @@ record Readers(Interrupter proxies, Path folder) {
       sides.add(
           new WatchedEndpoints(
               List.of(proxied(file)),
-              Optional.<AccountKey>of(BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0)))
-                  .filter(_ -> isGuardian)));
+              Optional.<AccountKey>of(Accounts.key(0)).filter(_ -> isGuardian)));
     }
     Instant start;
     try (Chains direct = new Chains(Access.COMMAND)) {
@@ -208,7 +208,7 @@ record Readers(Interrupter proxies, Path folder) {
             file.apps().inbox().id(),
             file.apps().registry().id(),
             file.deploymentBlock());
-    BridgeKey key = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+    BridgeKey key = Accounts.key(0);
     return new AlgorandConnector(
         file.id(),
         options,

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.signer;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,8 +16,8 @@ import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Interrupter;
-import dev.mallard.testnet.repeat.Interrupter.Result;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
@@ -99,12 +100,12 @@ final class EveryCommandTest {
       String text = line + "\n" + end.out() + end.err();
       for (Map.Entry<String, String> refusal : refusals.entrySet()) {
         if (line.matches("(" + refusal.getKey() + ") .*")) {
-          assertTrue(text.contains(refusal.getValue()), text);
+          assertContains(text, refusal.getValue());
           return false;
         }
       }
       assertFalse(files.isEmpty(), text);
-      assertTrue(text.contains("has executed"), text);
+      assertContains(text, "has executed");
       end.expect(0);
       return true;
     }
@@ -218,7 +219,7 @@ final class EveryCommandTest {
                 command
                     .cli()
                     .run(everywhere)
-                    .expect(75)
+                    .isUnfinished()
                     .out()
                     .lines()
                     .filter(line -> line.startsWith("Wrote "))
@@ -226,7 +227,11 @@ final class EveryCommandTest {
           }
           if (command.line().startsWith("route deploy --lock ")) {
             String batches =
-                command.cli().run(command.line() + ExportLoop.options(account)).expect(75).out();
+                command
+                    .cli()
+                    .run(command.line() + ExportLoop.options(account))
+                    .isUnfinished()
+                    .out();
             assertEquals(
                 2,
                 batches.lines().filter(line -> line.startsWith("Wrote ")).count(),
@@ -274,13 +279,13 @@ final class EveryCommandTest {
                     + " --account "
                     + command.key().address().toHex();
             if (command.line().startsWith("connect ")) {
-              String error = command.cli().run(command.line() + evm).expect(1).err();
-              assertTrue(error.contains("has no epoch yet"), error);
+              String error = command.cli().run(command.line() + evm).fails().err();
+              assertContains(error, "has no epoch yet");
             }
             for (int turn = 0; turn < 2; turn++) {
               ExportLoop.complete(
                       command.cli(), command.line() + ExportLoop.options(signer.address()), owner)
-                  .expect(0);
+                  .succeeds();
               int code = command.cli().run(command.line() + evm).code();
               assertTrue(code == 0 || (code == 75 && turn == 0), command.line() + ": " + code);
             }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Interrupter;
-import dev.mallard.testnet.repeat.Interrupter.Result;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

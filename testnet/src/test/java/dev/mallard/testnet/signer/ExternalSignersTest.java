@@ -10,7 +10,7 @@ import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.chain.FullBlocks;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -35,7 +35,7 @@ import org.web3j.protocol.core.methods.response.Transaction;
 @Tag("system")
 final class ExternalSignersTest extends OneChain {
   private static final Credentials PAYER = Wallet.testCredentials(1);
-  private static final BridgeKey KEY = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(1));
+  private static final BridgeKey KEY = Accounts.key(1);
   private static final String ACCOUNT = " --account " + PAYER.getAddress();
 
   @Test

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.signer;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.cli.ExitCode;
 import dev.mallard.bridge.evm.admin.FirstEpoch;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Wallet;
@@ -17,6 +17,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
@@ -65,11 +66,7 @@ final class MultisignatureTest extends OneChain {
   @Test
   void aSafeAndAMultisignatureAccountAdministerABridge() throws Exception {
     TestSafe safe = TestSafe.create(chain);
-    String deployer =
-        " --yes --wallet "
-            + anvil.rpcUrl()
-            + " --account "
-            + Wallet.testCredentials(0).getAddress();
+    String deployer = " --yes --wallet " + anvil.rpcUrl() + " --account " + Accounts.address(0);
     String connect =
         "connect ./evm.toml ./algorand.toml --coin-value 10000 --limit 1000"
             + Choices.admit(10, 11);
@@ -79,7 +76,7 @@ final class MultisignatureTest extends OneChain {
                 + " --guardian "
                 + safe.address
                 + deployer)
-        .expect(0);
+        .succeeds();
     byMultisig("deploy --chain-id 4160 --out ./algorand.toml" + rpc);
     bySafe(safe, Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml"));
     byMultisig(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml"));
@@ -168,17 +165,17 @@ final class MultisignatureTest extends OneChain {
     var credentials = Wallet.testCredentials(0);
     Address onAlgorand = BridgeKeyAccount.address(BridgeAddress.fromHex(credentials.getAddress()));
     algod.fund(onAlgorand, 1_000 * ALGO);
-    cli.run("deploy --out ./evm.toml --rpc " + anvil.rpcUrl() + deployer).expect(0);
-    cli.run("deploy --chain-id 4160 --out ./algorand.toml" + rpc + deployer).expect(0);
+    cli.run("deploy --out ./evm.toml --rpc " + anvil.rpcUrl() + deployer).succeeds();
+    cli.run("deploy --chain-id 4160 --out ./algorand.toml" + rpc + deployer).succeeds();
     cli.run(Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml") + deployer)
-        .expect(0);
+        .succeeds();
     cli.run(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml") + deployer)
-        .expect(0);
+        .succeeds();
     cli.run(
             "connect ./evm.toml ./algorand.toml --coin-value 10000 --limit 1000"
                 + Choices.admit(10, 11)
                 + deployer)
-        .expect(0);
+        .succeeds();
 
     expect(0, "role set admin " + safe.address + FILES + deployer, "a 2-of-3 Safe");
     bySafe(safe, "role set guardian " + safe.address + FILES);
@@ -189,7 +186,7 @@ final class MultisignatureTest extends OneChain {
         "role show" + FILES,
         "administrator: " + Keys.toChecksumAddress(credentials.getAddress()));
 
-    cli.run("role set admin --allow-unverified " + account + FILES + deployer).expect(0);
+    cli.run("role set admin --allow-unverified " + account + FILES + deployer).succeeds();
     String hold = "council call TokenBridge.prolongPause 71 --at 4160" + FILES;
     Path tooLate =
         ExportLoop.file(cli.run(hold + " --yes --first-round 9000" + ExportLoop.options(account)));
@@ -203,33 +200,31 @@ final class MultisignatureTest extends OneChain {
   @Test
   void aKeyDoesNotSilentlyPayWhatAnOutstandingFilePays() throws Exception {
     String key = Story.key(folder, "deployer", 0);
-    Address payer =
-        BridgeKeyAccount.address(BridgeAddress.fromHex(Wallet.testCredentials(0).getAddress()));
+    Address payer = BridgeKeyAccount.address(BridgeAddress.fromHex(Accounts.address(0)));
     algod.fund(payer, 1_000 * ALGO);
-    cli.run("deploy --out ./evm.toml --rpc " + anvil.rpcUrl() + key).expect(0);
-    cli.run("deploy --chain-id 4160 --out ./algorand.toml" + rpc + key).expect(0);
-    cli.run(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml") + key).expect(0);
-    cli.run(Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml") + key).expect(0);
+    cli.run("deploy --out ./evm.toml --rpc " + anvil.rpcUrl() + key).succeeds();
+    cli.run("deploy --chain-id 4160 --out ./algorand.toml" + rpc + key).succeeds();
+    cli.run(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml") + key).succeeds();
+    cli.run(Story.setup(folder.resolve("a"), 10, "./evm.toml", "./algorand.toml") + key).succeeds();
     cli.run(
             "connect ./evm.toml ./algorand.toml --coin-value 10000 --limit 1000"
                 + Choices.admit(10, 11)
                 + key)
-        .expect(0);
+        .succeeds();
 
-    cli.run(payment(payer.toString())).expect(ExitCode.UNFINISHED);
+    cli.run(payment(payer.toString())).isUnfinished();
     String send = "key send " + multisig.members.getFirst() + " --amount 1" + rpc;
     expect(1, send + key + " --idempotency-key a", "other arguments");
     expect(1, send + key, "--idempotency-key a");
 
     for (String topUp : List.of("--fund 21", "--bond 11")) {
       String join = "validator join --config ./b/node.toml " + topUp;
-      cli.run(join + " --yes --valid-rounds 1" + ExportLoop.options(payer))
-          .expect(ExitCode.UNFINISHED);
+      cli.run(join + " --yes --valid-rounds 1" + ExportLoop.options(payer)).isUnfinished();
       long balance = algod.client().account(payer).amount();
       expect(1, join + key, "could pay twice");
       assertEquals(balance, algod.client().account(payer).amount());
       algod.makeBlock();
-      cli.run(join + key).expect(0);
+      cli.run(join + key).succeeds();
       assertEquals(1, (balance - algod.client().account(payer).amount()) / ALGO);
     }
   }
@@ -293,7 +288,7 @@ final class MultisignatureTest extends OneChain {
               multisig.goal("clerk sign -i " + file + " -o " + file + " -S " + authorizer);
               multisig.send(file);
             })
-        .expect(0);
+        .succeeds();
     assertPaidOnce();
   }
 
@@ -311,7 +306,7 @@ final class MultisignatureTest extends OneChain {
 
   private void assertRejected(Path file, String reason) {
     String output = assertThrows(IOException.class, () -> multisig.execute(file)).getMessage();
-    assertTrue(output.contains(reason), output);
+    assertContains(output, reason);
   }
 
   private void byMultisig(String line) throws Exception {
@@ -325,7 +320,7 @@ final class MultisignatureTest extends OneChain {
   private void complete(String line, String payer, ExportLoop.Owners owners) throws Exception {
     String out =
         ExportLoop.complete(cli, line + " --yes" + ExportLoop.options(payer), owners)
-            .expect(0)
+            .succeeds()
             .out();
     assertTrue(out.contains("has executed"), line + "\n" + out);
   }

@@ -1,13 +1,11 @@
 package dev.mallard.testnet.signer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter;
-import dev.mallard.testnet.repeat.Interrupter.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -42,10 +40,7 @@ abstract class OneChain {
   }
 
   String expect(int code, String line, String part) throws Exception {
-    Result result = cli.run(line).expect(code);
-    String text = result.out() + result.err();
-    assertTrue(text.contains(part), text);
-    return text;
+    return cli.run(line).expect(code, part).text();
   }
 
   void assertPaid(int times) throws IOException {

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.signer;
 
+import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.config.KeyLocation;
@@ -14,6 +14,7 @@ import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -68,7 +69,7 @@ final class RemoteKeyTest {
               acks.of(stream, Epoch.FIRST, cumulative),
               key.sign(acks.text(stream, Epoch.FIRST, cumulative))));
     }
-    assertEquals(Wallet.testCredentials(0).getAddress(), key.address().toHex());
+    assertEquals(Accounts.address(0), key.address().toHex());
   }
 
   @Test
@@ -77,7 +78,7 @@ final class RemoteKeyTest {
     RemoteKey key = key(URI.create("http://127.0.0.1:" + port), TIMEOUT);
     assertEquals(Optional.empty(), key.failureReason());
     String refusal = refusal(key);
-    assertTrue(refusal.contains("127.0.0.1:" + port), refusal);
+    assertContains(refusal, "127.0.0.1:" + port);
     assertEquals(Optional.of(refusal), key.failureReason());
     try (FakeSigner restarted = new FakeSigner(Wallet.testKey(0), port)) {
       key.probe();
@@ -90,20 +91,20 @@ final class RemoteKeyTest {
   void aSlowSignerTimesOut() {
     signer.stall();
     String refusal = refusal(key(signer.url(), Duration.ofMillis(200)));
-    assertTrue(refusal.contains("no complete response within 200 ms"), refusal);
+    assertContains(refusal, "no complete response within 200 ms");
   }
 
   @Test
   void aSignatureByAnotherKeyIsRejected() {
     signer.signWith(Wallet.testKey(1));
     String refusal = refusal(key(signer.url(), TIMEOUT));
-    assertTrue(refusal.contains("not by the key of 0xf39fd6e5"), refusal);
+    assertContains(refusal, "not by the key of 0xf39fd6e5");
   }
 
   @Test
   void aKeyUnknownToTheSignerIsReported() {
     Bytes other = Bytes.fromHexString(signer.publicKey()).not();
     String refusal = refusal(new KeyLocation.Signer(signer.url(), other).open(scheme, TIMEOUT));
-    assertTrue(refusal.contains("identity.signer-key"), refusal);
+    assertContains(refusal, "identity.signer-key");
   }
 }

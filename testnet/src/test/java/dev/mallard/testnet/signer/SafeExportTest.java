@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -35,7 +35,7 @@ final class SafeExportTest extends OneChain {
     expect(
         2,
         "migrate --successor ./a.toml --successor ./b.toml --idempotency-key a"
-            + ExportLoop.options(Wallet.testCredentials(0).getAddress()),
+            + ExportLoop.options(Accounts.address(0)),
         "--recipient that you control on both chains");
   }
 
@@ -45,7 +45,7 @@ final class SafeExportTest extends OneChain {
     cli.run(
             pay.replace(RECIPIENT, safe.address)
                 + Story.key(folder, "payer", 5).replace(" --yes", ""))
-        .expect(0);
+        .succeeds();
     assertEquals(before.add(BigInteger.TEN.pow(18)), chain.balance(safe.address));
   }
 
@@ -62,7 +62,8 @@ final class SafeExportTest extends OneChain {
     Path first = ExportLoop.file(cli.run(keyed + "a"));
     String content = Files.readString(first);
     Files.delete(first);
-    JsonNode report = JsonMapper.shared().readTree(cli.run(keyed + "a --json").expect(75).out());
+    JsonNode report =
+        JsonMapper.shared().readTree(cli.run(keyed + "a --json").isUnfinished().out());
     assertEquals(content, Files.readString(Path.of(report.get("exported").asString())));
     assertFalse(report.get("isNew").asBoolean());
     Path second = ExportLoop.file(cli.run(keyed + "b"));
@@ -102,7 +103,7 @@ final class SafeExportTest extends OneChain {
   @Test
   void aQueuedBondIsNotExportedAgain() throws Exception {
     cli.run("deploy --out ./a.toml --rpc " + anvil.rpcUrl() + Story.key(folder, "admin", 0))
-        .expect(0);
+        .succeeds();
     Files.writeString(
         folder.resolve("b.toml"),
         Files.readString(folder.resolve("a.toml")).replace("id = 71", "id = 72"));
@@ -110,7 +111,7 @@ final class SafeExportTest extends OneChain {
     cli.run(
             "init --dir ./a --chain ./a.toml --remote ./b.toml --endpoint 127.0.0.1:7000 --rpc "
                 + anvil.rpcUrl())
-        .expect(0);
+        .succeeds();
     String join =
         "validator join --config ./a/node.toml --bond 10 --yes" + ExportLoop.options(safe.address);
     Path file = ExportLoop.file(cli.run(join));
@@ -132,8 +133,8 @@ final class SafeExportTest extends OneChain {
   @Test
   void aCallEndsItsCommandUnlessItExecutedLongAgo() throws Exception {
     cli.run("deploy --out ./a.toml --rpc " + anvil.rpcUrl() + Story.key(folder, "admin", 0))
-        .expect(0);
-    safe = new TestSafe(chain, Wallet.testCredentials(0).getAddress());
+        .succeeds();
+    safe = new TestSafe(chain, Accounts.address(0));
     String call =
         "council call TokenBridge.setGuardian 0x"
             + "11".repeat(20)
@@ -175,10 +176,7 @@ final class SafeExportTest extends OneChain {
     expect(2, keyed + "a --first-round 5", "do not expire");
     expect(2, keyed + "a --key ./key.json", "only one of");
     expect(2, "connect ./a.toml ./b.toml --wait" + ExportLoop.options(safe.address), "omit --wait");
-    expect(
-        1,
-        keyed.replace(safe.address, Wallet.testCredentials(1).getAddress()) + "a",
-        "is not a Safe");
+    expect(1, keyed.replace(safe.address, Accounts.address(1)) + "a", "is not a Safe");
     assertFalse(Files.exists(folder.resolve("out")));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ public final class TestSafe {
             address,
             "0x0",
             "0x" + TypeEncoder.encode(new Address(SINGLETON)));
-    fund(Wallet.testCredentials(EXECUTOR).getAddress());
+    fund(Accounts.address(EXECUTOR));
     if (Numeric.toBigInt(chain.call(address, encode("getThreshold"))).signum() == 0) {
       send(
           encode(

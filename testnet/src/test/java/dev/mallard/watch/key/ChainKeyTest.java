@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.Planner;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
@@ -16,7 +15,7 @@ import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -45,7 +44,7 @@ final class ChainKeyTest {
     try (NodelessNetwork network = new NodelessNetwork(temp, 91, 30);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       ChainFile file = ChainFile.read(network.folder().chainFile(91));
-      BridgeKey account = BridgeKey.of(SignatureSchemes.fastest(), Wallet.testKey(0));
+      BridgeKey account = Accounts.key(0);
       ChainKey key = new ChainKey(account, List.of(file), temp.resolve("confirmations"));
       try (ChainClient chain = ChainClient.connect(file)) {
         String address = account.address().toHex();

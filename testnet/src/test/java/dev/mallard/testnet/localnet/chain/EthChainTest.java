@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
@@ -32,7 +32,7 @@ final class EthChainTest {
     assertEquals("0x00", genesis.at("/alloc/0f/code").asString());
     assertEquals(0, genesis.at("/config/amsterdamTime").asLong(-1));
     assertEquals(81_002, genesis.at("/config/chainId").asLong());
-    assertTrue(genesis.path("alloc").has(Wallet.testCredentials(NetworkPlan.USER).getAddress()));
+    assertTrue(genesis.path("alloc").has(Accounts.address(NetworkPlan.USER)));
   }
 
   @Test
