@@ -14,7 +14,7 @@ import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.repeat.Choices;
+import dev.mallard.testnet.harness.Choices;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

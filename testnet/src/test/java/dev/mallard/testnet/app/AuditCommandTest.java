@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
-import static dev.mallard.testnet.app.AuditedBridge.REFUND_TO;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
+import static dev.mallard.testnet.harness.TestBridge.REFUND_TO;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TWO;
 import static java.math.BigInteger.ZERO;
@@ -22,6 +22,8 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -57,13 +59,13 @@ import org.web3j.utils.Numeric;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AuditCommandTest {
-  private AuditedBridge bridge;
+  private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2, "--notice-days=1");
+    bridge = new TestBridge(temp, 2, "--notice-days=1");
     a = bridge.a;
     b = bridge.b;
   }
@@ -266,7 +268,7 @@ final class AuditCommandTest {
   @Test
   void version1IsAuditedWithWarningsAndItsCancelDestroysATransfer(@TempDir Path temp)
       throws Exception {
-    try (AuditedBridge old = new AuditedBridge(temp, 1)) {
+    try (TestBridge old = new TestBridge(temp, 1)) {
       old.limitPayouts(old.b);
       old.transfer(old.a, 5_000, HOLDER);
       old.relay(old.a);

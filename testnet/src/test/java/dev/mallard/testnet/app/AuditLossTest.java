@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,6 +15,8 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -36,13 +38,13 @@ import org.web3j.tuples.generated.Tuple4;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AuditLossTest {
-  private AuditedBridge bridge;
+  private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2, "--notice-days=1");
+    bridge = new TestBridge(temp, 2, "--notice-days=1");
     a = bridge.a;
     b = bridge.b;
   }
@@ -70,7 +72,7 @@ final class AuditLossTest {
     bridge.transfer(b, 4_300, HOLDER);
     assertAcknowledged(700);
     bridge.relay(b);
-    assertEquals(ZERO, a.bridge().escrowed(AuditedBridge.NATIVE, b.id).send());
+    assertEquals(ZERO, a.bridge().escrowed(TestBridge.NATIVE, b.id).send());
     bridge.transfer(b, 200, HOLDER); // The escrow is empty, so this fails and is refunded.
     bridge.relay(b);
     assertAcknowledged(700);
@@ -80,7 +82,7 @@ final class AuditLossTest {
     bridge.relay(a);
     bridge.transfer(b, 500, HOLDER);
     bridge.relay(b);
-    assertEquals(BigInteger.valueOf(200), a.bridge().escrowed(AuditedBridge.NATIVE, b.id).send());
+    assertEquals(BigInteger.valueOf(200), a.bridge().escrowed(TestBridge.NATIVE, b.id).send());
     assertAcknowledged(700);
   }
 

@@ -24,6 +24,7 @@ import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.app.DialectProxy.SentTransaction;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.signer.StandInWallet;
 import io.vertx.core.json.JsonObject;

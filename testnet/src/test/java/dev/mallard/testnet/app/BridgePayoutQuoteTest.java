@@ -16,6 +16,7 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

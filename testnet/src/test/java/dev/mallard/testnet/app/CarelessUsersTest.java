@@ -21,6 +21,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.forgery.ForgedDelivery;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;

@@ -19,6 +19,8 @@ import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.model.audit.CodeCheck;
 import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,14 +50,14 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ContractCodeTest {
-  private AuditedBridge bridge;
+  private TestBridge bridge;
   private SetupChain chain;
   private String chainFile;
   private Path out;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2);
+    bridge = new TestBridge(temp, 2);
     chain = bridge.b;
     CouncilClient.handOver(chain.chainEnd()).remaining().execute();
     chainFile = GatewayContract.install(chain.chainEnd()).toToml();
@@ -276,7 +278,7 @@ final class ContractCodeTest {
 
   @Test
   void badArgumentsAreExplained() {
-    mallard(sources("--contract=" + AuditedBridge.HOLDER)).fails("is not a release's Migrator");
+    mallard(sources("--contract=" + TestBridge.HOLDER)).fails("is not a release's Migrator");
     mallard("sources", chain.path.toString(), "--out=" + chain.path).prints("is not a folder");
   }
 

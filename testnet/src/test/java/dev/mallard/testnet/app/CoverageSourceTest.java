@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.model.guide.StakeCoverage;
 import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.SetupChain;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

@@ -24,6 +24,7 @@ import dev.mallard.bridge.family.model.Step;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Council;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.SetupChain;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

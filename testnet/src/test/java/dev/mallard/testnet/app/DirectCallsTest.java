@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.testnet.harness.Choices;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.repeat.Choices;
+import dev.mallard.testnet.harness.SetupChain;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
@@ -10,6 +10,8 @@ import dev.mallard.bridge.family.model.guide.EscrowCover.Basis;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.node.api.json.Json;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -42,13 +44,13 @@ final class EscrowCoverTest {
   private static final long TENTH = 100_000_000_000_000_000L;
   private static final String QUORUM = "666666666666666667";
 
-  private AuditedBridge bridge;
+  private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2, List.of("--coin-value=4", "--wei-per-gas=1000000000"));
+    bridge = new TestBridge(temp, 2, List.of("--coin-value=4", "--wei-per-gas=1000000000"));
     a = bridge.a;
     b = bridge.b;
   }
@@ -155,7 +157,7 @@ final class EscrowCoverTest {
 
   @Test
   void version1SlashesNothingInTheFirstEpoch(@TempDir Path temp) throws Exception {
-    try (AuditedBridge old = new AuditedBridge(temp, 1)) {
+    try (TestBridge old = new TestBridge(temp, 1)) {
       mallard(old.auditCommand()).succeeds("slashable stake: none until the other chain has");
       old.b.endEpoch();
       old.relay(old.b);

@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
 
+import dev.mallard.testnet.harness.SetupChain;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

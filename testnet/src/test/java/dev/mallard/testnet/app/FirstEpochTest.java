@@ -11,6 +11,7 @@ import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.TestBridge.NATIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +17,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.SetupChain;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;

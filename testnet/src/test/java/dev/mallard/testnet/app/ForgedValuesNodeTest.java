@@ -11,6 +11,7 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.state.NetworkFolder;

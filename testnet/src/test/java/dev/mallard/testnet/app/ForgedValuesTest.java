@@ -36,6 +36,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.process.FreePorts;

@@ -18,6 +18,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -16,6 +16,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.SetupChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

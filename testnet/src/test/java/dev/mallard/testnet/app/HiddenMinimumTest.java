@@ -15,6 +15,7 @@ import dev.mallard.bridge.family.model.Step;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.fixture.ScriptedServer;
+import dev.mallard.testnet.harness.SetupChain;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

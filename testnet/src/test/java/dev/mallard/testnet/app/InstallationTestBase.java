@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Cli;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

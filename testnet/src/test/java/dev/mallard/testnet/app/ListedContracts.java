@@ -14,6 +14,7 @@ import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.ChainNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;

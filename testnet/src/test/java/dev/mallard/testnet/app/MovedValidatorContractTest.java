@@ -16,6 +16,7 @@ import dev.mallard.bridge.evm.stake.QbftContractSource;
 import dev.mallard.bridge.evm.stake.Source;
 import dev.mallard.bridge.evm.stake.Sources;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.SetupChain;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;

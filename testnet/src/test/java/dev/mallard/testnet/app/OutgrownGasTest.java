@@ -36,6 +36,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.chain.Geth;
 import java.io.IOException;

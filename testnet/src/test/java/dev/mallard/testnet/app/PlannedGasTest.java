@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.REFUND_TO;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.TestBridge.REFUND_TO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -47,6 +47,8 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.chain.Geth;
 import dev.mallard.watch.key.ChainKey;
 import dev.mallard.watch.key.KeyGuardian;
@@ -100,7 +102,7 @@ final class PlannedGasTest {
   private Path folder;
   private Geth geth;
   private SetupChain chain;
-  private AuditedBridge bridge;
+  private TestBridge bridge;
   private int accounts;
 
   @BeforeAll
@@ -109,9 +111,9 @@ final class PlannedGasTest {
     geth = Geth.start(temp, GETH, Geth.Fork.UNSCHEDULED);
     chain = new SetupChain(temp, GETH, 0, geth.url());
     SetupChain anvil = new SetupChain(temp, ANVIL, 1);
-    AuditedBridge.activate(chain, 2);
-    AuditedBridge.activate(anvil, 2);
-    bridge = new AuditedBridge(chain, anvil);
+    TestBridge.activate(chain, 2);
+    TestBridge.activate(anvil, 2);
+    bridge = new TestBridge(chain, anvil);
   }
 
   @AfterAll
@@ -320,14 +322,14 @@ final class PlannedGasTest {
   void aMigrationFitsIntoItsCallGas() throws Exception {
     try (SetupChain origin = new SetupChain(newFolder(), GETH, 0, geth.url());
         SetupChain remote = new SetupChain(newFolder(), ANVIL, 1, bridge.b.rpcUrl())) {
-      AuditedBridge.activate(origin, 2);
-      AuditedBridge.activate(remote, 2);
-      AuditedBridge successor = new AuditedBridge(origin, remote);
+      TestBridge.activate(origin, 2);
+      TestBridge.activate(remote, 2);
+      TestBridge successor = new TestBridge(origin, remote);
       Utf8String name = new Utf8String("T");
       String token = chain.client.deploy(chain.admin(), TestToken.BINARY, List.of(name, name));
       TestToken contract = chain.client.load(TestToken::load, token);
       chain.send(contract, contract.mint(chain.admin().address(), COIN));
-      for (AuditedBridge both : List.of(bridge, successor)) {
+      for (TestBridge both : List.of(bridge, successor)) {
         for (SetupChain admin : List.of(both.a, both.b)) {
           String add = "token add " + token + " --no-limit --from " + GETH;
           mallard(on(both, add + " --yes --key " + admin.key)).endsTurn();
@@ -394,7 +396,7 @@ final class PlannedGasTest {
     return on(bridge, command);
   }
 
-  private static String[] on(AuditedBridge both, String command) {
+  private static String[] on(TestBridge both, String command) {
     return (command + " --chain " + both.a.path + " --chain " + both.b.path).split(" ", -1);
   }
 

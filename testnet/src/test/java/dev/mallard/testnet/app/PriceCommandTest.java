@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static dev.mallard.testnet.harness.Result.assertHas;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +26,8 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -59,14 +61,14 @@ import tools.jackson.databind.JsonNode;
 final class PriceCommandTest {
   private static final Duration DAY = Duration.ofDays(1);
 
-  private AuditedBridge bridge;
+  private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
   private Price initialPrice;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2);
+    bridge = new TestBridge(temp, 2);
     a = bridge.a;
     b = bridge.b;
     initialPrice = price(a);
@@ -429,7 +431,7 @@ final class PriceCommandTest {
 
   @Test
   void version1SharesAllFeesAndHasAFixedRange(@TempDir Path temp) throws Exception {
-    try (AuditedBridge old = new AuditedBridge(temp, 1)) {
+    try (TestBridge old = new TestBridge(temp, 1)) {
       old.transfer(old.a, 100, HOLDER);
       old.relayByValidator(old.a);
       Price price = price(old.a);
@@ -505,7 +507,7 @@ final class PriceCommandTest {
     return command(bridge, options);
   }
 
-  private static String[] command(AuditedBridge on, String options) {
+  private static String[] command(TestBridge on, String options) {
     return Stream.concat(
             Stream.of("price", on.a.path.toString(), on.b.path.toString()),
             Stream.of(options.split(" ")).filter(word -> !word.isEmpty()))

@@ -20,6 +20,7 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.math.BigInteger;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Council;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.io.IOException;

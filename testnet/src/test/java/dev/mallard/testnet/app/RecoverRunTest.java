@@ -27,6 +27,7 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Cli;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.watch.SteppedWatcher;

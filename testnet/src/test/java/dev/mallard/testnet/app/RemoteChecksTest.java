@@ -4,9 +4,10 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.testnet.harness.Choices;
+import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +17,8 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -48,7 +50,7 @@ final class ReplacedBlocksTest {
   private static final String OTHER_BLOCK = "names another block";
   private static final String HALT = "finalized block 9 was replaced";
 
-  private AuditedBridge bridge;
+  private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
   private StubHttpServer node;
@@ -56,7 +58,7 @@ final class ReplacedBlocksTest {
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2, "--finality=instant");
+    bridge = new TestBridge(temp, 2, "--finality=instant");
     a = bridge.a;
     b = bridge.b;
     node =

@@ -20,6 +20,8 @@ import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.chain.Geth;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;

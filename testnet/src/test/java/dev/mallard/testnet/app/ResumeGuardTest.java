@@ -14,6 +14,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.watch.evidence.DataFolder;
 import java.io.IOException;

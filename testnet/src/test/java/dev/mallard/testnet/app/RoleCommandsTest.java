@@ -14,6 +14,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.SetupChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

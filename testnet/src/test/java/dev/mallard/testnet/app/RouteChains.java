@@ -11,6 +11,8 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.ChainNetwork;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;

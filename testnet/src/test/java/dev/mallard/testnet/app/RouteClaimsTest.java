@@ -18,6 +18,7 @@ import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.testnet.localnet.process.FreePorts;

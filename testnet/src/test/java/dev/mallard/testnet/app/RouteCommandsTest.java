@@ -20,6 +20,7 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.repeat.Interrupter;

@@ -21,6 +21,7 @@ import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.ChainNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -21,6 +21,7 @@ import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

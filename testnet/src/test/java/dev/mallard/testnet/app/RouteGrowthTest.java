@@ -11,6 +11,7 @@ import dev.mallard.contracts.TokenRoute;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.app.ChainNetwork.Node;
 import dev.mallard.testnet.app.RouteNodes.Route;
+import dev.mallard.testnet.harness.ChainNetwork.Node;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -13,6 +13,7 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.ChainNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;

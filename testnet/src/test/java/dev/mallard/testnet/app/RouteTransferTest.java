@@ -25,6 +25,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.ListedContracts.Pool;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +21,8 @@ import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -63,7 +65,7 @@ final class RoutineWorkTest {
   private final Map<SetupChain, BigInteger> baseFees = new HashMap<>();
   private final List<Integer> ports = FreePorts.pick(4);
   @AutoClose private final HttpClient http = HttpClient.newHttpClient();
-  private AuditedBridge bridge;
+  private TestBridge bridge;
 
   RoutineWorkTest() throws IOException {}
 
@@ -87,7 +89,7 @@ final class RoutineWorkTest {
   @ParameterizedTest
   @MethodSource("earlierMinorVersions")
   void releasesOnlyGenuinePayouts(ContractsVersion version) throws Exception {
-    bridge = new AuditedBridge(folder, version, List.of());
+    bridge = new TestBridge(folder, version, List.of());
     assertEquals(version, bridge.b.deployed().version());
     SetupChain b = bridge.b;
     bridge.limitPayouts(b);
@@ -122,7 +124,7 @@ final class RoutineWorkTest {
 
   @Test
   void theCouncilFollowsGasPricesOnlyWithFreshData() throws Exception {
-    bridge = new AuditedBridge(folder, 2);
+    bridge = new TestBridge(folder, 2);
     followGasPrices();
   }
 
@@ -130,7 +132,7 @@ final class RoutineWorkTest {
   @ParameterizedTest
   @MethodSource("earlierMinorVersions")
   void aReleasedCouncilFollowsGasPrices(ContractsVersion version) throws Exception {
-    bridge = new AuditedBridge(folder, version, List.of());
+    bridge = new TestBridge(folder, version, List.of());
     SetupChain a = bridge.a;
     String council =
         a.client.deploy(

@@ -11,6 +11,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.fixture.ScriptedServer;
 import dev.mallard.testnet.harness.Cli;
+import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.mirror.CertificateAuthority;

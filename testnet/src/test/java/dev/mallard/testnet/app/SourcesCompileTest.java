@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.code.Compilation;
 import dev.mallard.bridge.evm.code.ContractBuild;
+import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;

@@ -18,6 +18,7 @@ import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.SetupChain;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;

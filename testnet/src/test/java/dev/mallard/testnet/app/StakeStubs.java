@@ -5,6 +5,7 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.SetupChain;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

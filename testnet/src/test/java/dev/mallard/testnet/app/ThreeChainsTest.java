@@ -14,6 +14,8 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import java.io.IOException;
@@ -52,9 +54,9 @@ final class ThreeChainsTest {
       Set.of("31451-31452", "31452-31451", "31452-31453", "31453-31452");
 
   @AutoClose private final Chains chains = new Chains(Access.COMMAND);
-  @AutoClose private AuditedBridge ab;
+  @AutoClose private TestBridge ab;
   @AutoClose private SetupChain c;
-  private AuditedBridge cb;
+  private TestBridge cb;
   private SetupChain a;
   private SetupChain b;
 
@@ -63,14 +65,14 @@ final class ThreeChainsTest {
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    ab = new AuditedBridge(temp, 2);
+    ab = new TestBridge(temp, 2);
     a = ab.a;
     b = ab.b;
     c = new SetupChain(temp, 31453, 0);
     mallard(c.deployCommand()).succeeds();
     abandoned = c.file();
     c.reset();
-    AuditedBridge.activate(c, 2);
+    TestBridge.activate(c, 2);
   }
 
   private SteppedWatcher open(Path folder, ChainDescriptor... files) throws IOException {
@@ -107,7 +109,7 @@ final class ThreeChainsTest {
       assertEquals(Set.of("unwatched/31453/"), poll(three, "unwatched"));
       assertEquals(Set.of("31451-31452", "31452-31451"), three.streams());
 
-      cb = new AuditedBridge(c, b);
+      cb = new TestBridge(c, b);
 
       assertEquals(Set.of("unwatched/31452/31453"), poll(two, "unwatched"));
       assertContains(two.alerts().get("unwatched"), "is connected to chain 31453");
@@ -150,7 +152,7 @@ final class ThreeChainsTest {
   @Order(3)
   void theFileOfAnotherDeploymentCausesNoPauseAndCanBeCorrected(@TempDir Path folder)
       throws Exception {
-    cb.transfer(c, 500, AuditedBridge.HOLDER);
+    cb.transfer(c, 500, TestBridge.HOLDER);
     cb.relay(c);
     try (SteppedWatcher watcher = open(folder, a.file(), b.file(), abandoned)) {
       poll(watcher);
@@ -208,7 +210,7 @@ final class ThreeChainsTest {
   @Test
   @Order(5)
   void aTokenThatCannotTakeARouteNamesTheReason() throws Exception {
-    ab.transfer(a, 500, AuditedBridge.HOLDER);
+    ab.transfer(a, 500, TestBridge.HOLDER);
     ab.relay(a);
     String onward = "comes from chain 31451, and crosses only between that chain and one other";
     String remedy = "to chain 31451 first, and from there to chain 31453";

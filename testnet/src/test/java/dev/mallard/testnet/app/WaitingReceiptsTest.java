@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.rest.follow.MessageFollower;
-import dev.mallard.testnet.app.ChainNetwork.Node;
+import dev.mallard.testnet.harness.ChainNetwork;
+import dev.mallard.testnet.harness.ChainNetwork.Node;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Files;

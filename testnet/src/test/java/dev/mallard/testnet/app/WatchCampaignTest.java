@@ -12,6 +12,8 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.fixture.Seeds;
 import dev.mallard.testnet.app.ReplayedRpc.Fault;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
 import io.vertx.core.Vertx;
@@ -71,7 +73,7 @@ final class WatchCampaignTest {
   @Test
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void faultyRpcsCauseNoPause() throws Exception {
-    try (AuditedBridge bridge = new AuditedBridge(temp, 2);
+    try (TestBridge bridge = new TestBridge(temp, 2);
         ExecutorService threads = Executors.newFixedThreadPool(PARALLEL)) {
       recordTraffic(bridge);
       int runs = 0;
@@ -86,7 +88,7 @@ final class WatchCampaignTest {
     }
   }
 
-  private void recordTraffic(AuditedBridge bridge) throws Exception {
+  private void recordTraffic(TestBridge bridge) throws Exception {
     for (SetupChain chain : List.of(bridge.a, bridge.b)) {
       recordings.put(
           chain.file(),
@@ -103,15 +105,15 @@ final class WatchCampaignTest {
         bridge.deliver(bridge.a, bridge.sent(bridge.a).subList(delivered, last));
         delivered = last;
       }
-      bridge.transfer(bridge.a, step, AuditedBridge.HOLDER);
-      bridge.transfer(bridge.a, step, AuditedBridge.HOLDER);
+      bridge.transfer(bridge.a, step, TestBridge.HOLDER);
+      bridge.transfer(bridge.a, step, TestBridge.HOLDER);
       endStep(bridge);
     }
     bridge.deliver(bridge.a, List.of(bridge.forged(bridge.a, delivered + 1, 1)));
     endStep(bridge);
   }
 
-  private void endStep(AuditedBridge bridge) throws IOException {
+  private void endStep(TestBridge bridge) throws IOException {
     for (SetupChain chain : List.of(bridge.a, bridge.b)) {
       chain.advanceTime(SteppedWatcher.MARGIN.multipliedBy(2));
       recordings.get(chain.file()).heights().add(chain.client.latestBlock());

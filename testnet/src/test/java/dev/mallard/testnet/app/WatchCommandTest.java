@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +22,9 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Forger;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.signer.FakeSigner;
 import dev.mallard.watch.SteppedWatcher;
@@ -67,7 +70,7 @@ final class WatchCommandTest {
   private static final Duration HOUR = Duration.ofMinutes(61);
 
   @AutoClose private final Chains chains = new Chains(Access.COMMAND);
-  @AutoClose private AuditedBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
   private Path folder;
@@ -85,7 +88,7 @@ final class WatchCommandTest {
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2, "--notice-days=1");
+    bridge = new TestBridge(temp, 2, "--notice-days=1");
     a = bridge.a;
     b = bridge.b;
     bridge.transfer(a, 5_000, HOLDER);
@@ -119,7 +122,7 @@ final class WatchCommandTest {
   }
 
   /** Returns a watcher that can pause chain B. */
-  static SteppedWatcher guard(AuditedBridge bridge, Chains chains, Path folder, AccountKey guardian)
+  static SteppedWatcher guard(TestBridge bridge, Chains chains, Path folder, AccountKey guardian)
       throws IOException {
     return new SteppedWatcher(
         folder,
@@ -323,7 +326,7 @@ final class WatchCommandTest {
   void governanceIsReportedAlsoIfItChangedWhileTheWatcherWasStopped() throws Exception {
     assertEquals(Map.of(), pollAfter(HOUR));
     watcher.close();
-    b.send(b.bridge(), b.bridge().setGuardian(AuditedBridge.REFUND_TO));
+    b.send(b.bridge(), b.bridge().setGuardian(TestBridge.REFUND_TO));
     b.send(
         b.bridge(), b.bridge().setLimit(bridge.token(b), a.id, BigInteger.ZERO, BigInteger.ZERO));
     b.send(b.outbox(), b.outbox().announceReplacement(a.id));
@@ -331,9 +334,9 @@ final class WatchCommandTest {
     pollAfter(Duration.ofHours(25));
     assertAlert(
         "change",
-        "the guardian of the TokenBridge on chain 31452 is now " + AuditedBridge.REFUND_TO,
+        "the guardian of the TokenBridge on chain 31452 is now " + TestBridge.REFUND_TO,
         "is now none");
-    assertAlert("guardian", AuditedBridge.REFUND_TO);
+    assertAlert("guardian", TestBridge.REFUND_TO);
     assertAlert("replacement", "chain 31452");
 
     b.send(b.inbox(), b.inbox().renewTable(a.id, foreignSet()));

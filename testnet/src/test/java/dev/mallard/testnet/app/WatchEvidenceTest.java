@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.AuditedBridge.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +13,8 @@ import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.evidence.DataFolder;
 import io.vertx.core.json.JsonObject;
@@ -38,7 +40,7 @@ import picocli.CommandLine;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class WatchEvidenceTest {
   @AutoClose private final Chains chains = new Chains(Access.COMMAND);
-  @AutoClose private AuditedBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
   private Path folder;
@@ -46,7 +48,7 @@ final class WatchEvidenceTest {
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
-    bridge = new AuditedBridge(temp, 2, "--notice-days=1");
+    bridge = new TestBridge(temp, 2, "--notice-days=1");
     a = bridge.a;
     b = bridge.b;
     bridge.transfer(a, 5_000, HOLDER);

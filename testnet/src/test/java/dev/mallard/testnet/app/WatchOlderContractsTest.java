@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.watch.SteppedWatcher;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,13 +26,13 @@ final class WatchOlderContractsTest {
 
   @Test
   void genuineEntriesPassAndAForgeryPauses(@TempDir Path temp) throws Exception {
-    try (AuditedBridge bridge = new AuditedBridge(temp, 1);
+    try (TestBridge bridge = new TestBridge(temp, 1);
         SteppedWatcher watcher =
             WatchCommandTest.guard(
                 bridge, chains, temp.resolve("watcher"), WatchCommandTest.guardianKey())) {
       SetupChain a = bridge.a;
       SetupChain b = bridge.b;
-      bridge.transfer(a, 5_000, AuditedBridge.HOLDER);
+      bridge.transfer(a, 5_000, TestBridge.HOLDER);
       bridge.relay(a);
       bridge.limitPayouts(b);
       a.advanceTime(Duration.ZERO);
@@ -38,7 +40,7 @@ final class WatchOlderContractsTest {
       assertEquals(Set.of("notice"), watcher.alerts().keySet());
       assertContains(watcher.alerts().get("notice"), "the contracts are version 1.0");
 
-      bridge.transfer(a, 1, AuditedBridge.HOLDER);
+      bridge.transfer(a, 1, TestBridge.HOLDER);
       bridge.deliver(a, List.of(bridge.forged(a, 2, 9_000)));
       a.advanceTime(Duration.ZERO);
       watcher.poll(chains.open(b.file()).time());

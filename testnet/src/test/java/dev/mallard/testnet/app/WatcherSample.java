@@ -4,6 +4,7 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +24,9 @@ final class WatcherSample {
   /** Writes two chain files and the watcher's folder {@code data} into the given empty folder. */
   public static void main(String[] args) throws Exception {
     Path folder = Path.of(args[0]);
-    try (AuditedBridge bridge = new AuditedBridge(folder, 2);
+    try (TestBridge bridge = new TestBridge(folder, 2);
         StubHttpServer webhook = unavailableServer()) {
-      bridge.transfer(bridge.a, 5_000, AuditedBridge.HOLDER);
+      bridge.transfer(bridge.a, 5_000, TestBridge.HOLDER);
       bridge.relay(bridge.a);
       try (WatcherProcess watcher =
           start(
@@ -39,7 +40,7 @@ final class WatcherSample {
         await(watcher, watcher::isUpToDate);
         bridge.limitPayouts(bridge.b);
         await(watcher, () -> watcher.alert("change").isPresent());
-        bridge.transfer(bridge.a, 1, AuditedBridge.HOLDER);
+        bridge.transfer(bridge.a, 1, TestBridge.HOLDER);
         bridge.deliver(bridge.a, List.of(bridge.forged(bridge.a, 2, 9_000)));
         await(watcher, () -> watcher.alert("forged_payouts").isPresent());
         await(

@@ -4,11 +4,11 @@ import static dev.mallard.testnet.mirror.Operator.mallard;
 
 import dev.mallard.config.SecretFile;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.repeat.Choices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

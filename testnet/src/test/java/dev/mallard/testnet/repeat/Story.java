@@ -4,6 +4,7 @@ import dev.mallard.config.SecretFile;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

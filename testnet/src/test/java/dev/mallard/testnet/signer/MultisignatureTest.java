@@ -18,7 +18,7 @@ import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.repeat.Choices;
+import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;

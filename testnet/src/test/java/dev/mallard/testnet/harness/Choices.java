@@ -1,7 +1,6 @@
-package dev.mallard.testnet.repeat;
+package dev.mallard.testnet.harness;
 
 import dev.mallard.bridge.family.Families;
-import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.RegisteredKeys;
 import java.io.IOException;
 import java.nio.file.Path;

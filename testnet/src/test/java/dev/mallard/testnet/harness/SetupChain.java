@@ -1,4 +1,4 @@
-package dev.mallard.testnet.app;
+package dev.mallard.testnet.harness;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
@@ -23,7 +23,6 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -43,18 +42,19 @@ import org.web3j.tx.gas.DefaultGasProvider;
 /**
  * An anvil chain with instant finality, its administrator account, and one deployment at a time.
  */
-final class SetupChain implements AutoCloseable {
+public final class SetupChain implements AutoCloseable {
   private final URI url;
   private final Runnable stop;
   private final int account;
-  final BridgeKey validator = BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
-  final BigInteger id;
-  final ChainClient client;
-  final EvmNode rpc;
-  final Path path;
-  final String key;
+  public final BridgeKey validator =
+      BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
+  public final BigInteger id;
+  public final ChainClient client;
+  public final EvmNode rpc;
+  public final Path path;
+  public final String key;
 
-  SetupChain(Path folder, long id, int account) throws IOException {
+  public SetupChain(Path folder, long id, int account) throws IOException {
     this(
         folder,
         id,
@@ -67,7 +67,7 @@ final class SetupChain implements AutoCloseable {
   }
 
   /** Uses a running chain, which the caller stops. Only anvil supports {@link #advanceTime}. */
-  SetupChain(Path folder, long id, int account, URI url) throws IOException {
+  public SetupChain(Path folder, long id, int account, URI url) throws IOException {
     this(folder, id, account, url, () -> {});
   }
 
@@ -82,26 +82,26 @@ final class SetupChain implements AutoCloseable {
     this.client = ChainClient.connect(url);
   }
 
-  URI rpcUrl() {
+  public URI rpcUrl() {
     return url;
   }
 
   /** Deletes the chain file, so that the next deployment starts from scratch. */
-  void reset() throws IOException {
+  public void reset() throws IOException {
     Files.deleteIfExists(path);
   }
 
-  String[] deployCommand(String... options) {
+  public String[] deployCommand(String... options) {
     return words("deploy", "--rpc=" + url, "--key", key, "--out=" + path, "--yes", options);
   }
 
   /** Deploys contracts of a major version, and registers one validator. */
-  void deploy(int version, String... options) throws Exception {
+  public void deploy(int version, String... options) throws Exception {
     deploy(ReleasedContracts.versionOf(version), options);
   }
 
   /** Deploys released or current contracts, and registers one validator. */
-  void deploy(ContractsVersion version, String... options) throws Exception {
+  public void deploy(ContractsVersion version, String... options) throws Exception {
     if (version.isOutdated()) {
       RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
       ReleasedContracts.deploy(version, plan(), client, admin(), rules, 4);
@@ -117,7 +117,7 @@ final class SetupChain implements AutoCloseable {
    * Predicts the contract addresses of the next deployment, and writes and returns a chain file
    * with them.
    */
-  ChainFile plan() throws IOException {
+  public ChainFile plan() throws IOException {
     ChainFile file = ContractDeployment.predictChainFile(client, url, admin(), List.of());
     Files.writeString(path, file.toToml());
     return file;
@@ -127,7 +127,7 @@ final class SetupChain implements AutoCloseable {
    * Deploys the version 1 contracts, but stops after the given number of them. A number below four
    * simulates an interrupted deployment.
    */
-  void beginVersion1(int contracts) throws IOException {
+  public void beginVersion1(int contracts) throws IOException {
     ReleasedContracts.deploy(
         1, plan(), client, admin(), RegistryRules.defaults(BigInteger.ONE), contracts);
   }
@@ -136,44 +136,44 @@ final class SetupChain implements AutoCloseable {
    * Deploys only the given number of version 2.0 contracts, as an interrupted deployment by release
    * 0.2.0 would.
    */
-  void beginVersion20(int contracts) throws IOException {
+  public void beginVersion20(int contracts) throws IOException {
     RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
     ReleasedContracts.deploy(
         ReleasedContracts.VERSION_2_0, plan(), client, admin(), rules, contracts);
   }
 
   /** Returns the validator's endpoint: anvil's own port, where a probe finds no bridge node. */
-  Endpoint endpoint() {
+  public Endpoint endpoint() {
     return new Endpoint("127.0.0.1", url.getPort());
   }
 
-  ChainFile file() throws IOException {
+  public ChainFile file() throws IOException {
     return ChainFile.read(path);
   }
 
-  Wallet admin() throws IOException {
+  public Wallet admin() throws IOException {
     return Wallet.open(client, account);
   }
 
-  DeployedChain deployed() throws IOException {
+  public DeployedChain deployed() throws IOException {
     return new DeployedChain(file(), client);
   }
 
-  WritableChain chainEnd() throws IOException {
+  public WritableChain chainEnd() throws IOException {
     return new WritableChain(file(), client, admin());
   }
 
   /** Sends a transaction as the administrator. */
-  void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
+  public void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
     client.transact(admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
   }
 
-  void advanceTime(Duration time) throws IOException {
+  public void advanceTime(Duration time) throws IOException {
     rpc.order("evm_increaseTime", time.toSeconds());
     rpc.order("anvil_mine", 1);
   }
 
-  void endEpoch() throws IOException {
+  public void endEpoch() throws IOException {
     advanceTime(Duration.ofDays(7).plusMinutes(1));
     rpc.order("anvil_setBalance", validator.address().toHex(), "0xde0b6b3a7640000");
     String awake = registry().awake().encodeFunctionCall();
@@ -189,12 +189,12 @@ final class SetupChain implements AutoCloseable {
    * Delivers this chain's first outgoing entry to the Inbox of {@code to}, with a certificate
    * signed by this chain's single validator.
    */
-  void deliverFirst(SetupChain to) throws Exception {
+  public void deliverFirst(SetupChain to) throws Exception {
     deliver(to, sent().subList(0, 1));
   }
 
   /** Delivers all waiting entries in one bundle. There must be at least one. */
-  TransactionReceipt deliverAll(SetupChain to) throws Exception {
+  public TransactionReceipt deliverAll(SetupChain to) throws Exception {
     int delivered = to.inbox().stream(id).send().component1().intValueExact();
     return deliver(to, sent().stream().skip(delivered).toList());
   }
@@ -238,22 +238,22 @@ final class SetupChain implements AutoCloseable {
         to.inbox().deliver(id, entries, certificate).encodeFunctionCall());
   }
 
-  Outbox outbox() throws IOException {
+  public Outbox outbox() throws IOException {
     return Outbox.load(
         file().outbox().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
   }
 
-  Inbox inbox() throws IOException {
+  public Inbox inbox() throws IOException {
     return Inbox.load(
         file().inbox().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
   }
 
-  StakeRegistry registry() throws IOException {
+  public StakeRegistry registry() throws IOException {
     return StakeRegistry.load(
         file().registry().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
   }
 
-  TokenBridge bridge() throws IOException {
+  public TokenBridge bridge() throws IOException {
     return TokenBridge.load(
         file().bridge().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
   }

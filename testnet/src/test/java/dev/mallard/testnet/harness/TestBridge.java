@@ -1,4 +1,4 @@
-package dev.mallard.testnet.app;
+package dev.mallard.testnet.harness;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
 
@@ -16,9 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.testnet.repeat.Choices;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -35,30 +33,30 @@ import org.web3j.utils.Numeric;
  * A test fixture of two connected chains with one validator each. No nodes run: the fixture signs
  * certificates and submits deliveries itself.
  */
-final class AuditedBridge implements AutoCloseable {
-  static final String NATIVE = BridgeAddress.ZERO.toHex();
+public final class TestBridge implements AutoCloseable {
+  public static final String NATIVE = BridgeAddress.ZERO.toHex();
 
   /** The account that holds the wrapped tokens on chain B. It is also chain B's administrator. */
-  static final String HOLDER = Accounts.address(1);
+  public static final String HOLDER = Accounts.address(1);
 
-  static final String REFUND_TO = "0x00000000000000000000000000000000000000f1";
+  public static final String REFUND_TO = "0x00000000000000000000000000000000000000f1";
   private static final long GAS = 8_000_000;
 
-  final SetupChain a;
-  final SetupChain b;
+  public final SetupChain a;
+  public final SetupChain b;
   private boolean isSubmittedByValidators;
   private List<Snapshot> snapshots = List.of();
 
-  AuditedBridge(Path folder, int version, String... deployOptions) throws Exception {
+  public TestBridge(Path folder, int version, String... deployOptions) throws Exception {
     this(folder, version, List.of(), deployOptions);
   }
 
-  AuditedBridge(Path folder, int version, List<String> connectOptions, String... deployOptions)
+  public TestBridge(Path folder, int version, List<String> connectOptions, String... deployOptions)
       throws Exception {
     this(folder, ReleasedContracts.versionOf(version), connectOptions, deployOptions);
   }
 
-  AuditedBridge(
+  public TestBridge(
       Path folder, ContractsVersion version, List<String> connectOptions, String... deployOptions)
       throws Exception {
     a = new SetupChain(folder, 31451, 0);
@@ -75,14 +73,15 @@ final class AuditedBridge implements AutoCloseable {
   }
 
   /** Connects two activated chains. Closing the fixture would close both. */
-  AuditedBridge(SetupChain a, SetupChain b) {
+  public TestBridge(SetupChain a, SetupChain b) {
     this.a = a;
     this.b = b;
     connect(List.of());
   }
 
   /** Deploys the contracts, and begins the first epoch. */
-  static void activate(SetupChain chain, int version, String... deployOptions) throws Exception {
+  public static void activate(SetupChain chain, int version, String... deployOptions)
+      throws Exception {
     activate(chain, ReleasedContracts.versionOf(version), deployOptions);
   }
 
@@ -105,7 +104,7 @@ final class AuditedBridge implements AutoCloseable {
    * Restores both chains to their state just after they were connected. The first call only takes
    * the snapshots.
    */
-  void reset() throws IOException {
+  public void reset() throws IOException {
     for (Snapshot snapshot : snapshots) {
       snapshot.restore();
     }
@@ -129,7 +128,7 @@ final class AuditedBridge implements AutoCloseable {
     }
   }
 
-  SetupChain other(SetupChain chain) {
+  public SetupChain other(SetupChain chain) {
     return chain.equals(a) ? b : a;
   }
 
@@ -137,12 +136,12 @@ final class AuditedBridge implements AutoCloseable {
    * Returns the address of chain A's native token on the given chain: {@code NATIVE} on A, the
    * wrapped token on B.
    */
-  String token(SetupChain on) throws Exception {
+  public String token(SetupChain on) throws Exception {
     return on.equals(a) ? NATIVE : b.bridge().bridged(a.id, NATIVE).send();
   }
 
   /** Transfers chain A's native token, or its wrapped form, to the other chain. */
-  void transfer(SetupChain from, long amount, String recipient) throws Exception {
+  public void transfer(SetupChain from, long amount, String recipient) throws Exception {
     BigInteger zero = BigInteger.ZERO;
     BigInteger units = BigInteger.valueOf(amount);
     BigInteger to = other(from).id;
@@ -158,18 +157,18 @@ final class AuditedBridge implements AutoCloseable {
   /**
    * Sends a transfer that fails on the other chain, because its recipient is that chain's Inbox.
    */
-  void transferToRejectingRecipient(SetupChain from, long amount) throws Exception {
+  public void transferToRejectingRecipient(SetupChain from, long amount) throws Exception {
     transfer(from, amount, other(from).file().inbox().toHex());
   }
 
   /** Sets a rate limit on the given chain that delays every payout of more than one base unit. */
-  void limitPayouts(SetupChain on) throws Exception {
+  public void limitPayouts(SetupChain on) throws Exception {
     BigInteger one = BigInteger.ONE;
     on.send(on.bridge(), on.bridge().setLimit(token(on), other(on).id, one, one));
   }
 
   /** Returns all entries that the given chain has sent. */
-  List<Inbox.Entry> sent(SetupChain from) throws IOException {
+  public List<Inbox.Entry> sent(SetupChain from) throws IOException {
     return from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0).stream()
         .map(Outbox::getSentEventFromLog)
         .map(e ->
@@ -179,7 +178,7 @@ final class AuditedBridge implements AutoCloseable {
   }
 
   /** Delivers all of a chain's entries that the other chain has not executed yet. */
-  void relay(SetupChain from) throws Exception {
+  public void relay(SetupChain from) throws Exception {
     List<Inbox.Entry> all = sent(from);
     int executed = other(from).inbox().stream(from.id).send().component1().intValueExact();
     deliver(from, all.subList(executed, all.size()));
@@ -191,7 +190,7 @@ final class AuditedBridge implements AutoCloseable {
    *
    * @param entries the number of entries in the last bundle, which must all be in one block
    */
-  void relayAsNodesDo(SetupChain from, int entries) throws Exception {
+  public void relayAsNodesDo(SetupChain from, int entries) throws Exception {
     BigInteger epoch = other(from).inbox().stream(from.id).send().component3();
     relayAsNodesDo(from, entries, new Epoch(epoch.longValueExact()));
   }
@@ -204,7 +203,7 @@ final class AuditedBridge implements AutoCloseable {
    * @param entries the number of entries in the last bundle
    * @param built the epoch in that bundle's header; an earlier epoch simulates a re-signed bundle
    */
-  void relayAsNodesDo(SetupChain from, int entries, Epoch built) throws Exception {
+  public void relayAsNodesDo(SetupChain from, int entries, Epoch built) throws Exception {
     var logs = from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0);
     var state = other(from).inbox().stream(from.id).send();
     int before = logs.size() - entries;
@@ -227,7 +226,7 @@ final class AuditedBridge implements AutoCloseable {
   }
 
   /** Sends the given number of empty messages from chain A, all in one block. */
-  void sendInOneBlock(int messages) throws Exception {
+  public void sendInOneBlock(int messages) throws Exception {
     BigInteger zero = BigInteger.ZERO;
     BigInteger wei = BigInteger.TEN.pow(17);
     var call =
@@ -245,7 +244,7 @@ final class AuditedBridge implements AutoCloseable {
    * Builds a forged entry: a transfer of chain A's native token that was never sent. Its {@code
    * ANSWER} flag asks the destination to notify the sender if the transfer succeeds.
    */
-  Inbox.Entry forged(SetupChain from, long index, long amount) throws IOException {
+  public Inbox.Entry forged(SetupChain from, long index, long amount) throws IOException {
     Bytes payload =
         Bytes.concatenate(
             Bytes.ofUnsignedLong(a.id.longValueExact()),
@@ -268,7 +267,7 @@ final class AuditedBridge implements AutoCloseable {
    * Signs the entries with the source validator's key and delivers them, whether or not the chain
    * sent them.
    */
-  void deliver(SetupChain from, List<Inbox.Entry> entries) throws Exception {
+  public void deliver(SetupChain from, List<Inbox.Entry> entries) throws Exception {
     deliver(from, entries, Hash32.ZERO.toBytes());
   }
 
@@ -301,7 +300,7 @@ final class AuditedBridge implements AutoCloseable {
     }
   }
 
-  List<byte[]> hashes(SetupChain from, List<Inbox.Entry> entries) throws IOException {
+  public List<byte[]> hashes(SetupChain from, List<Inbox.Entry> entries) throws IOException {
     StreamId stream = new StreamId(from.file().id(), other(from).file().id());
     List<byte[]> hashes = new ArrayList<>();
     for (Inbox.Entry e : entries) {
@@ -324,7 +323,7 @@ final class AuditedBridge implements AutoCloseable {
    * Settles the newest claim on the given chain, by proving that this chain sent the entry with the
    * one-based {@code index}.
    */
-  void claim(SetupChain on, int index) throws Exception {
+  public void claim(SetupChain on, int index) throws Exception {
     BigInteger remote = other(on).id;
     var opened = on.client.logs(on.file().outbox().toHex(), Outbox.CLAIMOPENED_EVENT, 0).getLast();
     List<Inbox.Entry> all = sent(on);
@@ -346,20 +345,21 @@ final class AuditedBridge implements AutoCloseable {
         on, on.inbox(), on.inbox().claim(remote, cause, all.get(index - 1), before.toBytes()));
   }
 
-  void sendWithGas(SetupChain on, Contract to, RemoteFunctionCall<?> call) throws IOException {
+  public void sendWithGas(SetupChain on, Contract to, RemoteFunctionCall<?> call)
+      throws IOException {
     on.client.awaitReceipt(
         on.client.send(
             on.admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall(), GAS));
   }
 
-  String[] auditCommand(String... options) {
+  public String[] auditCommand(String... options) {
     List<String> all = new ArrayList<>(List.of("audit", a.path.toString(), b.path.toString()));
     all.addAll(List.of(options));
     return all.toArray(String[]::new);
   }
 
   /** Runs {@code mallard audit --json} and returns the report, whatever the exit code. */
-  JsonObject audit() {
+  public JsonObject audit() {
     return new JsonObject(mallard(auditCommand("--json")).text());
   }
 
@@ -373,7 +373,7 @@ final class AuditedBridge implements AutoCloseable {
    * Delivers a chain's pending entries like {@link #relay}, but from the account of the
    * destination's validator.
    */
-  void relayByValidator(SetupChain from) throws Exception {
+  public void relayByValidator(SetupChain from) throws Exception {
     isSubmittedByValidators = true;
     try {
       relay(from);

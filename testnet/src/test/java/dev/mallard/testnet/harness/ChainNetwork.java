@@ -1,4 +1,4 @@
-package dev.mallard.testnet.app;
+package dev.mallard.testnet.harness;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
@@ -19,12 +19,10 @@ import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.app.DialectProxy;
 import dev.mallard.testnet.localnet.chain.AnvilProcess;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.repeat.Choices;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -53,7 +51,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Any number of anvil chains and their validators, set up and run through the commands. */
-final class ChainNetwork implements AutoCloseable {
+public final class ChainNetwork implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChainNetwork.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -65,7 +63,7 @@ final class ChainNetwork implements AutoCloseable {
   private final List<DialectProxy> proxies = new ArrayList<>();
   private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
 
-  ChainNetwork(Path folder) throws IOException {
+  public ChainNetwork(Path folder) throws IOException {
     this.folder = folder;
     this.key = Accounts.keystore(folder, "admin", 0);
     var _ = miner.scheduleWithFixedDelay(this::mine, 0, 500, TimeUnit.MILLISECONDS);
@@ -94,18 +92,18 @@ final class ChainNetwork implements AutoCloseable {
   }
 
   /** Sets the base fee of a chain's empty blocks. */
-  void holdBaseFee(long chain, long wei) {
+  public void holdBaseFee(long chain, long wei) {
     baseFees.put(chain, wei);
   }
 
   /** Replaces a chain's newest blocks, although they are finalized. */
-  synchronized void reorganize(long chain, int depth) throws IOException {
+  public synchronized void reorganize(long chain, int depth) throws IOException {
     chains.get(chain).rpc().order("evm_increaseTime", 5);
     chains.get(chain).rpc().order("anvil_reorg", depth, List.of());
   }
 
   /** Saves the state of every chain between two blocks, and returns the snapshots' IDs by chain. */
-  synchronized Map<Long, String> snapshot() throws IOException {
+  public synchronized Map<Long, String> snapshot() throws IOException {
     Map<Long, String> snapshots = new HashMap<>();
     for (long id : chains.keySet()) {
       snapshots.put(id, rpc(id).ask("evm_snapshot"));
@@ -114,22 +112,22 @@ final class ChainNetwork implements AutoCloseable {
   }
 
   /** Restores the chains' snapshots while no block is being mined. */
-  synchronized void revert(Map<Long, String> snapshots) throws IOException {
+  public synchronized void revert(Map<Long, String> snapshots) throws IOException {
     for (Map.Entry<Long, String> snapshot : snapshots.entrySet()) {
       rpc(snapshot.getKey()).order("evm_revert", snapshot.getValue());
     }
   }
 
-  long height(long chain) throws IOException {
+  public long height(long chain) throws IOException {
     return Long.decode(rpc(chain).ask("eth_blockNumber"));
   }
 
-  void awaitBlocks(long chain, int blocks) throws IOException {
+  public void awaitBlocks(long chain, int blocks) throws IOException {
     long end = height(chain) + blocks;
     waitForProcess("further blocks", TIMEOUT, () -> height(chain) >= end);
   }
 
-  synchronized void advanceTime(Duration time) throws IOException {
+  public synchronized void advanceTime(Duration time) throws IOException {
     for (long id : chains.keySet()) {
       chains.get(id).rpc().order("evm_increaseTime", time.toSeconds());
       mine(id);
@@ -140,7 +138,7 @@ final class ChainNetwork implements AutoCloseable {
    * Advances all chains into a chain's next UTC day if its present one ends within ten minutes. A
    * gas pool's daily caps renew at midnight, which must not fall into a test that uses them up.
    */
-  void skipNearMidnight(long chain) throws IOException {
+  public void skipNearMidnight(long chain) throws IOException {
     long day = Duration.ofDays(1).toSeconds();
     try (ChainClient client = ChainClient.connect(chains.get(chain).url())) {
       Duration left = Duration.ofSeconds(day - client.blocks().latest().timestampSeconds() % day);
@@ -150,7 +148,7 @@ final class ChainNetwork implements AutoCloseable {
     }
   }
 
-  void deploy(long... ids) throws IOException {
+  public void deploy(long... ids) throws IOException {
     for (long id : ids) {
       AnvilProcess chain = AnvilProcess.start(folder, id, List.of());
       chains.put(id, chain);
@@ -164,7 +162,7 @@ final class ChainNetwork implements AutoCloseable {
    * @return the stopped nodes in the chains' order; the first serves the second chain, and the
    *     others serve the first
    */
-  List<Node> deployConnected(long first, long... others) throws IOException {
+  public List<Node> deployConnected(long first, long... others) throws IOException {
     deploy(first);
     deploy(others);
     List<Node> joined = new ArrayList<>(List.of(join(first, others[0])));
@@ -175,45 +173,45 @@ final class ChainNetwork implements AutoCloseable {
     return joined;
   }
 
-  void connect(long one, long other, String... options) {
+  public void connect(long one, long other, String... options) {
     asAdmin(Choices.complete(words("connect", file(one), file(other), options)));
   }
 
-  Path file(long chain) {
+  public Path file(long chain) {
     return folder.resolve(chain + ".toml");
   }
 
-  URI url(long chain) {
+  public URI url(long chain) {
     return chains.get(chain).url();
   }
 
-  EvmNode rpc(long chain) {
+  public EvmNode rpc(long chain) {
     return chains.get(chain).rpc();
   }
 
   /** Returns a further RPC of a chain. */
-  DialectProxy newRpc(long chain) throws IOException {
+  public DialectProxy newRpc(long chain) throws IOException {
     proxies.add(new DialectProxy(chains.get(chain).url()));
     return proxies.getLast();
   }
 
-  Result asAdmin(String line, Object... more) {
+  public Result asAdmin(String line, Object... more) {
     return asAdmin(words(line, more));
   }
 
-  Result asAdmin(Object[] words, Object... more) {
+  public Result asAdmin(Object[] words, Object... more) {
     return mallard(words, more, "--key", key, "--yes").succeeds();
   }
 
   /** Sends native tokens, and returns the message's id. */
-  String transfer(long from, long to, int amount) {
+  public String transfer(long from, long to, int amount) {
     return asAdmin(
             "transfer --chain", file(from), "--chain", file(to), "--from", from, "--amount", amount)
         .find("sent ([0-9-]+)");
   }
 
   /** Returns the gas that all transactions to a chain's Inbox with a log have used. */
-  long deliveryGas(long chain) throws IOException {
+  public long deliveryGas(long chain) throws IOException {
     HttpEndpoint rpc = new HttpEndpoint(chains.get(chain).url(), TIMEOUT, 1 << 22);
     Map<String, String> filter =
         Map.of("fromBlock", "0x0", "address", ChainFile.read(file(chain)).inbox().toHex());
@@ -233,12 +231,12 @@ final class ChainNetwork implements AutoCloseable {
   }
 
   /** Sets up a validator whose node serves one remote chain. */
-  Node join(long chain, long remote, String rpc) throws IOException {
+  public Node join(long chain, long remote, String rpc) throws IOException {
     return join(init(chain, remote, rpc));
   }
 
   /** Writes a node's folder. Its validator has not joined yet. */
-  Node init(long chain, long remote, String rpc) throws IOException {
+  public Node init(long chain, long remote, String rpc) throws IOException {
     List<Integer> ports = FreePorts.pick(2);
     Node node = new Node(folder.resolve("node" + nodes.size()), ports.getLast());
     nodes.add(node);
@@ -257,12 +255,12 @@ final class ChainNetwork implements AutoCloseable {
     return node;
   }
 
-  Node join(Node node) {
+  public Node join(Node node) {
     asAdmin("validator", "join", "--config", node.config(), "--bond=40", "--fund=100");
     return node;
   }
 
-  Node join(long chain, long remote) throws IOException {
+  public Node join(long chain, long remote) throws IOException {
     return join(chain, remote, chains.get(chain).url().toString());
   }
 
@@ -275,10 +273,10 @@ final class ChainNetwork implements AutoCloseable {
   }
 
   /** A validator's folder, and its {@code mallard run} in this JVM. */
-  static final class Node implements NodeEnvironment {
-    final Path home;
-    final int apiPort;
-    final List<Channel> peerSockets = new CopyOnWriteArrayList<>();
+  public static final class Node implements NodeEnvironment {
+    public final Path home;
+    public final int apiPort;
+    public final List<Channel> peerSockets = new CopyOnWriteArrayList<>();
     private volatile MallardNode running;
     private Thread stopper;
     private ChildProcess process;
@@ -293,18 +291,18 @@ final class ChainNetwork implements AutoCloseable {
       peerSockets.add(socket);
     }
 
-    Path config() {
+    public Path config() {
       return home.resolve("node.toml");
     }
 
-    BridgeAddress bridgeKey() throws IOException {
+    public BridgeAddress bridgeKey() throws IOException {
       return new NodeFolder(home, new SecureRandom())
           .makeKey(SignatureSchemes.fastest(), 1 << 4)
           .address();
     }
 
     /** Replaces each match of a pattern in the configuration, and returns the previous text. */
-    String edit(String pattern, String replacement) throws IOException {
+    public String edit(String pattern, String replacement) throws IOException {
       String before = Files.readString(config());
       String after = before.replaceAll(pattern, replacement);
       assertNotEquals(before, after);
@@ -312,11 +310,11 @@ final class ChainNetwork implements AutoCloseable {
       return before;
     }
 
-    String[] command(Object... arguments) {
+    public String[] command(Object... arguments) {
       return words(arguments, "--config", config());
     }
 
-    void start() throws Exception {
+    public void start() throws Exception {
       CompletableFuture<Thread> hook = new CompletableFuture<>();
       NodeCommand run =
           new NodeCommand(config -> running = MallardNode.start(config, this), hook::complete);
@@ -330,14 +328,14 @@ final class ChainNetwork implements AutoCloseable {
     }
 
     /** Starts a release as a process, without the keys that it does not know. */
-    void startReleased(ReleasedProgram release) throws Exception {
+    public void startReleased(ReleasedProgram release) throws Exception {
       release.removeNewKeys(config());
       process =
           ChildProcess.start(
               "released", release.command(command("run")), home, home.resolve("node.log"));
     }
 
-    void stop() {
+    public void stop() {
       if (process != null) {
         process.close();
       }
@@ -348,32 +346,32 @@ final class ChainNetwork implements AutoCloseable {
       }
     }
 
-    NodeView view() {
+    public NodeView view() {
       return running.view();
     }
 
-    Optional<NodeStatus.Health> health(String code) {
+    public Optional<NodeStatus.Health> health(String code) {
       return running.view().status().health().stream()
           .filter(check -> check.code().equals(code))
           .findFirst();
     }
 
-    HttpEndpoint api() {
+    public HttpEndpoint api() {
       return new HttpEndpoint(URI.create("http://127.0.0.1:" + apiPort), TIMEOUT, 1 << 20)
           .withHeader("accept", "application/json");
     }
 
-    JsonNode get(String path) throws IOException {
+    public JsonNode get(String path) throws IOException {
       return JsonMapper.shared().readTree(api().throttled(Duration.ofSeconds(4)).getOrThrow(path));
     }
 
-    void awaitStatus(String message, String status) {
+    public void awaitStatus(String message, String status) {
       await(
           message + " to be " + status,
           () -> get("/v1/messages/" + message).path("status").asString().equals(status));
     }
 
-    void await(String description, Callable<Boolean> condition) {
+    public void await(String description, Callable<Boolean> condition) {
       waitForProcess(
           () -> description + " at " + home.getFileName() + ": " + running.view().status().health(),
           TIMEOUT,

@@ -1,4 +1,4 @@
-package dev.mallard.testnet.app;
+package dev.mallard.testnet.harness;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.KeccakAccumulator;
@@ -26,9 +26,9 @@ import org.web3j.utils.Numeric;
  * Holds a source chain's bridge keys, so that a test can certify and deliver any entries, genuine
  * or forged.
  */
-final class Forger {
+public final class Forger {
   /** The recipient of forged payouts. */
-  static final String ACCOUNT = "0x00000000000000000000000000000000000f0e0d";
+  public static final String ACCOUNT = "0x00000000000000000000000000000000000f0e0d";
 
   private static final int SUBMITTER = 1;
   private static final int WORD = 32;
@@ -40,9 +40,9 @@ final class Forger {
   private Step last = new Step(Hash32.ZERO, Hash32.ZERO);
 
   /** One step of the accumulator: its value before an entry, and that entry's hash. */
-  record Step(Hash32 accBefore, Hash32 hash) {}
+  public record Step(Hash32 accBefore, Hash32 hash) {}
 
-  Forger(RecoveryChain source, RecoveryChain destination, List<BridgeKey> keys) {
+  public Forger(RecoveryChain source, RecoveryChain destination, List<BridgeKey> keys) {
     this.source = source;
     this.destination = destination;
     this.keys = List.copyOf(keys);
@@ -51,7 +51,7 @@ final class Forger {
   /**
    * Returns the entries that the source has sent and the destination's Inbox has not yet accepted.
    */
-  List<Inbox.Entry> pending() throws Exception {
+  public List<Inbox.Entry> pending() throws Exception {
     BigInteger count = destination.inbox.stream(source.id).send().component1();
     return source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
         .map(Outbox::getSentEventFromLog)
@@ -70,7 +70,7 @@ final class Forger {
   }
 
   /** Builds a forged transfer that pays out the destination's native token to {@link #ACCOUNT}. */
-  Inbox.Entry payout(long index, BigInteger wei) {
+  public Inbox.Entry payout(long index, BigInteger wei) {
     byte[] account = BridgeAddress.fromHex(ACCOUNT).toBytes();
     ByteBuffer payload = ByteBuffer.allocate(100).putLong(destination.id.longValueExact());
     payload.put(BridgeAddress.ZERO.toBytes()).put(word(wei)).put(account).put(account);
@@ -78,16 +78,16 @@ final class Forger {
   }
 
   /** Builds a forged message that has no effect. */
-  Inbox.Entry noOpMessage(long index) {
+  public Inbox.Entry noOpMessage(long index) {
     return entry(index, ACCOUNT, 0, new byte[] {1});
   }
 
   /** Builds a system entry that announces the given validator set for the next epoch. */
-  Inbox.Entry validatorSet(long index, byte[] table) {
+  public Inbox.Entry validatorSet(long index, byte[] table) {
     return withFlags(entry(index, ACCOUNT, 0, table), OutboxEntry.SYSTEM);
   }
 
-  static Inbox.Entry withFlags(Inbox.Entry entry, int flags) {
+  public static Inbox.Entry withFlags(Inbox.Entry entry, int flags) {
     return new Inbox.Entry(
         entry.index,
         entry.sender,
@@ -115,7 +115,7 @@ final class Forger {
    * Returns the hash of the last entry that this forger delivered, and the accumulator before that
    * entry.
    */
-  Step lastEntry() {
+  public Step lastEntry() {
     return last;
   }
 
@@ -123,7 +123,7 @@ final class Forger {
    * Certifies the entries with all of this forger's bridge keys, delivers them, and returns the
    * transaction hash.
    */
-  String deliver(List<Inbox.Entry> entries, long sequence) throws Exception {
+  public String deliver(List<Inbox.Entry> entries, long sequence) throws Exception {
     return deliver(entries, sequence, UnaryOperator.identity());
   }
 
@@ -131,7 +131,7 @@ final class Forger {
    * Signs and delivers the entries, passing the call data through {@code rewrite} first, and
    * returns the transaction hash.
    */
-  String deliver(List<Inbox.Entry> entries, long sequence, UnaryOperator<String> rewrite)
+  public String deliver(List<Inbox.Entry> entries, long sequence, UnaryOperator<String> rewrite)
       throws Exception {
     Inbox inbox = destination.inbox;
     var state = inbox.stream(source.id).send();
@@ -203,7 +203,7 @@ final class Forger {
    * Re-encodes a delivery's call data so that the ABI offsets of its entries are negative (modulo
    * 2^256). The Inbox accepts this encoding, but standard ABI decoders reject it.
    */
-  static String withWrappedOffset(String data) {
+  public static String withWrappedOffset(String data) {
     byte[] bytes = Numeric.hexStringToByteArray(data);
     int array = 4 + number(bytes, 4 + WORD);
     int count = number(bytes, array);
