@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -32,8 +33,8 @@ import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -49,10 +50,9 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,8 +74,8 @@ final class AlgorandConnectTest {
   private static final BigInteger NUMBER = BigInteger.valueOf(ALGORAND.value());
 
   private Path folder = Path.of("");
-  private DevAlgod algod;
-  private SetupChain evm;
+  @AutoClose private DevAlgod algod;
+  @AutoClose private SetupChain evm;
   private AlgorandSetupChain algorand;
   private String snapshot = "";
 
@@ -88,20 +88,14 @@ final class AlgorandConnectTest {
   @BeforeEach
   void deploy(@TempDir Path temp) throws IOException {
     folder = temp;
-    snapshot = evm.rpc.ask("evm_snapshot");
+    snapshot = evm.snapshot();
     algorand = new AlgorandSetupChain(algod, folder, ALGORAND.value(), 0);
   }
 
   @AfterEach
   void revert() throws IOException {
-    evm.rpc.order("evm_revert", snapshot);
-    evm.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    algod.close();
-    evm.close();
+    evm.revert(snapshot);
+    evm.forgetDeployment();
   }
 
   @ParameterizedTest
@@ -526,17 +520,7 @@ final class AlgorandConnectTest {
   private Path node(String name, BridgeKey key, Path local, Path remote) throws IOException {
     Path home = Files.createDirectory(folder.resolve(name));
     new ValidatorKeys(key).save(home, new SecureRandom());
-    List<Integer> ports = FreePorts.pick(2);
-    mallard(
-            "init",
-            "--chain=" + local,
-            "--remote=" + remote,
-            Choices.rpc(local),
-            "--dir=" + home,
-            "--endpoint=127.0.0.1:" + ports.getFirst(),
-            "--api-port=" + ports.getLast())
-        .succeeds();
-    return home.resolve("node.toml");
+    return ValidatorNode.init(home, local, remote).config();
   }
 
   private Result check(Path config) throws IOException {
@@ -561,9 +545,7 @@ final class AlgorandConnectTest {
   }
 
   private static String[] connect(Path first, Path second, String key, String... options) {
-    Stream<String> command =
-        Stream.of("connect", first.toString(), second.toString(), "--key", key, "--yes");
-    return Choices.complete(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+    return Choices.complete(words("connect", first, second, "--key", key, "--yes", options));
   }
 
   /** Asserts that a command fails for a reason, and sends nothing to either chain. */

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.client.NodeApi;
@@ -13,8 +13,6 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.guide.TransferRequest;
 import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
@@ -22,6 +20,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -75,13 +74,14 @@ final class AlgorandNodeOperationTest {
     NodeConfig onEvm = ValidatorHomes.join(temp.resolve("evm"), evm.file(), algorand.chain.file());
     mallard(
             Choices.complete(
-                "connect",
-                evm.path.toString(),
-                algorand.path.toString(),
-                "--key",
-                evm.key,
-                "--coin-value=10000",
-                "--yes"))
+                words(
+                    "connect",
+                    evm.path,
+                    algorand.path,
+                    "--key",
+                    evm.key,
+                    "--coin-value=10000",
+                    "--yes")))
         .succeeds();
     started.add(MallardNode.start(onEvm));
     startNode();
@@ -173,9 +173,7 @@ final class AlgorandNodeOperationTest {
   }
 
   private void startNode() throws Exception {
-    NodeConfig read =
-        assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(config, Map.of(), Map.of()))
-            .config();
+    NodeConfig read = ValidatorNode.readConfig(config, Map.of());
     node = MallardNode.start(read);
     api = NodeApi.of(read.api());
   }
@@ -200,7 +198,7 @@ final class AlgorandNodeOperationTest {
         Duration.ofSeconds(1),
         () -> {
           algod.makeBlock();
-          evm.rpc.order("anvil_mine", 1);
+          evm.mine(1);
           return condition.call();
         });
   }

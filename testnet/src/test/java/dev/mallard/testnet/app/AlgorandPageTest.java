@@ -2,14 +2,12 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +63,7 @@ final class AlgorandPageTest {
             Duration.ofSeconds(1),
             () -> {
               advanceToNow(algod);
-              bridge.evm.rpc.order("anvil_mine", 1);
+              bridge.evm.mine(1);
               return run.isDone();
             });
         assertContains(run.get(), "# skipped 0");
@@ -80,8 +78,7 @@ final class AlgorandPageTest {
     String relay = "http://127.0.0.1:" + FreePorts.pick(1).getFirst();
     Map<String, String> wallets =
         Map.of("api.algorand-wallets", "pera=" + relay + ",defly=" + relay);
-    return assertInstanceOf(ConfigResult.Valid.class, ConfigFile.read(file, Map.of(), wallets))
-        .config();
+    return ValidatorNode.readConfig(file, wallets);
   }
 
   /** Makes a block, and keeps algod's clock at the browser's. */

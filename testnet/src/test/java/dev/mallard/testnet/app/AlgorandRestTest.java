@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -90,13 +91,14 @@ final class AlgorandRestTest {
     assertEquals(List.of("not-connected"), warnings(OUT, ""));
     mallard(
             Choices.complete(
-                "connect",
-                evm.path.toString(),
-                algorand.path.toString(),
-                "--key",
-                evm.key,
-                "--coin-value=10000",
-                "--yes"))
+                words(
+                    "connect",
+                    evm.path,
+                    algorand.path,
+                    "--key",
+                    evm.key,
+                    "--coin-value=10000",
+                    "--yes")))
         .succeeds();
     deployGreeter();
     await(() -> nodes.stream().allMatch(NodeApi::isReady));
@@ -323,7 +325,7 @@ final class AlgorandRestTest {
         Waiter.EXPENSIVE_POLL_INTERVAL,
         () -> {
           algod.makeBlock();
-          evm.rpc.order("anvil_mine", 1);
+          evm.mine(1);
           return condition.call();
         });
   }

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.web3j.abi.datatypes.Utf8String;
 
 /**
@@ -127,24 +127,12 @@ final class AlgorandTokenBridge implements AutoCloseable {
   }
 
   String[] connect(String... options) {
-    Stream<String> limits =
+    List<String> limits =
         List.of(options).contains("--no-limit")
-            ? Stream.of()
-            : Stream.of("--limit=DUCK=10000", "--limit=GOLD=100000000000");
-    return Choices.complete(
-        Stream.of(
-                Stream.of(
-                    "connect",
-                    evm.path.toString(),
-                    algorand.path.toString(),
-                    "--key",
-                    evm.key,
-                    "--coin-value=10000",
-                    "--yes"),
-                limits,
-                Stream.of(options))
-            .flatMap(words -> words)
-            .toArray(String[]::new));
+            ? List.of()
+            : List.of("--limit=DUCK=10000", "--limit=GOLD=100000000000");
+    String[] connect = words("connect", evm.path, algorand.path, "--key", evm.key, "--yes");
+    return Choices.complete(words(connect, "--coin-value=10000", limits, options));
   }
 
   /** Splits a command at spaces, and adds the folder of the chain files. */
@@ -196,7 +184,7 @@ final class AlgorandTokenBridge implements AutoCloseable {
         () -> {
           algod.makeBlock();
           if (isAnvil) {
-            evm.rpc.order("anvil_mine", 1);
+            evm.mine(1);
           }
           return condition.call();
         });

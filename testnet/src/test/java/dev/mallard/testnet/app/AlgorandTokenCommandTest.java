@@ -30,7 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class AlgorandTokenCommandTest {
   private static final BigInteger MILLION = BigInteger.TEN.pow(24);
-  private AlgorandTokenBridge bridge;
+  @AutoClose private AlgorandTokenBridge bridge;
   private TokenReader tokens;
   private String admin = "";
   private String outsider = "";
@@ -57,11 +57,6 @@ final class AlgorandTokenCommandTest {
     tokens = bridge.algorand.chain.tokens();
     admin = " --yes --key " + bridge.evm.key;
     outsider = " --yes --key " + Accounts.keystore(temp, "outsider", 5);
-  }
-
-  @AfterAll
-  void stop() {
-    bridge.close();
   }
 
   @Test

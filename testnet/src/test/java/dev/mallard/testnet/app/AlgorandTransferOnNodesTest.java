@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -81,12 +82,7 @@ final class AlgorandTransferOnNodesTest {
           ValidatorHomes.join(temp.resolve("two"), second.chain.file(), first.chain.file());
       mallard(
               Choices.complete(
-                  "connect",
-                  first.path.toString(),
-                  second.path.toString(),
-                  "--yes",
-                  "--key",
-                  first.key))
+                  words("connect", first.path, second.path, "--yes", "--key", first.key)))
           .succeeds();
       long wrapped =
           second.chain.tokens().token(Origin.ofAsset(first.id(), 0)).orElseThrow().asset();

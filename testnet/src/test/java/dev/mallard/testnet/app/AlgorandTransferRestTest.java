@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ import tools.jackson.databind.JsonNode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AlgorandTransferRestTest {
   private static final String GONE = "/transfer/waits=";
-  private AlgorandTokenBridge bridge;
+  @AutoClose private AlgorandTokenBridge bridge;
   private TokenClient client;
   private TokenBridgePort records;
   private AlgorandWallet admin;
@@ -67,11 +67,6 @@ final class AlgorandTransferRestTest {
     admin = bridge.algorand.admin;
     client = bridge.algorand.chain.tokens().client();
     records = new AlgorandDeployment(bridge.algorand.chain).tokenBridge();
-  }
-
-  @AfterAll
-  void stop() {
-    bridge.close();
   }
 
   @Test

@@ -60,14 +60,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests {@code mallard init} and {@code mallard validator} against the applications on an algod.
@@ -77,7 +76,7 @@ final class AlgorandValidatorCommandsTest {
   private static final long HOUR = 3_600;
   private static final int KEYSTORE_WORK = 1 << 4;
 
-  private static DevAlgod algod;
+  @AutoClose private static DevAlgod algod;
 
   @TempDir private Path folder = Path.of("");
   private TestBridge bridge;
@@ -87,11 +86,6 @@ final class AlgorandValidatorCommandsTest {
   @BeforeAll
   static void start(@TempDir Path data) throws IOException {
     algod = DevAlgod.start(data);
-  }
-
-  @AfterAll
-  static void stop() {
-    algod.close();
   }
 
   /** Deploys the applications, funds an owner, and creates a node beside Algorand. */
@@ -186,8 +180,7 @@ final class AlgorandValidatorCommandsTest {
   }
 
   private JsonNode json(String subcommand, String node) {
-    return JsonMapper.shared()
-        .readTree(mallard("validator", subcommand, "--json", config(node)).text());
+    return mallard("validator", subcommand, "--json", config(node)).json();
   }
 
   /** Returns whether the node may stop if it holds no bundles. */

@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,18 +28,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("system")
 final class ArrivalGasCommandTest {
-  private static HolderChains chains;
+  @AutoClose private static HolderChains chains;
   private static String admin;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
     chains = new HolderChains(folder, 0);
     admin = Accounts.keystore(folder, "admin", ADMIN);
-  }
-
-  @AfterAll
-  static void stop() {
-    chains.close();
   }
 
   static List<ContractsVersion> released() {
@@ -75,7 +70,7 @@ final class ArrivalGasCommandTest {
       assertEquals(List.of(150_000, 150_000), gas(bridge));
 
       TestSafe safe = TestSafe.create(chains.a.client);
-      chains.a.asAdmin(bridge.a.bridge(), bridge.a.bridge().setAdmin(safe.address));
+      chains.a.send(bridge.a.bridge(), bridge.a.bridge().setAdmin(safe.address));
       String export = command + " --yes --export " + batches + " --account " + safe.address;
       mallard(bridge.readOnlyCommand(export.split(" ", -1))).isUnfinished();
       try (Stream<Path> written = Files.list(batches)) {

@@ -1,7 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,7 +15,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
-import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.localnet.chain.Geth;
@@ -22,7 +24,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +53,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class ArrivalGasTest {
   private static final long PRAGUE = 81;
   private static final long GETH = 82;
-  private static final String NATIVE = HolderBridge.NATIVE;
   private static final String ROUTE =
       "route deploy --lock 81=native --new 82 --name Coin --symbol CN --limit 5";
 
@@ -82,13 +82,7 @@ final class ArrivalGasTest {
 
     String[] connect() {
       return Choices.complete(
-          "connect",
-          a.path.toString(),
-          b.path.toString(),
-          "--wei-per-gas=1000000000",
-          "--yes",
-          "--key",
-          a.key);
+          words("connect", a.path, b.path, "--wei-per-gas=1000000000", "--yes", "--key", a.key));
     }
 
     List<BigInteger> nonces() throws IOException {
@@ -222,12 +216,8 @@ final class ArrivalGasTest {
     SetupChain a = running.a;
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
     mallard(running.connect()).isUnfinished("mallard token arrival-gas");
-    a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
-    Path password = Files.writeString(folder.resolve("validator.password"), "open sesame");
-    Path key =
-        Files.writeString(
-            folder.resolve("validator.json"),
-            BridgeKeystore.encrypt(a.validator, password, 1 << 4, new SecureRandom()));
+    a.setBalance(a.validator.address().toHex(), Accounts.tokens(1));
+    String key = Accounts.keystore(folder, "validator", a.validator);
     mallard(running.line("token arrival-gas --yes --key " + key)).isUnfinished();
     assertEquals(List.of(150_000, 150_000), running.gas());
     anvil.advanceTime(Duration.ofDays(1));

@@ -20,8 +20,8 @@ import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +50,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
@@ -59,7 +58,7 @@ import org.web3j.utils.Numeric;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AuditCommandTest {
-  private TestBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
 
@@ -72,19 +71,14 @@ final class AuditCommandTest {
 
   @BeforeEach
   void reset() throws IOException {
-    bridge.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    bridge.close();
+    bridge.restore();
   }
 
   @Test
   void findsItsChainsAsOtherCommandsDo(@TempDir Path folder) throws IOException {
     String first = Files.copy(a.path, folder.resolve("a.toml")).toString();
     String second = Files.copy(b.path, folder.resolve("b.toml")).toString();
-    mallard("audit", "--dir", folder.toString()).succeeds(a.file().id().toString());
+    mallard("audit", "--dir", folder).succeeds(a.file().id().toString());
     mallard("audit", "--chain", first, "--chain", second).succeeds();
     mallard("audit", first).expect(2);
     mallard("audit", first, second, "--chain", first).expect(2);
@@ -174,7 +168,7 @@ final class AuditCommandTest {
     bridge.transfer(a, 5_000, HOLDER);
     bridge.relay(a);
     bridge.deliver(a, List.of(bridge.forged(a, 2, 1)));
-    a.rpc.order("anvil_setBalance", a.file().bridge().toHex(), "0x0");
+    a.setBalance(a.file().bridge().toHex(), BigInteger.ZERO);
     assertAuditPrints(
         1, "a forgery, unless the source's RPC", "the TokenBridge holds 0 C31451, and owes");
   }
@@ -185,7 +179,7 @@ final class AuditCommandTest {
     bridge.transfer(a, 5_000, HOLDER);
     bridge.relay(a);
     bridge.transfer(a, 600, HOLDER);
-    a.rpc.order("anvil_mine", 30);
+    a.mine(30);
     AtomicInteger lag = new AtomicInteger(4);
     try (DialectProxy proxy = new DialectProxy(a.file().rpc())) {
       proxy.setRules(
@@ -202,8 +196,7 @@ final class AuditCommandTest {
                       : null));
       Path file = temp.resolve("a.toml");
       Files.writeString(file, a.file().withRpc(URI.create(proxy.url())).toToml());
-      String json =
-          mallard("audit", file.toString(), b.path.toString(), "--json").succeeds().text();
+      String json = mallard("audit", file, b.path, "--json").succeeds().text();
       assertEquals(Map.of("transfers", "600"), inFlight(token(new JsonObject(json))));
       assertTrue(lag.get() < 0, "the audit waited for the lagging RPC");
 
@@ -211,7 +204,7 @@ final class AuditCommandTest {
         String topic = EventEncoder.encode(lost);
         JsonObject none = JsonObject.of("result", List.of());
         proxy.setRules(List.of(call -> call.json().encode().contains(topic) ? none : null));
-        mallard("audit", file.toString(), b.path.toString()).expect(69);
+        mallard("audit", file, b.path).expect(69);
       }
     }
   }
@@ -293,9 +286,9 @@ final class AuditCommandTest {
   void givesNoVerdictIfAChainCannotBeRead(@TempDir Path temp) throws IOException {
     String first = a.path.toString();
     Path file = temp.resolve("b.toml");
-    mallard("audit", first, file.toString()).expect(69);
+    mallard("audit", first, file).expect(69);
     Files.writeString(file, b.file().withRpc(a.file().rpc()).toToml());
-    mallard("audit", first, file.toString()).expect(69);
+    mallard("audit", first, file).expect(69);
     mallard("audit", first, first).expect(2);
   }
 
@@ -341,14 +334,14 @@ final class AuditCommandTest {
       assertTrue(calls.get() > 10, calls::toString);
 
       // A reorg replaces empty blocks, which the poller has read, with a proposal.
-      String fork = a.rpc.ask("evm_snapshot");
+      String fork = a.snapshot();
       a.rpc.order("evm_increaseTime", 600);
-      a.rpc.order("anvil_mine", 8);
+      a.mine(8);
       assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).notices());
-      a.rpc.order("evm_revert", fork);
+      a.revert(fork);
       a.rpc.order("evm_increaseTime", 600);
       propose(1);
-      a.rpc.order("anvil_mine", 8);
+      a.mine(8);
       assertEquals(1, WatchedChains.poll(source, b.file().id()).of(Kind.PROPOSAL).size());
     }
   }
@@ -356,7 +349,7 @@ final class AuditCommandTest {
   @Test
   void aPollerRepeatsAPriceSearchThatFoundNoLog() throws Exception {
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
-    a.rpc.order("anvil_mine", 40);
+    a.mine(40);
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
         WatchedChain source = WatchedChains.of(a.file(), URI.create(proxy.url()))) {
 
@@ -445,14 +438,12 @@ final class AuditCommandTest {
 
   private void propose(int count, BridgeAddress target, RemoteFunctionCall<?> function)
       throws Exception {
-    a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
+    a.setBalance(a.validator.address().toHex(), Accounts.tokens(1));
     String address = a.inbox().admin().send();
     byte[] call = Numeric.hexStringToByteArray(function.encodeFunctionCall());
     String data =
-        Council.load(address, a.client.web3j(), a.client.reader(), new DefaultGasProvider())
-            .propose(target.toHex(), call)
-            .encodeFunctionCall();
-    Wallet validator = Wallet.open(a.client, new UnrecordedKey(a.validator));
+        a.client.load(Council::load, address).propose(target.toHex(), call).encodeFunctionCall();
+    Wallet validator = a.wallet(a.validator);
     String last = "";
     for (int i = 0; i < count; i++) {
       last = a.client.send(validator, address, ZERO, data, 600_000);

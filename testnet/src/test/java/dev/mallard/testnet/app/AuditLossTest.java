@@ -15,6 +15,7 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.localnet.process.ChildProcess;
@@ -25,7 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +39,7 @@ import org.web3j.tuples.generated.Tuple4;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AuditLossTest {
-  private TestBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
 
@@ -51,12 +52,7 @@ final class AuditLossTest {
 
   @BeforeEach
   void reset() throws IOException {
-    bridge.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    bridge.close();
+    bridge.restore();
   }
 
   @Test
@@ -72,7 +68,7 @@ final class AuditLossTest {
     bridge.transfer(b, 4_300, HOLDER);
     assertAcknowledged(700);
     bridge.relay(b);
-    assertEquals(ZERO, a.bridge().escrowed(TestBridge.NATIVE, b.id).send());
+    assertEquals(ZERO, a.bridge().escrowed(BridgedChain.NATIVE, b.id).send());
     bridge.transfer(b, 200, HOLDER); // The escrow is empty, so this fails and is refunded.
     bridge.relay(b);
     assertAcknowledged(700);
@@ -82,7 +78,7 @@ final class AuditLossTest {
     bridge.relay(a);
     bridge.transfer(b, 500, HOLDER);
     bridge.relay(b);
-    assertEquals(BigInteger.valueOf(200), a.bridge().escrowed(TestBridge.NATIVE, b.id).send());
+    assertEquals(BigInteger.valueOf(200), a.bridge().escrowed(BridgedChain.NATIVE, b.id).send());
     assertAcknowledged(700);
   }
 

@@ -4,8 +4,9 @@ import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.bridge.evm.deploy.ContractDeployment;
+import dev.mallard.bridge.evm.deploy.RegistryRules;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -14,103 +15,57 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import org.web3j.abi.datatypes.Address;
-import org.web3j.abi.datatypes.Type;
-import org.web3j.abi.datatypes.generated.Uint64;
-import org.web3j.abi.datatypes.generated.Uint96;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * A minimal deployment of an Outbox, an Inbox and a StakeRegistry, with contracts version 1 or 2.
  * Test account 0 is the administrator.
  */
 final class BareDeployment {
-  static final BigInteger COIN = BigInteger.TEN.pow(18);
 
   private static final BridgeAddress NO_BRIDGE = BridgeAddress.fromHex("0x" + "66".repeat(20));
+
+  private static final Duration WEEK = Duration.ofDays(7);
+  private static final RegistryRules RULES =
+      new RegistryRules(
+          RegistryRules.StakeLocation.REGISTRY,
+          Accounts.COIN,
+          10,
+          Duration.ofHours(6),
+          WEEK,
+          Duration.ofDays(30),
+          WEEK);
 
   final Outbox outbox;
   final Inbox inbox;
   final StakeRegistry registry;
   private final ChainClient chain;
-  private final EvmNode anvil;
   private final URI rpc;
-  private final Wallet admin;
 
   /**
    * Deploys the contracts. Epochs last 6 hours to 7 days, the trusting period is 30 days, and
    * evidence is accepted for 7 more days.
    */
-  BareDeployment(AnvilChain on, ChainClient chain, int version) throws IOException {
-    this.chain = chain;
+  BareDeployment(DevChain on, int version) throws IOException {
+    this.chain = on.client;
     this.rpc = on.rpcUrl();
-    this.anvil = new EvmNode(rpc);
-    this.admin = Wallet.open(chain, 0);
-    Address guardian = new Address(admin.address());
-    String out = deploy(version, Outbox.class, guardian);
-    String in = deploy(version, Inbox.class, new Address(out), guardian);
-    String stakes =
-        deploy(
-            version,
-            StakeRegistry.class,
-            new Address(out),
-            Address.DEFAULT,
-            new Uint96(COIN),
-            new Uint64(10),
-            new Uint64(Duration.ofHours(6).toSeconds()),
-            new Uint64(Duration.ofDays(7).toSeconds()),
-            new Uint64(Duration.ofDays(30).toSeconds()),
-            new Uint64(Duration.ofDays(7).toSeconds()));
-    DefaultGasProvider unused = new DefaultGasProvider();
-    this.outbox = Outbox.load(out, chain.web3j(), chain.reader(), unused);
-    this.inbox = Inbox.load(in, chain.web3j(), chain.reader(), unused);
-    this.registry = StakeRegistry.load(stakes, chain.web3j(), chain.reader(), unused);
-    send(outbox, outbox.setWriters(in, stakes));
-  }
-
-  @SuppressWarnings("rawtypes") // The encoder of web3j takes raw types.
-  private String deploy(int version, Class<? extends Contract> wrapper, Type... arguments)
-      throws IOException {
-    return chain.deploy(admin, ReleasedContracts.binary(version, wrapper), List.of(arguments));
-  }
-
-  /** Sends a transaction as the administrator. */
-  void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
-    send(to, BigInteger.ZERO, call);
-  }
-
-  void send(Contract to, BigInteger wei, RemoteFunctionCall<?> call) throws IOException {
-    chain.transact(Wallet.open(chain, 0), to.getContractAddress(), wei, call.encodeFunctionCall());
-  }
-
-  /**
-   * Sends a transaction from any account or contract, by Anvil's impersonation. The sender's
-   * balance is first set to one native token, to pay for gas.
-   */
-  void sendAs(String from, Contract to, RemoteFunctionCall<?> call) throws IOException {
-    anvil.order("anvil_setBalance", from, "0x" + COIN.toString(16));
-    anvil.order("anvil_impersonateAccount", from);
-    Map<String, String> transaction =
-        Map.of("from", from, "to", to.getContractAddress(), "data", call.encodeFunctionCall());
-    chain.awaitReceipt(anvil.ask("eth_sendTransaction", transaction));
-  }
-
-  void advanceTime(Duration time) throws IOException {
-    anvil.order("evm_increaseTime", time.toSeconds());
-    anvil.order("anvil_mine", 1);
+    Wallet admin = on.admin();
+    ChainFile file = ContractDeployment.predictChainFile(chain, rpc, admin, List.of());
+    ReleasedContracts.deploy(version, file, chain, admin, RULES, 3);
+    this.outbox = chain.load(Outbox::load, file.outbox().toHex());
+    this.inbox = chain.load(Inbox::load, file.inbox().toHex());
+    this.registry = chain.load(StakeRegistry::load, file.registry().toHex());
+    on.send(outbox, outbox.setWriters(file.inbox().toHex(), file.registry().toHex()));
   }
 
   /**

@@ -24,6 +24,7 @@ import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.app.DialectProxy.SentTransaction;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.NodelessNetwork;
 import dev.mallard.testnet.signer.StandInWallet;
@@ -190,8 +191,8 @@ final class BlockedPauseTest {
 
   @Test
   void aRecoverysPauseReplacesItToo() throws Exception {
-    try (RecoveryChain destination = new RecoveryChain(network.folder(), 91);
-        RecoveryChain source = new RecoveryChain(network.folder(), 92)) {
+    try (BridgedChain destination = BridgedChain.open(network.folder().chainFile(91));
+        BridgedChain source = BridgedChain.open(network.folder().chainFile(92))) {
       Forger forger = new Forger(source, destination, List.of(source.key(0)));
       forger.deliver(List.of(forger.noOpMessage(1)), 1);
     }

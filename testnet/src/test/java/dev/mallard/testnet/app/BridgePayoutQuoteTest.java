@@ -22,7 +22,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ final class BridgePayoutQuoteTest {
   private static final BridgeAddress HOLDER = BridgeAddress.fromHex(Accounts.address(0));
   private static final BridgeAddress BLOCKED = BridgeAddress.fromHex(Accounts.address(1));
 
-  private static ChainNetwork network;
+  @AutoClose private static ChainNetwork network;
   private static IssuerTokens.Token usdc;
   private static BridgeAddress wrapped;
 
@@ -62,11 +62,6 @@ final class BridgePayoutQuoteTest {
               ZERO,
               origin.bridge().setLimit(token, other.number(), DOLLAR.shiftLeft(1), ONE));
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    network.close();
   }
 
   @Test

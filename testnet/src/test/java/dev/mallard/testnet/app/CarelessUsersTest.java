@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ZERO;
@@ -23,6 +24,7 @@ import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -57,8 +59,8 @@ final class CarelessUsersTest {
   @AutoClose private ChainNetwork network;
   @AutoClose private final Chains opened = new Chains(Access.COMMAND);
   @AutoClose private WatcherProcess watcher;
-  private ChainNetwork.Node honest;
-  private ChainNetwork.Node forger;
+  private ValidatorNode honest;
+  private ValidatorNode forger;
   private DialectProxy publicRpcOfB;
   private DeployedChain a;
   private DeployedChain b;
@@ -80,8 +82,8 @@ final class CarelessUsersTest {
     letWeeksPass();
 
     BigInteger loss = a.balance(NATIVE, ForgedDelivery.THIEF);
-    assertEquals(units(LIMIT), loss);
-    assertEquals(units(DEPOSIT * DEPOSITS), a.balance(NATIVE, a.file().bridge()).add(loss));
+    assertEquals(tokens(LIMIT), loss);
+    assertEquals(tokens(DEPOSIT * DEPOSITS), a.balance(NATIVE, a.file().bridge()).add(loss));
   }
 
   private void setUpTheBridge() throws Exception {
@@ -91,7 +93,7 @@ final class CarelessUsersTest {
     network.deploy(A, B);
     honest = network.join(A, B);
     forger = network.join(B, A);
-    ChainNetwork.Node thirdParty = network.init(B, A, url(B));
+    ValidatorNode thirdParty = network.init(B, A, url(B));
     mallard(
             thirdParty.command(
                 "validator", "join", "--bond=200", "--fund=1", "--key", user, "--yes"))
@@ -134,7 +136,7 @@ final class CarelessUsersTest {
     forger.start();
     for (int made = 1; made <= DEPOSITS; made++) {
       assertEquals(0, onBoth(user, deposit + " --wait"));
-      assertEquals(units(DEPOSIT * made), escrow());
+      assertEquals(tokens((long) DEPOSIT * made), escrow());
       assertEquals(escrow(), b.balance(wrapped(), holder()));
       network.advanceTime(Duration.ofDays(1));
     }
@@ -167,7 +169,7 @@ final class CarelessUsersTest {
         new NodeFolder(forger.home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 4);
     String call =
         new ForgedDelivery(deployment(B), deployment(A), List.of(key))
-            .callData(List.of(units(LIMIT), escrow().subtract(units(LIMIT))));
+            .callData(List.of(tokens(LIMIT), escrow().subtract(tokens(LIMIT))));
     a.chain().transact(Wallet.open(a.chain(), 1), a.file().inbox().toHex(), ZERO, call);
     assertEquals(ZERO, escrow());
   }
@@ -203,7 +205,7 @@ final class CarelessUsersTest {
     assertEquals(1, onBoth(null, follow));
     assertContains(output, "sent " + id, "--accept stream-unchecked");
     publicRpcOfB.setRules(List.of());
-    assertEquals(units(DEPOSIT * DEPOSITS - 1), b.balance(wrapped(), holder()), "it was sent");
+    assertEquals(tokens(DEPOSIT * DEPOSITS - 1), b.balance(wrapped(), holder()), "it was sent");
     assertEquals(before, a.balance(NATIVE, holder()));
     assertEquals(1, onBoth(null, "message " + id));
     TrueStatusTest.assertNeverSucceeds(honest, id);
@@ -282,9 +284,5 @@ final class CarelessUsersTest {
 
   private static BridgeAddress holder() {
     return BridgeAddress.fromHex(Accounts.address(1));
-  }
-
-  private static BigInteger units(int tokens) {
-    return Accounts.tokens(tokens);
   }
 }

@@ -19,7 +19,7 @@ import dev.mallard.picsou.internal.certify.Attestations;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.harness.BridgedChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -43,16 +43,16 @@ import org.web3j.protocol.core.methods.response.Log;
  * a {@link HolderBridge}.
  */
 final class CertifyingNode extends FakeBundleNode {
-  private final Map<StreamId, List<Side>> streams = new LinkedHashMap<>();
+  private final Map<StreamId, List<BridgedChain>> streams = new LinkedHashMap<>();
   private final Map<StreamId, List<BuiltBundle>> built = new ConcurrentHashMap<>();
 
   /** Applied to each bundle before it is served, so that a test can drop or alter bundles. */
   volatile Function<CertifiedBundle, Optional<CertifiedBundle>> bundleFilter = Optional::of;
 
-  CertifyingNode(Side a, Side b) throws IOException {
-    super(StreamId.parse(a.chain().id + "-" + b.chain().id));
-    streams.put(StreamId.parse(a.chain().id + "-" + b.chain().id), List.of(a, b));
-    streams.put(StreamId.parse(b.chain().id + "-" + a.chain().id), List.of(b, a));
+  CertifyingNode(BridgedChain a, BridgedChain b) throws IOException {
+    super(StreamId.parse(a.id + "-" + b.id));
+    streams.put(StreamId.parse(a.id + "-" + b.id), List.of(a, b));
+    streams.put(StreamId.parse(b.id + "-" + a.id), List.of(b, a));
   }
 
   /**
@@ -67,7 +67,7 @@ final class CertifyingNode extends FakeBundleNode {
 
   @Override
   public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) {
-    List<Side> sides = Objects.requireNonNull(streams.get(stream));
+    List<BridgedChain> sides = Objects.requireNonNull(streams.get(stream));
     return built.computeIfAbsent(stream, unread -> build(stream, sides.getFirst())).stream()
         .skip(sequence - 1)
         .findFirst()
@@ -75,12 +75,12 @@ final class CertifyingNode extends FakeBundleNode {
         .flatMap(bundleFilter);
   }
 
-  private static List<BuiltBundle> build(StreamId stream, Side source) {
+  private static List<BuiltBundle> build(StreamId stream, BridgedChain source) {
     Map<Long, List<OutboxEntry>> entries = new TreeMap<>();
     Map<Long, Hash32> hashes = new TreeMap<>();
     try {
       for (Log log :
-          source.chain().client.logs(source.outbox().getContractAddress(), Outbox.SENT_EVENT, 0)) {
+          source.client.logs(source.outbox().getContractAddress(), Outbox.SENT_EVENT, 0)) {
         Outbox.SentEventResponse sent = Outbox.getSentEventFromLog(log);
         hashes.put(log.getBlockNumber().longValueExact(), Hash32.fromHex(log.getBlockHash()));
         entries
@@ -113,7 +113,7 @@ final class CertifyingNode extends FakeBundleNode {
         .build(0, Hash32.ZERO, blocks);
   }
 
-  private static CertifiedBundle certify(BuiltBundle bundle, Side destination) {
+  private static CertifiedBundle certify(BuiltBundle bundle, BridgedChain destination) {
     return new CertifiedBundle(
         bundle.header(), bundle.body(), certificate(bundle.header(), destination));
   }
@@ -122,7 +122,7 @@ final class CertifyingNode extends FakeBundleNode {
    * Returns a certificate for the given header, signed with {@link HolderBridge#VALIDATOR}, whether
    * or not the header is genuine.
    */
-  static Certificate certificate(BundleHeader header, Side destination) {
+  static Certificate certificate(BundleHeader header, BridgedChain destination) {
     Attestation attestation = Attestations.of(header);
     try {
       byte[] digest =

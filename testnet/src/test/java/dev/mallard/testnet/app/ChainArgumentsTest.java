@@ -86,7 +86,7 @@ final class ChainArgumentsTest {
     }
     assertEquals(List.of("/node.toml"), requests);
     assertEquals(List.of(stored), stored());
-    assertEquals(fragment(url) + "\n", mallard("fingerprint", stored.toString()).succeeds().text());
+    assertEquals(fragment(url) + "\n", mallard("fingerprint", stored).succeeds().text());
     assertEquals(1L, resolve("pause --at ALPHA").findOption("--at").<Long>getValue());
     mallard("fingerprint", url).prints("not a URL");
   }

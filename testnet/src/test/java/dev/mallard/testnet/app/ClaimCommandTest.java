@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +21,7 @@ import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -56,12 +56,12 @@ import org.web3j.utils.Numeric;
 final class ClaimCommandTest extends HolderTestBase {
   private static final String NEXT = "mallard deliver (\\S+)";
 
-  private void pause(Side side, Side other, boolean isPaused) throws IOException {
-    side.chain().asAdmin(side.bridge(), side.bridge().setPaused(other.chain().id, isPaused));
+  private void pause(BridgedChain side, BridgedChain other, boolean isPaused) throws IOException {
+    side.send(side.bridge(), side.bridge().setPaused(other.id, isPaused));
   }
 
-  private static void cancelLast(Side side) throws Exception {
-    side.chain().asAdmin(side.bridge(), side.bridge().cancel(side.bridge().delayedCount().send()));
+  private static void cancelLast(BridgedChain side) throws Exception {
+    side.send(side.bridge(), side.bridge().cancel(side.bridge().delayedCount().send()));
   }
 
   private BigInteger escrow() throws Exception {
@@ -91,7 +91,7 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.run("claim " + second).succeeds(second + " is refunded to " + address(HOLDER));
     assertEquals(tokens(1), escrow());
     // A paused Inbox does not block claims.
-    chains.a.asAdmin(v2.a.inbox(), v2.a.inbox().setPaused(chains.b.id, true));
+    chains.a.send(v2.a.inbox(), v2.a.inbox().setPaused(chains.b.id, true));
     v2.run("claim").succeeds(first + " is refunded");
     assertEquals(BigInteger.ZERO, escrow());
     v2.run("claim").succeeds("no open claim");
@@ -225,7 +225,7 @@ final class ClaimCommandTest extends HolderTestBase {
   }
 
   private Result claimWithRuleForA(DialectProxy.Rule rule) throws Exception {
-    try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
+    try (DialectProxy proxy = new DialectProxy(chains.a.rpcUrl())) {
       proxy.setRules(List.of(rule));
       return claimWithRpcOfA(URI.create(proxy.url()));
     }
@@ -241,7 +241,7 @@ final class ClaimCommandTest extends HolderTestBase {
 
   private String chainFileWithRpcOfA(URI rpc, String file) throws IOException {
     String text =
-        Files.readString(Path.of(file)).replace(chains.a.anvil.rpcUrl().toString(), rpc.toString());
+        Files.readString(Path.of(file)).replace(chains.a.rpcUrl().toString(), rpc.toString());
     return Files.writeString(Path.of(file + ".changed"), text).toString();
   }
 
@@ -283,7 +283,7 @@ final class ClaimCommandTest extends HolderTestBase {
     v2.run(returnTransfer).fails("Sending from chain");
 
     chains.b.advanceTime(Duration.ofDays(6));
-    chains.b.asAdmin(v2.b.bridge(), v2.b.bridge().prolongPause(chains.a.id));
+    chains.b.send(v2.b.bridge(), v2.b.bridge().prolongPause(chains.a.id));
     chains.b.advanceTime(Duration.ofDays(2));
     v2.run(returnTransfer).succeeds();
     assertEquals(tokens(1), wrappedBalance(v2));
@@ -334,7 +334,7 @@ final class ClaimCommandTest extends HolderTestBase {
     for (int i = 1; i <= messages; i++) {
       chains.a.rpc.order("eth_sendTransaction", call);
       if (i % 50 == 0 || i == messages) {
-        chains.a.rpc.order("anvil_mine", 1);
+        chains.a.mine(1);
       }
     }
     chains.a.rpc.order("evm_setAutomine", true);
@@ -389,7 +389,7 @@ final class ClaimCommandTest extends HolderTestBase {
   @ValueSource(strings = {"amount", "token"})
   void releasesNoForgedPayoutToTheRealRecipient(String field) throws Exception {
     String otherToken = address(OTHER);
-    chains.b.asAdmin(
+    chains.b.send(
         v2.b.bridge(),
         v2.b.bridge().registerWrapped(chains.a.id, otherToken, "O", "O", BigInteger.valueOf(18)));
     String id = v2.transfer("--amount 1");
@@ -441,8 +441,7 @@ final class ClaimCommandTest extends HolderTestBase {
     HolderBridge bridge = version(major);
     String token = bridge.b.wrapped(bridge.a, NATIVE);
     TokenBridge limited = bridge.b.bridge();
-    chains.b.asAdmin(
-        limited, limited.setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
+    chains.b.send(limited, limited.setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     bridge.transfer("--amount 2");
     String others = bridge.transfer("--amount 3 --recipient " + address(OTHER));
     bridge.deliver(others).succeeds();

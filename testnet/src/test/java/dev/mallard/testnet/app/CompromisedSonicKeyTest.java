@@ -16,6 +16,7 @@ import dev.mallard.bridge.evm.stake.StakeModule;
 import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.testnet.app.BareDeployment.Home;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.localnet.ReleasedContracts;
@@ -23,7 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,8 +41,8 @@ final class CompromisedSonicKeyTest {
   private static final String WEAKNESS = "marks as compromised keeps its validator's weight";
 
   @TempDir private Path folder = Path.of("");
-  private SetupChain chain;
-  private SetupChain other;
+  @AutoClose private SetupChain chain;
+  @AutoClose private SetupChain other;
   private Home node;
 
   /** Deploys a bridge on a chain whose first validator is the administrator's account. */
@@ -53,28 +54,22 @@ final class CompromisedSonicKeyTest {
     StubContract sfc = new StubContract(chain.rpc, StakeStubs.SFC);
     sfc.answer("getValidatorID", new Address(validator()), ONE);
     sfc.answer(
-        "getValidator", new Uint256(1), ZERO, StakeStubs.coins(60), Numeric.toBigInt(validator()));
+        "getValidator", new Uint256(1), ZERO, Accounts.tokens(60), Numeric.toBigInt(validator()));
     mallard(chain.deployCommand("--stake=chain")).succeeds();
     other.deploy(2);
     node = Home.create(folder).configure(chain.file(), other.file());
   }
 
-  @AfterEach
-  void stop() {
-    chain.close();
-    other.close();
-  }
-
   @Test
   void joinSaysWhyTheValidatorHasNoWeight() throws Exception {
     assertFalse(DeploymentCheck.run(chain.deployed()).toString().contains(WEAKNESS));
-    String snapshot = chain.rpc.ask("evm_snapshot");
+    String snapshot = chain.snapshot();
     redirect(chain, validator());
     mallard(join()).fails(EXCLUDED);
     String authorization = authorize();
     mallard(join(authorization)).fails(EXCLUDED);
 
-    chain.rpc.order("evm_revert", snapshot);
+    chain.revert(snapshot);
     mallard(join(authorization)).succeeds();
     redirect(chain, validator());
     mallard(join()).fails(EXCLUDED);
@@ -114,7 +109,7 @@ final class CompromisedSonicKeyTest {
     Path file = folder.resolve("authorization.json");
     mallard(
             "validator authorize",
-            chain.path.toString(),
+            chain.path,
             "--owner=" + validator(),
             "--key=" + chain.key,
             "--out=" + file)

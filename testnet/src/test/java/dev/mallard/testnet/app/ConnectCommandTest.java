@@ -22,20 +22,18 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.SetupChain;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,9 +55,8 @@ final class ConnectCommandTest {
   private static final String ZERO_ADDRESS = BridgeAddress.ZERO.toHex();
 
   private Path folder = Path.of("");
-  private SetupChain a;
-  private SetupChain b;
-  private List<String> snapshots = List.of();
+  @AutoClose private SetupChain a;
+  @AutoClose private SetupChain b;
 
   @BeforeAll
   void start(@TempDir Path temp) throws Exception {
@@ -71,19 +68,10 @@ final class ConnectCommandTest {
   /** Reverts both chains to their initial state, including any clock that a test has advanced. */
   @BeforeEach
   void reset() throws IOException {
-    if (!snapshots.isEmpty()) {
-      a.rpc.order("evm_revert", snapshots.getFirst());
-      b.rpc.order("evm_revert", snapshots.getLast());
-    }
-    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
-    a.reset();
-    b.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    a.close();
-    b.close();
+    a.restore();
+    b.restore();
+    a.forgetDeployment();
+    b.forgetDeployment();
   }
 
   @ParameterizedTest
@@ -128,7 +116,7 @@ final class ConnectCommandTest {
   void aWrongChainFileIsRefusedBeforeAnythingIsSent(int version) throws Exception {
     b.deploy(version);
     ChainFile other = b.file();
-    b.reset();
+    b.forgetDeployment();
     a.deploy(version);
     b.deploy(version);
     ChainFile right = b.file();
@@ -155,7 +143,7 @@ final class ConnectCommandTest {
   void aDryRunShowsTheWarningsAndTheGatewayLinkOfTheRealRun() throws Exception {
     a.beginVersion20(4);
     a.deploy(2);
-    mallard("gateway deploy", a.path.toString(), "--key", a.key, "--yes").succeeds();
+    mallard("gateway deploy", a.path, "--key", a.key, "--yes").succeeds();
     b.deploy(2);
     String[] expected = {
       "Warning: contracts of chain 31431: in version 2.0, ",
@@ -239,7 +227,7 @@ final class ConnectCommandTest {
     b.deploy(2);
     mallard(connect(a)).fails();
     String opened = b.file().inbox().toHex();
-    b.reset();
+    b.forgetDeployment();
     b.deploy(2);
 
     assertRefused("", "", "has bound " + opened + " as the Inbox");
@@ -321,7 +309,7 @@ final class ConnectCommandTest {
     long block = a.client.latestBlock();
     mallard(connect(a, "--dry-run")).succeeds("open the stream", "set the price");
     assertEquals(block, a.client.latestBlock());
-    Path config = node();
+    Path config = ValidatorNode.init(folder.resolve("node"), a.path, b.path).config();
     assertChecked(config, "FAIL  stream 31431-31432: the Inbox has no validator set");
 
     for (SetupChain turn : List.of(a, b, a, b)) {
@@ -353,14 +341,14 @@ final class ConnectCommandTest {
     for (SetupChain turn : List.of(a, b, a)) {
       mallard(connect(turn)).endsTurn();
     }
-    String beforeTheEntry = a.rpc.ask("evm_snapshot");
+    String beforeTheEntry = a.snapshot();
     a.endEpoch();
     a.deliverFirst(b);
     assertHas(Severity.OK, "accumulator after 1 entry matches the source chain");
     a.endEpoch();
     assertHas(Severity.OK, "accumulator after 1 entry matches the source chain");
 
-    a.rpc.order("evm_revert", beforeTheEntry);
+    a.revert(beforeTheEntry);
     assertHas(Severity.ERROR, "the Inbox accepted 1 entry, but the Outbox sent 0");
     assertHas(Severity.ERROR, "epoch 2 is not in the source's registry");
     a.advanceTime(Duration.ofHours(1));
@@ -391,8 +379,8 @@ final class ConnectCommandTest {
             folder.resolve("9.toml"), mallard("ledger describe", ledger).succeeds().text());
     mallard(
             "connect",
-            a.path.toString(),
-            file.toString(),
+            a.path,
+            file,
             "--coin-value=2",
             "--admit=" + a.validator.address().toHex(),
             "--key",
@@ -404,7 +392,7 @@ final class ConnectCommandTest {
     assertEquals(new RsmId(9).asAddress().toHex(), a.outbox().inboxAt(id).send());
 
     a.endEpoch();
-    mallard("ledger connect", ledger, a.path.toString()).succeeds();
+    mallard("ledger connect", ledger, a.path).succeeds();
     try (LedgerDesk desk =
         new LedgerDesk(new RsmId(9), Ledgers.open(URI.create(ledger)), InstantSource.system())) {
       assertEquals(1, desk.link(a.file().id()).believed().epoch().number());
@@ -446,22 +434,6 @@ final class ConnectCommandTest {
   private void assertHas(Severity severity, String text) throws IOException {
     List<String> details = details(severity);
     assertTrue(details.stream().anyMatch(detail -> detail.contains(text)), details::toString);
-  }
-
-  private Path node() throws IOException {
-    Path home = Files.createDirectory(folder.resolve("node"));
-    ValidatorKeys.generate(new SecureRandom()).save(home, new SecureRandom());
-    List<Integer> ports = FreePorts.pick(2);
-    mallard(
-            "init",
-            "--chain=" + a.path,
-            "--remote=" + b.path,
-            Choices.rpc(a.path),
-            "--endpoint=127.0.0.1:" + ports.getFirst(),
-            "--api-port=" + ports.getLast(),
-            "--dir=" + home)
-        .succeeds();
-    return home.resolve("node.toml");
   }
 
   private static void assertChecked(Path config, String line) {

@@ -37,8 +37,8 @@ final class ConnectWaitTest {
     try (SetupChain a = new SetupChain(folder, 31441, 0);
         SetupChain b = new SetupChain(folder, 31442, 1);
         ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      a.reset();
-      b.reset();
+      a.forgetDeployment();
+      b.forgetDeployment();
       a.deploy(versionA);
       b.deploy(versionB);
       if (versionA != versionB) {
@@ -122,14 +122,15 @@ final class ConnectWaitTest {
       String output =
           mallard(
                   Choices.complete(
-                      "connect",
-                      a.path.toString(),
-                      file.toString(),
-                      "--key",
-                      b.key,
-                      "--yes",
-                      "--wait",
-                      "--timeout=180"))
+                      words(
+                          "connect",
+                          a.path,
+                          file,
+                          "--key",
+                          b.key,
+                          "--yes",
+                          "--wait",
+                          "--timeout=180")))
               .succeeds()
               .text();
       assertContains(

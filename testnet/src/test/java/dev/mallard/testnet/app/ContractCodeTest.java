@@ -19,6 +19,7 @@ import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.model.audit.CodeCheck;
 import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.TestBridge;
 import io.vertx.core.json.JsonObject;
@@ -29,7 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +51,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ContractCodeTest {
-  private TestBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain chain;
   private String chainFile;
   private Path out;
@@ -66,13 +67,8 @@ final class ContractCodeTest {
   @BeforeEach
   void reset(@TempDir Path temp) throws IOException {
     out = temp;
-    bridge.reset();
+    bridge.restore();
     Files.writeString(chain.path, chainFile);
-  }
-
-  @AfterAll
-  void stop() {
-    bridge.close();
   }
 
   static List<Compilation> builds() {
@@ -211,7 +207,7 @@ final class ContractCodeTest {
   @Test
   void anOperatorsOwnAdapterIsAWarning() throws IOException {
     StubContract.install(chain.rpc, StakeStubs.STUB)
-        .answer("stakeOf", new Address(chain.admin().address()), StakeStubs.coins(1));
+        .answer("stakeOf", new Address(chain.admin().address()), Accounts.tokens(1));
     setImmutable(
         "StakeRegistry", chain.file().registry().toHex(), "stakeModule", StakeStubs.STUB.toHex());
 
@@ -279,7 +275,7 @@ final class ContractCodeTest {
   @Test
   void badArgumentsAreExplained() {
     mallard(sources("--contract=" + TestBridge.HOLDER)).fails("is not a release's Migrator");
-    mallard("sources", chain.path.toString(), "--out=" + chain.path).prints("is not a folder");
+    mallard("sources", chain.path, "--out=" + chain.path).prints("is not a folder");
   }
 
   private DialectProxy proxy(DialectProxy.Rule rule) throws IOException {

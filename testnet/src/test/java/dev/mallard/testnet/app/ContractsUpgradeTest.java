@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_0;
@@ -13,12 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.deploy.DeploymentCheck;
 import dev.mallard.contracts.Migrator;
-import dev.mallard.testnet.app.HolderBridge.Side;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import java.io.IOException;
@@ -62,8 +61,8 @@ final class ContractsUpgradeTest {
     v21 = new HolderBridge(chains, VERSION_2_1, VERSION_2_1, HolderBridge.GWEI);
     current = new HolderBridge(chains, CURRENT, CURRENT, HolderBridge.GWEI);
     mixed = new HolderBridge(chains, VERSION_2_0, CURRENT, HolderBridge.GWEI);
-    chains.b.asAdmin(mixed.b.bridge(), mixed.b.bridge().registerHome(NATIVE));
-    chains.a.asAdmin(
+    chains.b.send(mixed.b.bridge(), mixed.b.bridge().registerHome(NATIVE));
+    chains.a.send(
         mixed.a.bridge(),
         mixed.a.bridge().registerWrapped(chains.b.id, NATIVE, "B", "B", BigInteger.valueOf(18)));
     chains.save();
@@ -84,9 +83,7 @@ final class ContractsUpgradeTest {
     current.run("transfer --amount 1").succeeds().omits("has version");
 
     Result audit = mallard(old.readOnlyCommand("audit")).succeeds();
-    String check =
-        DeploymentCheck.run(new DeployedChain(ChainFile.read(old.a.file()), chains.a.client))
-            .toString();
+    String check = DeploymentCheck.run(new DeployedChain(old.a.file(), chains.a.client)).toString();
     assertFalse(VERSION_2_0.weaknesses().isEmpty());
     for (String weakness : VERSION_2_0.weaknesses()) {
       audit.prints(weakness);
@@ -167,10 +164,11 @@ final class ContractsUpgradeTest {
     // --deadline counts seconds from the current wall-clock time. The loop advances the chains'
     // clocks but not the wall clock, so it must increase the deadline by the same amount.
     long deadline = 7_200;
-    for (List<Side> direction : List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
-      Side origin = direction.getFirst();
-      Side other = direction.getLast();
-      mixed.deliver(mixed.transfer("--amount 10 --from " + origin.chain().id)).succeeds("executed");
+    for (List<BridgedChain> direction :
+        List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
+      BridgedChain origin = direction.getFirst();
+      BridgedChain other = direction.getLast();
+      mixed.deliver(mixed.transfer("--amount 10 --from " + origin.id)).succeeds("executed");
       assertEquals(tokens(10), wrapped(other, origin));
 
       String late =
@@ -198,7 +196,7 @@ final class ContractsUpgradeTest {
     mixed.run("transfer --amount 1 --from 72").fails("accepts no deposits");
     mixed.run("transfer --amount 1 --from 71").fails("chain 72 has announced");
 
-    chains.b.asAdmin(mixed.b.outbox(), mixed.b.outbox().withdrawReplacement(chains.a.id));
+    chains.b.send(mixed.b.outbox(), mixed.b.outbox().withdrawReplacement(chains.a.id));
     announce(mixed.a, mixed.b);
     mixed.run("transfer --amount 1 --from 71").fails("accepts no deposits");
     mixed.run("transfer --amount 1 --from 72").fails("chain 71 has announced");
@@ -207,18 +205,18 @@ final class ContractsUpgradeTest {
         .succeeds("executed");
   }
 
-  private static void announce(Side on, Side other) throws IOException {
-    on.chain().asAdmin(on.outbox(), on.outbox().announceReplacement(other.chain().id));
+  private static void announce(BridgedChain on, BridgedChain other) throws IOException {
+    on.send(on.outbox(), on.outbox().announceReplacement(other.id));
   }
 
   /**
    * Returns the options of a transfer that sends wrapped native tokens back to their origin chain.
    */
-  private static String returnOptions(Side holder, Side origin) throws Exception {
-    return "--from " + holder.chain().id + " --token " + holder.wrapped(origin, NATIVE);
+  private static String returnOptions(BridgedChain holder, BridgedChain origin) throws Exception {
+    return "--from " + holder.id + " --token " + holder.wrapped(origin, NATIVE);
   }
 
-  private static BigInteger wrapped(Side holder, Side origin) throws Exception {
-    return holder.chain().balance(holder.wrapped(origin, NATIVE), HOLDER);
+  private static BigInteger wrapped(BridgedChain holder, BridgedChain origin) throws Exception {
+    return holder.balance(holder.wrapped(origin, NATIVE), HOLDER);
   }
 }

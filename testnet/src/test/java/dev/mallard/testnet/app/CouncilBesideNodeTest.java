@@ -15,6 +15,7 @@ import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
@@ -85,7 +86,7 @@ final class CouncilBesideNodeTest {
       waitForProcess(
           "all four transfers to arrive",
           TIMEOUT,
-          () -> client.supplies().getFirst().wrapped().equals(RecoveryChain.coins(4)));
+          () -> client.supplies().getFirst().wrapped().equals(Accounts.tokens(4)));
     }
   }
 

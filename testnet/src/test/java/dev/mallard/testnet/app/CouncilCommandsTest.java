@@ -1,7 +1,6 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.NodelessNetwork;
@@ -69,9 +68,7 @@ final class CouncilCommandsTest {
   }
 
   private static Result runFailing(NodelessNetwork network, int validator, String... subcommand) {
-    String[] arguments = arguments(network, validator, subcommand);
-    assertNotEquals(0, mallard(arguments).code());
-    return mallard(arguments);
+    return mallard(arguments(network, validator, subcommand)).isRefused();
   }
 
   private static String[] arguments(NodelessNetwork network, int validator, String... subcommand) {

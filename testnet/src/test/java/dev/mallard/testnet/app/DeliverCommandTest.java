@@ -1,17 +1,16 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.client.NodeApi;
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.client.WritableChain;
@@ -26,6 +25,7 @@ import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.c3b.stream.EncodedEntries;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -54,7 +54,7 @@ final class DeliverCommandTest extends HolderTestBase {
     chains.a.advanceTime(Duration.ofDays(2));
     StakeRegistry registry = bridge.a.registry();
     chains.a.send(5, registry, BigInteger.ZERO, registry.awake());
-    chains.a.asAdmin(registry, registry.endEpoch());
+    chains.a.send(registry, registry.endEpoch());
     String id = bridge.transfer("--amount 2");
     bridge.transfer("--amount 4");
 
@@ -87,7 +87,7 @@ final class DeliverCommandTest extends HolderTestBase {
     }
 
     chains
-        .run("deliver 71-72-20 --node " + v2.node.url(), List.of("--chain", v2.b.file().toString()))
+        .run("deliver 71-72-20 --node " + v2.node.url(), List.of("--chain", v2.b.path.toString()))
         .succeeds();
 
     assertEquals(20, v2.b.delivered(v2.a));
@@ -135,8 +135,7 @@ final class DeliverCommandTest extends HolderTestBase {
   void aLostRaceIsNoError() throws Exception {
     String id = v2.transfer("--amount 1");
     ChainClient chain = chains.b.client;
-    WritableChain end =
-        new WritableChain(ChainFile.read(v2.b.file()), chain, Wallet.open(chain, OTHER));
+    WritableChain end = new WritableChain(v2.b.file(), chain, Wallet.open(chain, OTHER));
     NodeApi node = new NodeApi(v2.node.url());
     AtomicInteger requests = new AtomicInteger();
     BundleSource overtaken =
@@ -180,7 +179,7 @@ final class DeliverCommandTest extends HolderTestBase {
     v2.node.quacked = 2;
     v2.deliver(id).fails("has pruned message " + id);
 
-    chains.b.asAdmin(v2.b.inbox(), v2.b.inbox().setPaused(chains.a.id, true));
+    chains.b.send(v2.b.inbox(), v2.b.inbox().setPaused(chains.a.id, true));
     v2.deliver(id).fails("is paused for chain 71");
     chains.b.advanceTime(Duration.ofDays(31));
     v2.deliver(id).fails("the validator set of chain 71 expired on chain 72");
@@ -204,15 +203,14 @@ final class DeliverCommandTest extends HolderTestBase {
     bridge.run("transfer --amount 1").fails(refusal, "Deposit nothing");
 
     String offline =
-        Files.readString(bridge.b.file())
+        Files.readString(bridge.b.path)
             .replace(
-                chains.b.anvil.rpcUrl().toString(),
-                "http://127.0.0.1:" + FreePorts.pick(1).getFirst());
+                chains.b.rpcUrl().toString(), "http://127.0.0.1:" + FreePorts.pick(1).getFirst());
     Path file = Files.writeString(chains.folder.resolve("offline.toml"), offline);
     chains
         .run(
             "transfer --amount 1",
-            List.of("--chain", bridge.a.file().toString(), "--chain", file.toString()))
+            List.of("--chain", bridge.a.path.toString(), "--chain", file.toString()))
         .fails(refusal);
     assertEquals(BigInteger.ZERO, chains.a.nonce(HOLDER));
   }
@@ -221,19 +219,19 @@ final class DeliverCommandTest extends HolderTestBase {
   @Test
   void depositsAreRefusedOnceTheLastConfirmedOwnSetHasExpired() throws Exception {
     v2.deliver(v2.transfer("--amount 1")).succeeds();
-    List<HolderBridge.Side> sides = List.of(v2.a, v2.b);
-    for (HolderBridge.Side side : sides) {
-      side.chain().advanceTime(Duration.ofDays(20));
-      side.chain().send(5, side.registry(), BigInteger.ZERO, side.registry().awake());
-      side.chain().asAdmin(side.registry(), side.registry().endEpoch());
+    List<BridgedChain> sides = List.of(v2.a, v2.b);
+    for (BridgedChain side : sides) {
+      side.advanceTime(Duration.ofDays(20));
+      side.send(5, side.registry(), BigInteger.ZERO, side.registry().awake());
+      side.send(side.registry(), side.registry().endEpoch());
     }
     String setOfA = v2.a.lastMessageId(v2.b);
     String setOfB = v2.b.lastMessageId(v2.a);
     v2.deliver(setOfA).succeeds();
     v2.deliver(setOfB).succeeds();
     v2.run("transfer --amount 1 --dry-run").succeeds();
-    for (HolderBridge.Side side : sides) {
-      side.chain().advanceTime(Duration.ofDays(11));
+    for (BridgedChain side : sides) {
+      side.advanceTime(Duration.ofDays(11));
     }
 
     BigInteger nonce = chains.a.nonce(HOLDER);
@@ -259,11 +257,11 @@ final class DeliverCommandTest extends HolderTestBase {
   @Test
   void announcedReplacementStopsDepositsButNotReturns() throws Exception {
     v2.deliver(v2.transfer("--amount 1")).succeeds();
-    chains.b.asAdmin(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
+    chains.b.send(v2.b.outbox(), v2.b.outbox().announceReplacement(chains.a.id));
     v2.run("transfer --amount 1")
         .fails("administrator of chain 72 has announced", "accepts no deposits");
 
-    chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
+    chains.a.send(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
     v2.run("transfer --amount 1")
         .fails("administrator of chain 71 has announced", "accepts no deposits");
     v2.run("transfer --from 72 --amount 1 --token " + v2.b.wrapped(v2.a, NATIVE))

@@ -8,14 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +34,7 @@ final class DemoTest {
   void stopRemainingNetworks() throws IOException {
     try (var folders = Files.newDirectoryStream(temp)) {
       for (Path folder : folders) {
-        mallard("testnet down", "--dir", folder.toString()).succeeds();
+        mallard("testnet down", "--dir", folder).succeeds();
       }
     }
   }
@@ -64,12 +63,7 @@ final class DemoTest {
   void transfersCompleteWhileNodesAreKilled() throws IOException {
     Path dir = temp.resolve("demo");
     Path json = temp.resolve("demo.json");
-    mallard(
-            "demo --stakes 3,1,1,1/1,1,1,1 --transfers 10 --halt 5",
-            "--dir",
-            dir.toString(),
-            "--json",
-            json.toString())
+    mallard("demo --stakes 3,1,1,1/1,1,1,1 --transfers 10 --halt 5", "--dir", dir, "--json", json)
         .succeeds();
     JsonNode report = JsonMapper.shared().readTree(Files.readString(json));
     Files.delete(json);
@@ -110,10 +104,9 @@ final class DemoTest {
     for (String dir : dirs) {
       mallard("status", "--dir", dir).succeeds("ready");
       String sent = mallard("transfer --amount 7 --wait", "--dir", dir).succeeds().text();
-      Matcher id = Pattern.compile("sent (31337-31338-1)\\R").matcher(sent);
-      assertTrue(id.find(), sent);
-      mallard("message", id.group(1), "--dir", dir).succeeds("message 31337-31338-1: executed");
-      mallard("message", id.group(1), "--dir", dir, "--json")
+      String id = Result.find(sent, "sent (31337-31338-1)\\R");
+      mallard("message", id, "--dir", dir).succeeds("message 31337-31338-1: executed");
+      mallard("message", id, "--dir", dir, "--json")
           .succeeds()
           .has("/state='executed'", "/transfer/amount='7000000000000000000'");
       assertTrue(
@@ -145,14 +138,13 @@ final class DemoTest {
             .succeeds()
             .text();
     Instant passed = Instant.now().plusSeconds(DEADLINE_SECONDS + 1);
-    Matcher hash = Pattern.compile("transaction (0x\\p{XDigit}{64})").matcher(sent);
-    assertTrue(hash.find(), sent);
+    String hash = Result.find(sent, "transaction (0x\\p{XDigit}{64})");
     waitForProcess(
         "the transfer's deadline to pass",
         Duration.ofMinutes(1),
         () -> Instant.now().isAfter(passed));
     mallard("testnet restart node-31337-0", "--dir", dir).succeeds();
-    mallard("transfer", "--follow", hash.group(1), "--wait", "--dir", dir).fails("expired");
+    mallard("transfer", "--follow", hash, "--wait", "--dir", dir).fails("expired");
   }
 
   /**

@@ -34,7 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,7 @@ import org.web3j.abi.datatypes.Address;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DeployCommandTest {
-  private SetupChain chain;
+  @AutoClose private SetupChain chain;
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
@@ -59,12 +59,7 @@ final class DeployCommandTest {
 
   @BeforeEach
   void reset() throws IOException {
-    chain.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    chain.close();
+    chain.forgetDeployment();
   }
 
   @Test
@@ -98,8 +93,7 @@ final class DeployCommandTest {
     String deployed =
         mallard("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--yes").succeeds().text();
     assertContains(deployed, "/a.toml#" + Fingerprint.of(copy));
-    String replaced =
-        mallard("gateway deploy", file.toString(), "--replace", key, "--yes").succeeds().text();
+    String replaced = mallard("gateway deploy", file, "--replace", key, "--yes").succeeds().text();
     assertContains(replaced, "new fingerprint: " + Fingerprint.of(file));
     String renamed =
         mallard("deploy", "--rpc=" + rpc, "--out=" + file, publish, key, "--name=Alpha")
@@ -134,7 +128,7 @@ final class DeployCommandTest {
     String rpc = "http://" + chain.endpoint() + "?key=hunter2";
     String text = Files.readString(chain.path);
     Files.writeString(chain.path, text.replaceFirst("(?m)^rpc = .*", "rpc = '" + rpc + "'"));
-    String refusal = mallard("fingerprint", chain.path.toString()).fails().text();
+    String refusal = mallard("fingerprint", chain.path).fails().text();
     mallard(chain.deployCommand("--dry-run")).succeeds().omits("publish the file");
 
     String output = mallard(chain.deployCommand()).succeeds().text();
@@ -146,8 +140,7 @@ final class DeployCommandTest {
 
     mallard(chain.deployCommand("--public-rpc=" + rpc)).succeeds();
     assertEquals(
-        Fingerprint.of(chain.path) + "\n",
-        mallard("fingerprint", chain.path.toString()).succeeds().text());
+        Fingerprint.of(chain.path) + "\n", mallard("fingerprint", chain.path).succeeds().text());
   }
 
   @Test
@@ -326,7 +319,7 @@ final class DeployCommandTest {
     mallard(chain.deployCommand()).succeeds();
     Address other = new Address(chain.file().registry().toHex());
     String council = chain.client.deploy(chain.admin(), Council.BINARY, List.of(other));
-    chain.reset();
+    chain.forgetDeployment();
     mallard(chain.deployCommand()).succeeds();
     chain.send(chain.bridge(), chain.bridge().setAdmin(council));
 

@@ -3,30 +3,24 @@ package dev.mallard.testnet.app;
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.mallard.app.client.NodeApi;
-import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.node.MallardNode;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.DialectProxy.Rule;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.localnet.chain.AnvilProcess;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.DevChain;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,11 +51,10 @@ final class DialectBridge implements AutoCloseable {
   private static final String BURNER = "0x" + "b0".repeat(20);
 
   private final Path folder;
-  private final List<AnvilProcess> chains = new ArrayList<>();
-  private final MallardNode[] nodes = new MallardNode[2];
+  private final List<DevChain> chains = new ArrayList<>();
+  private final ValidatorNode[] nodes = new ValidatorNode[2];
   private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
   private final String key;
-  private List<Integer> ports;
   private DialectProxy proxy;
   private boolean hasEmptyBlocks = true;
 
@@ -71,11 +64,10 @@ final class DialectBridge implements AutoCloseable {
   }
 
   void startChains(List<String> flagsOfB, List<Rule> dialect) throws Exception {
-    chains.add(AnvilProcess.start(folder, FIRST_ID + A, List.of()));
-    chains.add(AnvilProcess.start(folder, FIRST_ID + B, flagsOfB));
-    proxy = new DialectProxy(chains.get(B).url());
+    chains.add(DevChain.startPlain(folder, FIRST_ID + A, List.of()));
+    chains.add(DevChain.startPlain(folder, FIRST_ID + B, flagsOfB));
+    proxy = new DialectProxy(chains.get(B).rpcUrl());
     proxy.setRules(dialect);
-    ports = FreePorts.pick(4);
     mine(B, 1);
   }
 
@@ -91,37 +83,18 @@ final class DialectBridge implements AutoCloseable {
     return folder.resolve("node" + side).resolve("node.toml");
   }
 
-  /**
-   * Returns the arguments followed by {@code --key} with the administrator's key, and by {@code
-   * --yes} to skip the confirmation prompt.
-   */
+  /** Adds the options that pay with the administrator's key without a prompt. */
   String[] withAdminKey(Object... arguments) {
-    return Stream.concat(Stream.of(arguments), Stream.of("--key", key, "--yes"))
-        .map(Object::toString)
-        .toArray(String[]::new);
+    return words(arguments, "--key", key, "--yes");
   }
 
   String[] deploy(int side, String... flags) {
-    Stream<Object> command =
-        Stream.of(
-            "deploy", "--rpc", side == A ? chains.get(A).url() : proxy.url(), "--out", file(side));
-    return withAdminKey(Stream.concat(command, Stream.of(flags)).toArray());
+    Object rpc = side == A ? chains.get(A).rpcUrl() : proxy.url();
+    return withAdminKey("deploy", "--rpc", rpc, "--out", file(side), flags);
   }
 
   void init(int side) throws IOException {
-    Path home = config(side).getParent();
-    BridgeKey _ =
-        new NodeFolder(home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 12);
-    mallard(
-            "init",
-            "--dir=" + home,
-            "--chain=" + file(side),
-            "--remote=" + file(1 - side),
-            Choices.rpc(file(side)),
-            "--endpoint=127.0.0.1:" + ports.get(side),
-            "--listen-host=127.0.0.1",
-            "--api-port=" + ports.get(2 + side))
-        .succeeds();
+    nodes[side] = ValidatorNode.init(config(side).getParent(), file(side), file(1 - side));
   }
 
   String[] join(int side) {
@@ -141,8 +114,8 @@ final class DialectBridge implements AutoCloseable {
     }
     mallard(connect()).succeeds();
     var _ = miner.scheduleWithFixedDelay(this::mineEmptyBlocks, 0, 500, TimeUnit.MILLISECONDS);
-    start(A, Map.of());
-    start(B, Map.of());
+    start(A);
+    start(B);
   }
 
   private synchronized void mineEmptyBlocks() {
@@ -161,26 +134,21 @@ final class DialectBridge implements AutoCloseable {
   }
 
   void mine(int side, int blocks) throws IOException {
-    chains.get(side).rpc().order("anvil_mine", blocks, 0);
+    chains.get(side).rpc.order("anvil_mine", blocks, 0);
   }
 
-  void start(int side, Map<String, String> settings) throws IOException {
-    ConfigResult read =
-        ConfigFile.read(config(side), Map.of("MALLARD_CHAIN_POLL_MILLIS", "200"), settings);
-    nodes[side] =
-        MallardNode.start(
-            assertInstanceOf(ConfigResult.Valid.class, read, read::toString).config());
+  void start(int side, String... settings) {
+    assertDoesNotThrow(() -> nodes[side].start(settings));
   }
 
   void stop(int side) {
     if (nodes[side] != null) {
-      nodes[side].close();
-      nodes[side] = null;
+      nodes[side].stop();
     }
   }
 
   NodeApi api(int side) {
-    return new NodeApi("http://127.0.0.1:" + ports.get(2 + side));
+    return new NodeApi("http://127.0.0.1:" + nodes[side].apiPort);
   }
 
   String[] transfer(int from, boolean isAwaited) {
@@ -197,7 +165,7 @@ final class DialectBridge implements AutoCloseable {
   /** Returns the number of the administrator's transactions that chain B has mined. */
   long transactionsOnB() throws IOException {
     return Long.decode(
-        chains.get(B).rpc().ask("eth_getTransactionCount", Accounts.address(0), "latest"));
+        chains.get(B).rpc.ask("eth_getTransactionCount", Accounts.address(0), "latest"));
   }
 
   /**
@@ -205,7 +173,7 @@ final class DialectBridge implements AutoCloseable {
    * given.
    */
   synchronized void sendHeavy(int messages, long gas, int payloadBytes) throws IOException {
-    chains.get(B).rpc().order("anvil_setCode", BURNER, "0x5b600056");
+    chains.get(B).rpc.order("anvil_setCode", BURNER, "0x5b600056");
     String data =
         FunctionEncoder.encode(
             new Function(
@@ -219,7 +187,7 @@ final class DialectBridge implements AutoCloseable {
                     new DynamicBytes(new byte[payloadBytes])),
                 List.of()));
     long before = count(A).sent();
-    EvmNode rpc = chains.get(A).rpc();
+    EvmNode rpc = chains.get(A).rpc;
     rpc.order("evm_setAutomine", false);
     for (int i = 0; i < messages; i++) {
       rpc.order(
@@ -290,7 +258,7 @@ final class DialectBridge implements AutoCloseable {
   }
 
   private ChainFile unproxiedChainFile(int side) throws IOException {
-    return ChainFile.read(file(side)).withRpc(chains.get(side).url());
+    return ChainFile.read(file(side)).withRpc(chains.get(side).rpcUrl());
   }
 
   @Override
@@ -298,7 +266,7 @@ final class DialectBridge implements AutoCloseable {
     miner.shutdownNow();
     stop(A);
     stop(B);
-    chains.forEach(AnvilProcess::close);
+    chains.forEach(DevChain::close);
     if (proxy != null) {
       proxy.close();
     }

@@ -30,7 +30,6 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -153,7 +152,7 @@ final class DialectTest {
   private static void idleAndOneOutage(DialectBridge bridge) throws IOException {
     bridge.stopEmptyBlocks();
     bridge.stop(B);
-    bridge.start(B, Map.of());
+    bridge.start(B);
     bridge
         .proxy()
         .setRules(
@@ -165,18 +164,18 @@ final class DialectTest {
 
   private static void feeBound(DialectBridge bridge) throws IOException {
     bridge.stop(B);
-    bridge.start(B, Map.of("chain.fee-wei-max", "100000000000"));
+    bridge.start(B, "chain.fee-wei-max=100000000000");
     mallard(bridge.transfer(A, false)).succeeds();
     bridge.await(
         () -> bridge.api(B).notReadyReason().contains("exceeds fee-wei-max = 100000000000"));
     bridge.stop(B);
-    bridge.start(B, Map.of());
+    bridge.start(B);
   }
 
   private static void lostDisk(DialectBridge bridge) throws IOException {
     bridge.stop(B);
     bridge.mine(B, 140);
-    bridge.start(B, Map.of("data-folder", "new-disk"));
+    bridge.start(B, "data-folder=new-disk");
     mallard(bridge.transfer(B, false)).succeeds();
   }
 
@@ -184,7 +183,7 @@ final class DialectTest {
     bridge.stop(B);
     bridge.mine(B, 140);
     bridge.proxy().setRules(List.of(DialectRules.finalityStuckOnPrunedState(130)));
-    bridge.start(B, Map.of());
+    bridge.start(B);
     long before = bridge.arrivedFrom(A);
     // The node delivers at once, but --wait ends only after finality has resumed.
     CompletableFuture<String> transfer =
@@ -204,7 +203,7 @@ final class DialectTest {
     bridge.stop(B);
     bridge.mine(B, 100);
     mallard(bridge.transfer(B, false)).succeeds();
-    bridge.start(B, Map.of());
+    bridge.start(B);
     mallard(bridge.transfer(A, true)).succeeds();
   }
 
@@ -229,7 +228,7 @@ final class DialectTest {
 
   private static void dataFee(DialectBridge bridge) throws IOException {
     mallard(bridge.transfer(A, true)).succeeds();
-    mallard("price", bridge.file(A).toString(), bridge.file(B).toString(), "--coin-value=1")
+    mallard("price", bridge.file(A), bridge.file(B), "--coin-value=1")
         .prints("include data fees", "LOSS");
     String rpc = bridge.proxy().url();
     new EvmNode(URI.create(rpc))

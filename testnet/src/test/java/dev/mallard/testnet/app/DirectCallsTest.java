@@ -1,11 +1,12 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
@@ -68,20 +69,17 @@ final class DirectCallsTest {
   @Test
   void onVersion1AForgeryIsFoundAndSlashedOnlyAfterTheFirstEpoch() throws Exception {
     deploy(1);
-    mallard(
-            Choices.complete(
-                "connect", a.path.toString(), b.path.toString(), "--key", a.key, "--yes"))
-        .succeeds();
+    mallard(Choices.complete(words("connect", a.path, b.path, "--key", a.key, "--yes"))).succeeds();
     assertRefused("council call Outbox.announceReplacement 96", "needs contracts version 2");
     run("transfer --amount 1 --from 95");
     run("council call TokenBridge.setPaused 96 true");
     run("council call Inbox.setPaused 96 true");
     run("council call Inbox.prolongPause 96");
     run("council call Inbox.setPaused 96 false");
-    try (RecoveryChain origin = new RecoveryChain(a.path);
-        RecoveryChain source = new RecoveryChain(b.path)) {
+    try (BridgedChain origin = BridgedChain.open(a.path);
+        BridgedChain source = BridgedChain.open(b.path)) {
       Forger forger = new Forger(source, origin, List.of(b.validator));
-      forger.deliver(List.of(forger.payout(1, coins(1))), 1);
+      forger.deliver(List.of(forger.payout(1, tokens(1))), 1);
       assertRefused("recover status", "forged payout 1");
       assertRefused("recover report", "cannot slash this forgery");
       run("council call TokenBridge.cancel 1");
@@ -109,8 +107,7 @@ final class DirectCallsTest {
   }
 
   private void assertRefused(String command, String reason) {
-    assertNotEquals(0, mallard(arguments(command)).code(), command);
-    mallard(arguments(command)).prints(reason);
+    mallard(arguments(command)).isRefused().prints(reason);
   }
 
   private String[] arguments(String command) {

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +44,7 @@ final class EscrowCoverTest {
   private static final long TENTH = 100_000_000_000_000_000L;
   private static final String QUORUM = "666666666666666667";
 
-  private TestBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
 
@@ -57,12 +57,7 @@ final class EscrowCoverTest {
 
   @BeforeEach
   void reset() throws IOException {
-    bridge.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    bridge.close();
+    bridge.restore();
   }
 
   @Test
@@ -174,7 +169,7 @@ final class EscrowCoverTest {
     Path file =
         Files.writeString(
             temp.resolve("9.toml"), mallard("ledger describe", ledger).succeeds().text());
-    mallard("connect", a.path.toString(), file.toString(), "--limit=5", "--key", a.key, "--yes")
+    mallard("connect", a.path, file, "--limit=5", "--key", a.key, "--yes")
         .succeeds("warning: --limit has no effect for a ledger");
 
     List<EscrowCover> covers = nodeOverview(a.file()).connections();
@@ -212,7 +207,7 @@ final class EscrowCoverTest {
       proxy.setRules(List.of(call -> call.json().encode().contains(data) ? response : null));
       Path file = folder.resolve("b.toml");
       Files.writeString(file, b.file().withRpc(URI.create(proxy.url())).toToml());
-      return mallard("audit", a.path.toString(), file.toString()).succeeds();
+      return mallard("audit", a.path, file).succeeds();
     }
   }
 }

@@ -53,7 +53,7 @@ final class EtcdTestnetTest {
     }
 
     onNetwork(0, "testnet kill chain-1-0 node-2-0");
-    mallard("testnet status", "--dir", folder().toString(), "--json")
+    mallard("testnet status", "--dir", folder(), "--json")
         .fails()
         .has(
             "/chainNodes/0/state='down'",
@@ -65,7 +65,7 @@ final class EtcdTestnetTest {
     onNetwork(0, "testnet resume 2");
     assertIsMirrored(etcdctl, "after");
     waitForProcess(
-        () -> "a healthy status\n" + mallard("testnet status", "--dir", folder().toString()).text(),
+        () -> "a healthy status\n" + mallard("testnet status", "--dir", folder()).text(),
         TIMEOUT,
         EXPENSIVE_POLL_INTERVAL,
         () -> mallard("testnet status --dir " + folder()).code() == 0);

@@ -4,18 +4,16 @@ import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.harness.Accounts.address;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.app.HolderChains.Chain;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Choices;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -52,8 +50,8 @@ public final class EvmStory {
     try (HolderChains chains = new HolderChains(folder, 0);
         HolderBridge old = new HolderBridge(chains, false);
         HolderBridge bridge = new HolderBridge(chains, false)) {
-      for (Chain chain : List.of(chains.a, chains.b)) {
-        interrupter.observe(new ObservedChain.Evm(chain.anvil.rpcUrl(), chain.client));
+      for (DevChain chain : List.of(chains.a, chains.b)) {
+        interrupter.observe(new ObservedChain.Evm(chain.rpcUrl(), chain.client));
       }
       EvmStory story = new EvmStory(chains, commands);
       story.setUp();
@@ -74,10 +72,10 @@ public final class EvmStory {
             + " "
             + address(8)
             + " --amount 1 --rpc "
-            + chains.a.anvil.rpcUrl()
+            + chains.a.rpcUrl()
             + admin);
-    commands.run("deploy --out ./a.toml --rpc " + chains.a.anvil.rpcUrl() + admin);
-    commands.run("deploy --out ./b.toml --rpc " + chains.b.anvil.rpcUrl() + admin);
+    commands.run("deploy --out ./a.toml --rpc " + chains.a.rpcUrl() + admin);
+    commands.run("deploy --out ./b.toml --rpc " + chains.b.rpcUrl() + admin);
     commands.run(Story.setup(chains.folder.resolve("a"), 10, "./a.toml", "./b.toml") + admin);
     commands.run(Story.setup(chains.folder.resolve("b"), 11, "./b.toml", "./a.toml") + admin);
     commands.run(Story.setup(chains.folder.resolve("leaver"), 12, "./a.toml", "./b.toml") + admin);
@@ -119,14 +117,13 @@ public final class EvmStory {
   }
 
   private void sendMessages(HolderBridge bridge) throws Exception {
-    commands.run("gateway deploy " + bridge.a.file() + admin);
-    commands.run("gateway deploy " + bridge.b.file() + admin);
-    commands.run("gateway link " + bridge.a.file() + " " + bridge.b.file() + " --seal" + admin);
+    commands.run("gateway deploy " + bridge.a.path + admin);
+    commands.run("gateway deploy " + bridge.b.path + admin);
+    commands.run("gateway link " + bridge.a.path + " " + bridge.b.path + " --seal" + admin);
     run(bridge, "gateway deposit --amount 1 --app " + address(HOLDER) + holder);
     run(bridge, "gateway withdraw --app " + address(HOLDER) + holder);
     Gateway gateway =
-        chains.a.client.load(
-            Gateway::load, ChainFile.read(bridge.a.file()).gateway().orElseThrow().toHex());
+        chains.a.client.load(Gateway::load, bridge.a.file().gateway().orElseThrow().toHex());
     byte[] to =
         HexFormat.of()
             .parseHex("0001000001" + chains.b.id.toString(16) + "14" + RECIPIENT.substring(2));
@@ -191,7 +188,7 @@ public final class EvmStory {
     run(bridge, "route pause" + holder);
     run(bridge, "route cancel " + waiting + holder);
     run(bridge, "route resume --accept no-evidence" + admin);
-    String lock = ChainFile.read(bridge.a.file()).applications().routes().getFirst().toHex();
+    String lock = bridge.a.file().applications().routes().getFirst().toHex();
     run(bridge, "route replace " + lock + " --at 71 --abandon " + waiting + admin);
   }
 
@@ -210,7 +207,7 @@ public final class EvmStory {
   }
 
   private void govern(HolderBridge bridge) throws Exception {
-    String limit = "TokenBridge.setLimit " + HolderBridge.NATIVE + " 72 5 5 --at 71";
+    String limit = "TokenBridge.setLimit " + BridgedChain.NATIVE + " 72 5 5 --at 71";
     String validator = " --chain ./a.toml --chain ./b.toml --yes --key ./a/bridge-key.json";
     run(bridge, "council call " + limit + admin);
     commands.run("council propose " + limit + validator);
@@ -222,32 +219,25 @@ public final class EvmStory {
   }
 
   private void recover(HolderBridge bridge) throws Exception {
-    try (RecoveryChain source = new RecoveryChain(bridge.a.file());
-        RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
-      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
-      forger.deliver(List.of(forger.noOpMessage(2), forger.noOpMessage(3)), 2);
-      run(bridge, "recover report --from 71 --accept reorg" + holder);
-      run(bridge, "recover run --from 71" + admin);
-      // These forgers deliver nothing more, so the notice need not wait for their set to expire.
-      chains.b.asAdmin(destination.bridge, destination.bridge.setPaused(source.id, false));
-      BridgeKey successor = Accounts.key(4);
-      // The cap on new stake admits one wei a week, and the floor is five.
-      for (int bond = 1; bond <= 5; bond++) {
-        new Registration(
-                ChainFile.read(bridge.a.file()).registry(),
-                Wallet.open(source.client, ADMIN),
-                successor.address())
-            .planJoin(successor, new Endpoint("127.0.0.1", 701), BigInteger.valueOf(bond))
-            .remaining()
-            .execute();
-        advanceTime(Duration.ofDays(7));
-      }
-      source.send(successor, source.registry, source.registry.awake());
-      source.send(successor, source.registry, source.registry.endEpoch());
-      chains.a.anvil.makeFinal();
-      run(bridge, "council call Inbox.reanchor 71 --at 72" + admin);
-      run(bridge, "recover unwind --from 71" + holder);
+    BridgedChain source = bridge.a;
+    BridgedChain destination = bridge.b;
+    Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+    forger.deliver(List.of(forger.noOpMessage(2), forger.noOpMessage(3)), 2);
+    run(bridge, "recover report --from 71 --accept reorg" + holder);
+    run(bridge, "recover run --from 71" + admin);
+    // These forgers deliver nothing more, so the notice need not wait for their set to expire.
+    chains.b.send(destination.bridge(), destination.bridge().setPaused(source.id, false));
+    BridgeKey successor = Accounts.key(4);
+    // The cap on new stake admits one wei a week, and the floor is five.
+    for (int bond = 1; bond <= 5; bond++) {
+      source.join(source.admin(), successor, 701, BigInteger.valueOf(bond));
+      advanceTime(Duration.ofDays(7));
     }
+    source.send(successor, source.registry(), source.registry().awake());
+    source.send(successor, source.registry(), source.registry().endEpoch());
+    chains.a.localChain().makeFinal();
+    run(bridge, "council call Inbox.reanchor 71 --at 72" + admin);
+    run(bridge, "recover unwind --from 71" + holder);
   }
 
   private void advanceTime(Duration time) throws IOException {

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class FirstEpochTest {
-  private SetupChain chain;
+  @AutoClose private SetupChain chain;
   private Wallet owner;
 
   @BeforeAll
@@ -44,12 +44,7 @@ final class FirstEpochTest {
 
   @BeforeEach
   void reset() throws IOException {
-    chain.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    chain.close();
+    chain.forgetDeployment();
   }
 
   @ParameterizedTest

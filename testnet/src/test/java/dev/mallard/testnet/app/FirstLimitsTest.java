@@ -1,20 +1,18 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
-import static dev.mallard.testnet.harness.TestBridge.NATIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.admin.FirstEpoch;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.SetupChain;
@@ -27,7 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,13 +51,12 @@ final class FirstLimitsTest {
   private static final String LIMITS = " --limit 1000 --limit LISTED=50000";
 
   private Path folder;
-  private SetupChain a;
-  private SetupChain b;
+  @AutoClose private SetupChain a;
+  @AutoClose private SetupChain b;
   private String listed;
   private String later;
   private String first;
   private String second;
-  private List<String> snapshots = List.of();
 
   @BeforeAll
   void deploy(@TempDir Path temp) throws Exception {
@@ -76,10 +73,8 @@ final class FirstLimitsTest {
         a.path, Files.readString(a.path).replace("tokens = []", "tokens = [\"" + listed + "\"]"));
     for (int account : VALIDATORS) {
       BridgeKey key = Accounts.key(account);
-      b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
-      new Registration(b.file().registry(), b.admin(), key.address())
-          .planJoin(key, new Endpoint("127.0.0.1", account), Accounts.tokens(10))
-          .execute();
+      b.setBalance(key.address().toHex(), Accounts.tokens(1));
+      b.join(b.admin(), key, account, Accounts.tokens(10));
     }
     for (SetupChain chain : List.of(a, b)) {
       FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
@@ -88,17 +83,8 @@ final class FirstLimitsTest {
 
   @BeforeEach
   void reset() throws IOException {
-    if (!snapshots.isEmpty()) {
-      a.rpc.order("evm_revert", snapshots.getFirst());
-      b.rpc.order("evm_revert", snapshots.getLast());
-    }
-    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
-  }
-
-  @AfterAll
-  void stop() {
-    a.close();
-    b.close();
+    a.restore();
+    b.restore();
   }
 
   @Test
@@ -133,8 +119,7 @@ final class FirstLimitsTest {
     before = blocks();
     for (SetupChain turn : List.of(a, b)) {
       mallard(arguments("token add " + later, turn.key)).expect(2);
-      mallard("connect", a.path.toString(), b.path.toString(), "--yes", "--key", turn.key)
-          .succeeds();
+      mallard("connect", a.path, b.path, "--yes", "--key", turn.key).succeeds();
     }
     assertEquals(before, blocks());
   }
@@ -186,7 +171,7 @@ final class FirstLimitsTest {
         report::encode);
     String warning = "LISTED of chain 71 has no rate limit from chain 71 to chain 72";
     assertContains(report.getJsonArray("warnings").encode(), warning);
-    mallard("audit", a.path.toString(), b.path.toString()).succeeds("Warning: " + warning);
+    mallard("audit", a.path, b.path).succeeds("Warning: " + warning);
   }
 
   @Test

@@ -45,15 +45,14 @@ final class FirstTransferTest {
         assertEquals(BigInteger.TEN.pow(18), nativeToken.wrapped());
       }
       NetworkFolder folder = new NetworkFolder(Path.of(dir));
-      mallard("audit", folder.chainFile(31337).toString(), folder.chainFile(31338).toString())
-          .succeeds();
+      mallard("audit", folder.chainFile(31337), folder.chainFile(31338)).succeeds();
       mallard("audit", "--dir", dir).succeeds().omits("ot checked");
       mallard("price", "--dir", dir).succeeds("recent deliveries: 1,");
       mallard("gateway status", "--dir", dir).succeeds();
       assertTheNodeReadsBothChainsGovernance(state.sides().getFirst().nodes().getFirst());
       run(page.takeRest(), dir);
     } finally {
-      mallard("testnet down", "--dir", dir).code();
+      mallard("testnet down", "--dir", dir);
     }
   }
 

@@ -11,6 +11,7 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
@@ -33,8 +34,8 @@ final class ForgedValuesNodeTest {
   private static final StreamId REVERSE = StreamId.parse("31337-31338");
 
   @AutoClose private LocalNetwork network;
-  @AutoClose private RecoveryChain origin;
-  @AutoClose private RecoveryChain source;
+  @AutoClose private BridgedChain origin;
+  @AutoClose private BridgedChain source;
   @AutoClose private final Chains chains = new Chains(Access.COMMAND);
   private NetworkState.Node node;
 
@@ -42,8 +43,8 @@ final class ForgedValuesNodeTest {
   void start(@TempDir Path temp) throws IOException {
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     network = NetworkStarter.start(NetworkPlan.of(folder, "1/1"), _ -> {}, _ -> {});
-    origin = new RecoveryChain(folder, REVERSE.source().value());
-    source = new RecoveryChain(folder, REVERSE.destination().value());
+    origin = BridgedChain.open(folder.chainFile(REVERSE.source().value()));
+    source = BridgedChain.open(folder.chainFile(REVERSE.destination().value()));
     node = network.state().nodes().getFirst();
     network.killNode(1, 0);
   }
@@ -69,7 +70,7 @@ final class ForgedValuesNodeTest {
       forger.deliver(ForgedValuesTest.numbered(entries, count), sequence++);
       count += entries.size();
     }
-    long sent = origin.outbox.stream(source.id).send().component1().longValueExact();
+    long sent = origin.outbox().stream(source.id).send().component1().longValueExact();
     MessageId last = new MessageId(REVERSE, sent);
 
     assertServes(last);
@@ -103,7 +104,7 @@ final class ForgedValuesNodeTest {
             "deployment",
             "messages",
             "transfers?account=" + Forger.ACCOUNT,
-            "quote?from=31337&to=31338&amount=1&token=" + RecoveryChain.NATIVE,
+            "quote?from=31337&to=31338&amount=1&token=" + BridgedChain.NATIVE,
             "messages/31337-31338-1",
             "messages/31337-31338-1/details")) {
       assertFalse(api.read("/v1/" + path).isEmpty(), path);

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
@@ -36,6 +36,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.ReleasedContracts;
@@ -84,8 +85,8 @@ final class ForgedValuesTest {
 
   @AutoClose private HolderChains chains;
   @AutoClose private HolderBridge bridge;
-  @AutoClose private RecoveryChain origin;
-  @AutoClose private RecoveryChain source;
+  private BridgedChain origin;
+  private BridgedChain source;
   @AutoClose private final Chains opened = new Chains(Access.COMMAND);
   private Forger forger;
   private ForgedValues values;
@@ -96,14 +97,14 @@ final class ForgedValuesTest {
   void deposit(@TempDir Path temp) throws Exception {
     chains = new HolderChains(temp, 0);
     bridge = new HolderBridge(chains, /* isReleased= */ false);
-    origin = new RecoveryChain(bridge.a.file());
-    source = new RecoveryChain(bridge.b.file());
+    origin = bridge.a;
+    source = bridge.b;
     forger = new Forger(source, origin, List.of(VALIDATOR));
     guardian = " --yes --key " + Accounts.keystore(temp, "guardian", HolderChains.ADMIN);
-    chains.b.asAdmin(source.bridge, source.bridge.registerHome(NATIVE));
-    chains.a.asAdmin(
-        origin.bridge,
-        origin.bridge.registerWrapped(source.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
+    chains.b.send(source.bridge(), source.bridge().registerHome(NATIVE));
+    chains.a.send(
+        origin.bridge(),
+        origin.bridge().registerWrapped(source.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
     bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
     bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
     bridge.transfer("--from 72 --amount 1");
@@ -112,12 +113,13 @@ final class ForgedValuesTest {
     mints = new ForgedValues(sent(bridge.b, FORGED, 3), deposit);
     // Commands wait five seconds for a source that has sent fewer entries than were accepted.
     var message =
-        source.outbox.send(
-            origin.id, NATIVE, BigInteger.valueOf(10_000), ZERO, ZERO, new byte[0], ZERO);
+        source
+            .outbox()
+            .send(origin.id, NATIVE, BigInteger.valueOf(10_000), ZERO, ZERO, new byte[0], ZERO);
     for (int i = 0; i < FLOOD; i++) {
-      chains.b.send(HolderChains.OTHER, source.outbox, RecoveryChain.COIN, message);
+      chains.b.send(HolderChains.OTHER, source.outbox(), Accounts.COIN, message);
     }
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, true));
     chains.save();
   }
 
@@ -193,9 +195,9 @@ final class ForgedValuesTest {
 
   @Test
   void onlyItsRecipientReleasesAPayoutThatMayBeForged() throws Exception {
-    forger.deliver(List.of(forger.payout(1, RecoveryChain.COIN)), 1);
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
-    List<String> alone = List.of("--chain", bridge.a.file().toString());
+    forger.deliver(List.of(forger.payout(1, Accounts.COIN)), 1);
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, false));
+    List<String> alone = List.of("--chain", bridge.a.path.toString());
 
     bridge.run("release").fails("--accept stream-diverged");
     bridge.run("release 1 --at 71 --accept stream-unchecked").fails("--accept stream-diverged");
@@ -203,14 +205,14 @@ final class ForgedValuesTest {
     assertEquals(ZERO, origin.client.balance(Forger.ACCOUNT));
 
     bridge.run("release --accept stream-diverged").succeeds();
-    assertEquals(RecoveryChain.COIN, origin.client.balance(Forger.ACCOUNT));
+    assertEquals(Accounts.COIN, origin.client.balance(Forger.ACCOUNT));
   }
 
   @Test
   void aHolderReleasesItsOwnPayoutWithoutTheSource() throws Exception {
     forger.deliver(forger.pending().subList(0, 2), 1);
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
-    chains.run("release", List.of("--chain", bridge.a.file().toString())).succeeds("payout 1");
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, false));
+    chains.run("release", List.of("--chain", bridge.a.path.toString())).succeeds("payout 1");
   }
 
   @Test
@@ -223,7 +225,7 @@ final class ForgedValuesTest {
     for (String line : List.of(limit + "--none", limit + "--capacity 6", raw + "0 0")) {
       mallard(command(line + guardian)).fails("--accept stream-diverged");
     }
-    assertEquals(RecoveryChain.coins(4), limitOfNative().orElseThrow().capacity());
+    assertEquals(Accounts.tokens(4), limitOfNative().orElseThrow().capacity());
     run(raw + "1 1" + guardian);
     run(limit + "--none --accept stream-diverged" + guardian);
     assertEquals(Optional.empty(), limitOfNative());
@@ -236,23 +238,22 @@ final class ForgedValuesTest {
   @Test
   void aHolderLearnsThatAnUnreadableSourceWasNotChecked(@TempDir Path folder) throws Exception {
     ChainFile unreachable =
-        ChainFile.read(bridge.a.file())
-            .withRpc(URI.create("http://127.0.0.1:" + FreePorts.range(1)));
+        bridge.a.file().withRpc(URI.create("http://127.0.0.1:" + FreePorts.range(1)));
     Path file = Files.writeString(folder.resolve("a.toml"), unreachable.toToml());
 
-    mallard("message 71-72-1", "--chain=" + file, "--chain=" + bridge.b.file())
+    mallard("message 71-72-1", "--chain=" + file, "--chain=" + bridge.b.path)
         .prints("stream " + FORGED + " was not checked for forged entries");
   }
 
   @Test
   void forgedAnswersDoNotHideAKeptRefund() throws Exception {
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, false));
     String id = bridge.transfer("--from 71 --amount 1 --deadline 3600");
     long index = Long.parseLong(id.substring("71-72-".length()));
     chains.b.advanceTime(Duration.ofDays(1));
     bridge.deliver(id).succeeds("expired");
     // The Inbox keeps the genuine answer, because the TokenBridge reverts while it arrives.
-    String address = origin.bridge.getContractAddress();
+    String address = origin.bridge().getContractAddress();
     String code = origin.rpc.ask("eth_getCode", address, "latest");
     origin.rpc.order("anvil_setCode", address, "0x60006000fd");
     List<Inbox.Entry> pending = forger.pending();
@@ -280,7 +281,7 @@ final class ForgedValuesTest {
   }
 
   private void assertRetriedWithoutTheTransfersLog(String response) throws IOException {
-    ChainFile direct = ChainFile.read(bridge.a.file());
+    ChainFile direct = bridge.a.file();
     String sentTopic = EventEncoder.encode(Outbox.SENT_EVENT);
     try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
       proxy.setRules(
@@ -288,17 +289,17 @@ final class ForgedValuesTest {
               call.is("eth_getLogs") && call.params().encode().contains(sentTopic)
                   ? JsonObject.of("result", JsonArray.of())
                   : null));
-      Path pruned = bridge.a.file().resolveSibling("pruned.toml");
+      Path pruned = bridge.a.path.resolveSibling("pruned.toml");
       Files.writeString(pruned, direct.withRpc(URI.create(proxy.url())).toToml());
       List<String> files =
-          List.of("--chain", pruned.toString(), "--chain", bridge.b.file().toString());
+          List.of("--chain", pruned.toString(), "--chain", bridge.b.path.toString());
       chains.run("retry --dry-run " + response, files).succeeds("retry the response to");
     }
   }
 
   @Test
   void theResponseToAForgedCopyIsNotTakenForTheHoldersRefund() throws Exception {
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, false));
     String id = bridge.transfer("--from 71 --amount 1");
     bridge.run("claim").succeeds().omits("warning");
     Forger opposite = new Forger(origin, source, List.of(VALIDATOR));
@@ -308,7 +309,7 @@ final class ForgedValuesTest {
     entries.add(
         new Inbox.Entry(
             real.index,
-            origin.outbox.getContractAddress(),
+            origin.outbox().getContractAddress(),
             real.recipient,
             real.gasLimit,
             real.flags,
@@ -322,7 +323,7 @@ final class ForgedValuesTest {
     int kept = 0;
     for (Inbox.Entry response : responses.subList(responses.size() - 3, responses.size())) {
       OutboxEntry entry = sent(bridge.b, FORGED, response.index.longValue());
-      kept += SentSearch.keptUntil(origin.inbox, FORGED.source(), entry).signum();
+      kept += SentSearch.keptUntil(origin.inbox(), FORGED.source(), entry).signum();
     }
     assertEquals(1, kept);
     bridge.run("claim").succeeds().omits("The refund of");
@@ -340,16 +341,13 @@ final class ForgedValuesTest {
   @Test
   void theConnectorReadsDelayedRefundsOfImpossibleIndexesOnVersion20() throws Exception {
     try (HolderBridge old =
-            new HolderBridge(
-                chains,
-                ReleasedContracts.VERSION_2_0,
-                ContractsVersion.CURRENT,
-                HolderBridge.GWEI);
-        RecoveryChain to = new RecoveryChain(old.a.file());
-        RecoveryChain from = new RecoveryChain(old.b.file())) {
+        new HolderBridge(
+            chains, ReleasedContracts.VERSION_2_0, ContractsVersion.CURRENT, HolderBridge.GWEI)) {
+      BridgedChain to = old.a;
+      BridgedChain from = old.b;
       old.transfer("--from 71 --amount 1");
       OutboxEntry deposit = sent(old.a, FORGED.reverse(), 1);
-      chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
+      chains.a.send(to.bridge(), to.bridge().setPaused(from.id, true));
       OutboxEntry refund = ForgedValues.failure(-1, deposit.sender(), deposit.payload());
       new Forger(from, to, List.of(VALIDATOR)).deliver(numbered(List.of(refund), 0), 1);
 
@@ -383,9 +381,9 @@ final class ForgedValuesTest {
     assertEquals(expiry, snapshot.summary().remoteSetExpiry());
   }
 
-  private static void assertConnectorReads(HolderBridge.Side side, StreamId incoming)
+  private static void assertConnectorReads(BridgedChain side, StreamId incoming)
       throws IOException {
-    ChainFile file = ChainFile.read(side.file());
+    ChainFile file = side.file();
     EvmOptions options =
         new EvmOptions(
             file.id(),
@@ -454,12 +452,12 @@ final class ForgedValuesTest {
     return ForgedValues.withAmount(values.transfer(), ONE);
   }
 
-  private OutboxEntry sent(HolderBridge.Side side, StreamId stream, long index) throws IOException {
+  private OutboxEntry sent(BridgedChain side, StreamId stream, long index) throws IOException {
     return open(side).history().entries(stream).at(index).entry();
   }
 
-  private Deployment open(HolderBridge.Side side) throws IOException {
-    return opened.open(ChainFile.read(side.file()));
+  private Deployment open(BridgedChain side) throws IOException {
+    return opened.open(side.file());
   }
 
   private Result run(String line) {

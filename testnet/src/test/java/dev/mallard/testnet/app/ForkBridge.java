@@ -12,6 +12,7 @@ import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.chain.Geth;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /**
  * A bridge with default settings between anvil and a geth that does not know of Amsterdam yet. It
@@ -37,7 +37,7 @@ final class ForkBridge implements AutoCloseable {
 
   final Geth geth;
   final ChainNetwork network;
-  final List<ChainNetwork.Node> nodes = new ArrayList<>();
+  final List<ValidatorNode> nodes = new ArrayList<>();
   private final List<DeployedChain> chains = new ArrayList<>();
   private final String userKey;
 
@@ -62,12 +62,12 @@ final class ForkBridge implements AutoCloseable {
     for (long id : List.of(ANVIL, GETH)) {
       ChainFile file = ChainFile.read(network.file(id));
       chains.add(new DeployedChain(file, ChainClient.connect(file)));
-      for (ChainNetwork.Node node : nodes) {
+      for (ValidatorNode node : nodes) {
         Path copy = node.home.resolve("chain-" + id + ".toml");
         ChainFile.read(copy).with(file.applications()).write(copy);
       }
     }
-    for (ChainNetwork.Node node : nodes) {
+    for (ValidatorNode node : nodes) {
       // Otherwise the nodes would race with the test's own releases.
       node.edit("(?m)^release-budget = .*$", "release-budget = 0");
     }
@@ -88,12 +88,7 @@ final class ForkBridge implements AutoCloseable {
 
   /** Runs a command that must succeed on both chain files. Its words are separated by spaces. */
   String run(String command, Object... more) {
-    Stream<String> files = Stream.of(ANVIL, GETH).map(id -> "--chain=" + network.file(id));
-    return mallard(
-            Stream.of(
-                    Stream.of(command.split(" ", -1)), files, Stream.of(more).map(Object::toString))
-                .flatMap(words -> words)
-                .toArray(String[]::new))
+    return mallard(command, "--chain", network.file(ANVIL), "--chain", network.file(GETH), more)
         .succeeds()
         .text();
   }

@@ -4,6 +4,7 @@ import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.app.ForkBridge.ANVIL;
 import static dev.mallard.testnet.app.ForkBridge.GETH;
 import static dev.mallard.testnet.app.ForkBridge.LIMIT;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,7 +19,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
-import dev.mallard.testnet.harness.ChainNetwork;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -70,7 +71,7 @@ final class ForkTest {
       }
       transferBeforeTheFork();
 
-      bridge.nodes.forEach(ChainNetwork.Node::stop);
+      bridge.nodes.forEach(ValidatorNode::stop);
       String failedOnRoute = sendWithTheOldArrivalGas();
       List<String> expired = sendTransfersThatExpire();
       scheduleTheFork();
@@ -81,7 +82,7 @@ final class ForkTest {
       recoverRefunds(failedOnRoute, expired);
       sendFromTheForkedChain();
       letTheWatcherPause(folder);
-      List<ChainNetwork.Node> joined = List.of(join(ANVIL), join(GETH));
+      List<ValidatorNode> joined = List.of(join(ANVIL), join(GETH));
       // This ends all delays, and the wait until the new bonds count.
       bridge.skip(Duration.ofHours(12));
       bridge.asUser("release");
@@ -223,13 +224,13 @@ final class ForkTest {
     bridge.asAdmin("route resume --accept no-evidence");
   }
 
-  private ChainNetwork.Node join(long chain) throws IOException {
+  private ValidatorNode join(long chain) throws IOException {
     String rpc = bridge.chain(chain).file().rpc().toString();
     return bridge.network.join(chain, bridge.otherThan(chain).id().value(), rpc);
   }
 
-  private void changeValidators(List<ChainNetwork.Node> joined) throws Exception {
-    for (ChainNetwork.Node node : joined) {
+  private void changeValidators(List<ValidatorNode> joined) throws Exception {
+    for (ValidatorNode node : joined) {
       node.start();
     }
     for (long chain : List.of(ANVIL, GETH)) {
@@ -243,7 +244,7 @@ final class ForkTest {
   private void assertNothingIsStranded() throws IOException {
     for (Expected end : expected) {
       BigInteger balance = bridge.chain(end.chain()).balance(end.token(), end.account());
-      assertEquals(units(end.tokens()), balance, end.reason());
+      assertEquals(tokens(end.tokens()), balance, end.reason());
     }
     assertEquals(0, waitingPayouts());
     for (long id : List.of(ANVIL, GETH)) {
@@ -260,7 +261,7 @@ final class ForkTest {
         callView(bridge.chain(GETH).token(routeToken()).totalSupply()),
         anvil.balance(NATIVE, route(ANVIL).address()));
     BridgeAddress pool = anvil.file().applications().gasPools().getFirst();
-    assertEquals(units(1), anvil.balance(NATIVE, pool), "the price of the one delivered purchase");
+    assertEquals(tokens(1), anvil.balance(NATIVE, pool), "the price of the one delivered purchase");
     bridge.run("audit");
   }
 
@@ -276,7 +277,7 @@ final class ForkTest {
             token.toHex(),
             to,
             parties.recipient().toHex(),
-            units(tokens),
+            tokens(tokens),
             deadline,
             ZERO,
             new byte[0],
@@ -285,7 +286,7 @@ final class ForkTest {
     var _ =
         bridge
             .user(source)
-            .send(contract, token.equals(NATIVE) ? fee.add(units(tokens)) : fee, call);
+            .send(contract, token.equals(NATIVE) ? fee.add(tokens(tokens)) : fee, call);
     return parties;
   }
 
@@ -295,8 +296,13 @@ final class ForkTest {
     BigInteger to = BigInteger.valueOf(GETH);
     var call =
         route.send(
-            to, parties.recipient().toHex(), units(tokens), ZERO, parties.refundTo().toHex(), ZERO);
-    var _ = bridge.user(ANVIL).send(route, units(tokens).add(callView(route.quote(to))), call);
+            to,
+            parties.recipient().toHex(),
+            tokens(tokens),
+            ZERO,
+            parties.refundTo().toHex(),
+            ZERO);
+    var _ = bridge.user(ANVIL).send(route, tokens(tokens).add(callView(route.quote(to))), call);
     return parties;
   }
 
@@ -323,7 +329,7 @@ final class ForkTest {
   }
 
   private void startNodes() throws Exception {
-    for (ChainNetwork.Node node : bridge.nodes) {
+    for (ValidatorNode node : bridge.nodes) {
       node.start();
     }
   }
@@ -364,9 +370,5 @@ final class ForkTest {
 
   private BridgeAddress newAccount() {
     return BridgeAddress.fromHex(String.format(Locale.ROOT, "0xacc0%036x", ++accounts));
-  }
-
-  private static BigInteger units(int tokens) {
-    return BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(tokens));
   }
 }

@@ -16,6 +16,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -101,11 +102,7 @@ final class FullDeployment {
 
   /** Runs {@code mallard sources}, and returns the folders that it wrote, by address. */
   Map<String, Path> export(Path out) throws IOException {
-    mallard(
-            Stream.concat(
-                    Stream.of("sources", chain.path.toString(), "--out=" + out), options.stream())
-                .toArray(String[]::new))
-        .succeeds();
+    mallard("sources", chain.path, "--out=" + out, options).succeeds();
     Map<String, Path> folders = new HashMap<>();
     try (Stream<Path> all = Files.list(out.resolve(chain.id.toString()))) {
       all.forEach(folder -> folders.put(folder.getFileName().toString().split("-", 2)[1], folder));
@@ -125,7 +122,7 @@ final class FullDeployment {
           "getValidator",
           new Uint256(1),
           BigInteger.ZERO,
-          StakeStubs.coins(60),
+          Accounts.tokens(60),
           Numeric.toBigInt(validator));
       address = deploy(name, registry);
     } else {

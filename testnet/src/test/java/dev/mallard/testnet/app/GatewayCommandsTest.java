@@ -27,7 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,6 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.crypto.ContractUtils;
 import org.web3j.protocol.core.DefaultBlockParameterName;
-import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /** Tests {@code mallard gateway} on two chains without nodes; the test signs the deliveries. */
@@ -58,10 +57,9 @@ final class GatewayCommandsTest {
    */
   private static final String ACCEPTING_CODE = "0x6004600060003760206000f3";
 
-  private SetupChain a;
-  private SetupChain b;
+  @AutoClose private SetupChain a;
+  @AutoClose private SetupChain b;
   private String user = "";
-  private List<String> snapshots = List.of();
 
   @BeforeAll
   void start(@TempDir Path folder) throws Exception {
@@ -69,14 +67,8 @@ final class GatewayCommandsTest {
     b = new SetupChain(folder, 31452, 1);
     user = Accounts.keystore(folder, "user", USER);
     for (SetupChain chain : List.of(a, b)) {
-      chain.rpc.order("anvil_setBalance", USER_ADDRESS, "0xde0b6b3a7640000");
+      chain.setBalance(USER_ADDRESS, Accounts.tokens(1));
     }
-  }
-
-  @AfterAll
-  void stop() {
-    a.close();
-    b.close();
   }
 
   @Test
@@ -260,13 +252,10 @@ final class GatewayCommandsTest {
 
   /** Returns both chains to their state before any deployment. */
   private void resetChains() throws IOException {
-    if (!snapshots.isEmpty()) {
-      a.rpc.order("evm_revert", snapshots.getFirst());
-      b.rpc.order("evm_revert", snapshots.getLast());
-    }
-    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
-    a.reset();
-    b.reset();
+    a.restore();
+    b.restore();
+    a.forgetDeployment();
+    b.forgetDeployment();
   }
 
   /**
@@ -325,8 +314,7 @@ final class GatewayCommandsTest {
 
   private static Gateway gateway(SetupChain chain) throws IOException {
     String address = chain.file().gateway().orElseThrow().toHex();
-    return Gateway.load(
-        address, chain.client.web3j(), chain.client.reader(), new DefaultGasProvider());
+    return chain.client.load(Gateway::load, address);
   }
 
   private Result message(String... options) {

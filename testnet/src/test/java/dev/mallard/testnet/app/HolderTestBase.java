@@ -1,12 +1,13 @@
 package dev.mallard.testnet.app;
 
+import dev.mallard.testnet.harness.BridgedChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 abstract class HolderTestBase {
-  HolderChains chains;
-  HolderBridge v1;
-  HolderBridge v2;
+  @AutoClose HolderChains chains;
+  @AutoClose HolderBridge v1;
+  @AutoClose HolderBridge v2;
 
   @BeforeAll
   void deploy(@TempDir Path temp) throws Exception {
@@ -39,14 +40,6 @@ abstract class HolderTestBase {
     }
   }
 
-  @AfterAll
-  void stop() {
-    // Close the chains first: if a deployment failed, v1 or v2 is null and closing it throws.
-    chains.close();
-    v1.close();
-    v2.close();
-  }
-
   HolderBridge version(int major) {
     return major == 1 ? v1 : v2;
   }
@@ -56,6 +49,6 @@ abstract class HolderTestBase {
    * {@link HolderChains#HOLDER} has on chain B.
    */
   BigInteger wrappedBalance(HolderBridge bridge) throws Exception {
-    return chains.b.balance(bridge.b.wrapped(bridge.a, HolderBridge.NATIVE), HolderChains.HOLDER);
+    return chains.b.balance(bridge.b.wrapped(bridge.a, BridgedChain.NATIVE), HolderChains.HOLDER);
   }
 }

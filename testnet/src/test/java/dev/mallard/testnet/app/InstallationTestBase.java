@@ -9,7 +9,7 @@ import dev.mallard.app.client.NodeApi;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Cli;
-import dev.mallard.testnet.localnet.chain.AnvilProcess;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -87,11 +87,10 @@ abstract class InstallationTestBase {
   }
 
   private String deploy(String name, long id, String admin) throws IOException {
-    AnvilProcess chain =
-        AnvilProcess.start(folder, id, List.of("--block-time=1", "--mixed-mining"));
+    DevChain chain = DevChain.startPlain(folder, id, List.of("--block-time=1", "--mixed-mining"));
     started.add(chain.process());
     String file = folder.resolve(name + ".toml").toString();
-    Cli.mallard("deploy", "--rpc=" + chain.url(), "--out=" + file, admin, "--yes").succeeds();
+    Cli.mallard("deploy", "--rpc=" + chain.rpcUrl(), "--out=" + file, admin, "--yes").succeeds();
     return file;
   }
 

@@ -60,10 +60,10 @@ final class InterruptedPaymentTest {
   void start() throws IOException {
     chains = new HolderChains(folder, 0);
     interrupter = new Interrupter(folder);
-    node = new ObservedChain.Evm(chains.a.anvil.rpcUrl(), chains.a.client);
+    node = new ObservedChain.Evm(chains.a.rpcUrl(), chains.a.client);
     interrupter.observe(node);
     payer = Story.key(folder, "payer", HOLDER);
-    pay = "key send " + address(9) + " --amount 1 --rpc " + chains.a.anvil.rpcUrl() + payer;
+    pay = "key send " + address(9) + " --amount 1 --rpc " + chains.a.rpcUrl() + payer;
   }
 
   private Result run(String line) throws Exception {
@@ -117,9 +117,9 @@ final class InterruptedPaymentTest {
   @Test
   void aRepeatDoesNotPayAgainWhileARoutesRefundNeedsAClaim() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false);
-        TestRoute lock = TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
-            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
+            TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
       ListedContracts.link(lock, mint);
       String transfer =
           ("transfer --amount 1 --token RT --wait --timeout 2 "
@@ -129,7 +129,7 @@ final class InterruptedPaymentTest {
       mint.send(
           BigInteger.ZERO, mint.wrapper().setLimit(chains.a.id, BigInteger.ZERO, BigInteger.ZERO));
       bridge.deliver("71-72-1");
-      chains.b.anvil.makeFinal();
+      chains.b.localChain().makeFinal();
       for (int attempt = 0; attempt < 2; attempt++) {
         assertContains(run(transfer).fails().out(), "mallard claim 71-72-1");
       }
@@ -178,9 +178,8 @@ final class InterruptedPaymentTest {
     String first = run(pay + KEY + " --json").succeeds().out();
     run(pay.replace("--amount 1", "--amount 2") + KEY).fails();
     run(pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER)) + KEY).fails();
-    run(pay.replace(chains.a.anvil.rpcUrl().toString(), chains.b.anvil.rpcUrl().toString()) + KEY)
-        .fails();
-    chains.a.rpc.order("anvil_setBalance", address(HOLDER), "0x0");
+    run(pay.replace(chains.a.rpcUrl().toString(), chains.b.rpcUrl().toString()) + KEY).fails();
+    chains.a.setBalance(address(HOLDER), BigInteger.ZERO);
     assertEquals(first, run(pay + KEY + " --json").succeeds().out());
     assertPaid(1);
   }
@@ -257,7 +256,7 @@ final class InterruptedPaymentTest {
 
   @Test
   void aDeploymentThatIsRepeatedWithOtherOptionsKeepsItsContracts() throws Exception {
-    String deploy = "deploy --out ./a.toml --rpc " + chains.a.anvil.rpcUrl() + payer;
+    String deploy = "deploy --out ./a.toml --rpc " + chains.a.rpcUrl() + payer;
     kill(deploy, Point.WHILE_PENDING);
     run(deploy + " --name Alpha").succeeds();
     assertEquals(
@@ -273,7 +272,7 @@ final class InterruptedPaymentTest {
       String first =
           find("transaction (0x\\w+)", interrupter.run(transfer, () -> Point.WHILE_PENDING).out());
       chains.a.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x2540be400");
-      chains.a.rpc.order("anvil_mine", 1);
+      chains.a.mine(1);
 
       assertContains(run(transfer).succeeds().out(), "raising the fees to at most 0.00");
       assertEquals(Optional.empty(), chains.a.client.receipt(first));
@@ -335,7 +334,7 @@ final class InterruptedPaymentTest {
       process.waitFor();
     }
     assertContains(Files.readString(log), "Interrupted: transaction 0x");
-    chains.a.rpc.order("anvil_mine", 1);
+    chains.a.mine(1);
     run(pay + KEY).succeeds();
     assertPaid(1);
   }

@@ -14,6 +14,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
@@ -45,11 +46,11 @@ final class LateActivationTest {
   void aSwappedValidatorIsReportedOnce() throws Exception {
     chains = new HolderChains(folder, 0);
     interrupter = new Interrupter(folder);
-    ObservedChain node = new ObservedChain.Evm(chains.a.anvil.rpcUrl(), chains.a.client);
+    ObservedChain node = new ObservedChain.Evm(chains.a.rpcUrl(), chains.a.client);
     interrupter.observe(node);
     admin = Story.key(folder, "admin", HolderChains.ADMIN);
-    run("deploy --out ./a.toml --rpc " + chains.a.anvil.rpcUrl()).succeeds();
-    run("deploy --out ./b.toml --rpc " + chains.b.anvil.rpcUrl()).succeeds();
+    run("deploy --out ./a.toml --rpc " + chains.a.rpcUrl()).succeeds();
+    run("deploy --out ./b.toml --rpc " + chains.b.rpcUrl()).succeeds();
     join(chains.a, "a.toml", 10);
     join(chains.b, "b.toml", 11);
     String connect =
@@ -64,7 +65,7 @@ final class LateActivationTest {
             StakeRegistry::load, ChainFile.read(folder.resolve("a.toml")).registry().toHex());
     chains.a.send(HOLDER, registry, BigInteger.ZERO, registry.resign(address(10)));
     join(chains.a, "a.toml", 12);
-    chains.a.asAdmin(registry, registry.activate(BigInteger.ONE, tokens(10)));
+    chains.a.send(registry, registry.activate(BigInteger.ONE, tokens(10)));
 
     assertContains(run(connect + " --dry-run").fails().err(), "has joined");
     assertContains(run(connect).fails().err(), "has joined", "deploy new contracts");
@@ -72,7 +73,7 @@ final class LateActivationTest {
     run(connect + Choices.admit(12)).succeeds();
   }
 
-  private void join(HolderChains.Chain chain, String file, int account) throws IOException {
+  private void join(DevChain chain, String file, int account) throws IOException {
     BridgeKey key = Accounts.key(account);
     new Registration(
             ChainFile.read(folder.resolve(file)).registry(),

@@ -1,11 +1,12 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.BareDeployment.COIN;
 import static dev.mallard.testnet.app.StakeStubs.CUSTOM;
 import static dev.mallard.testnet.app.StakeStubs.STUB;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.StakeStubs.seconds;
+import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,8 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ final class LostAdministratorTest {
   private static final String LONG_TRUST = "longer than the default";
 
   @TempDir private Path folder = Path.of("");
-  private SetupChain chain;
+  @AutoClose private SetupChain chain;
 
   /** Starts a chain with an adapter that reports, as those for QBFT do, that nothing is staked. */
   @BeforeEach
@@ -53,18 +53,13 @@ final class LostAdministratorTest {
         .answer("stakeOf", new Address(chain.admin().address()), COIN);
   }
 
-  @AfterEach
-  void stop() {
-    chain.close();
-  }
-
   @Test
   void aLongerTrustingPeriodChangesNothingElse() throws Exception {
     mallard(chain.deployCommand(CUSTOM)).succeeds().omits("--trusting-days");
     assertEquals(seconds(Duration.ofHours(224)), chain.registry().tableSeconds().send());
     List<Object> usual = otherRulesAndFindings();
     assertFalse(DeploymentCheck.run(chain.deployed()).toString().contains(LONG_TRUST));
-    chain.reset();
+    chain.forgetDeployment();
 
     mallard(chain.deployCommand(CUSTOM, MONTH))
         .succeeds("the trusting period is 30 days", "also after they were voted out");
@@ -108,10 +103,10 @@ final class LostAdministratorTest {
 
       mallard(audit).succeeds("`mallard connect --hand-over`");
 
-      String snapshot = other.rpc.ask("evm_snapshot");
+      String snapshot = other.snapshot();
       other.send(other.inbox(), other.inbox().setAdmin(BridgeAddress.ZERO.toHex()));
       mallard(audit).succeeds("chain 31492 has no administrator");
-      other.rpc.order("evm_revert", snapshot);
+      other.revert(snapshot);
 
       for (String output :
           List.of(connect(other, "--hand-over"), mallard(audit).succeeds().text())) {
@@ -127,13 +122,9 @@ final class LostAdministratorTest {
   }
 
   private String connect(SetupChain other, String... options) {
-    Stream<String> command =
-        Stream.of(
-            "connect", chain.path.toString(), other.path.toString(), "--key", chain.key, "--yes");
-    return mallard(
-            Choices.complete(Stream.concat(command, Stream.of(options)).toArray(String[]::new)))
-        .succeeds()
-        .text();
+    String[] connect =
+        words("connect", chain.path, other.path, "--key", chain.key, "--yes", options);
+    return mallard(Choices.complete(connect)).succeeds().text();
   }
 
   private List<Object> otherRulesAndFindings() throws Exception {

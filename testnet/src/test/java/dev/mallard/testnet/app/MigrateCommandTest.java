@@ -1,11 +1,11 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.client.ChainClient;
@@ -120,7 +120,7 @@ final class MigrateCommandTest extends HolderTestBase {
   void theOldBridgeRefundsIfTheSuccessorStopsTakingDeposits() throws Exception {
     v1.deliver(v1.transfer("--amount 10")).succeeds();
     String id = migrate("").succeeds().find("sent (\\S+)");
-    chains.a.asAdmin(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
+    chains.a.send(v2.a.outbox(), v2.a.outbox().announceReplacement(chains.b.id));
 
     v1.deliver(v1.deliver(id).succeeds("failed").find("mallard deliver (\\S+)")).succeeds();
 
@@ -149,7 +149,7 @@ final class MigrateCommandTest extends HolderTestBase {
     v1.run("migrate " + String.join(" ", v1.files("--successor"))).fails("names the old bridge");
     v2.run("migrate " + String.join(" ", v1.files("--successor"))).fails("no version 2 contracts");
     String stray =
-        Files.readString(v2.b.file())
+        Files.readString(v2.b.path)
             .replaceAll("(?i)" + v2.b.bridge().getContractAddress(), address(OTHER));
     Path file = Files.writeString(chains.folder.resolve("stray.toml"), stray);
     chains
@@ -157,11 +157,11 @@ final class MigrateCommandTest extends HolderTestBase {
             "migrate",
             List.of(
                 "--chain",
-                v1.a.file().toString(),
+                v1.a.path.toString(),
                 "--chain",
-                v1.b.file().toString(),
+                v1.b.path.toString(),
                 "--successor",
-                v2.a.file().toString(),
+                v2.a.path.toString(),
                 "--successor",
                 file.toString()))
         .fails("is not connected to");

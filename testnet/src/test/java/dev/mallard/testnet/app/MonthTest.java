@@ -18,7 +18,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
-import dev.mallard.testnet.harness.ChainNetwork.Node;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ final class MonthTest {
   private static final int BLOCKS_PER_STEP = 4;
 
   @AutoClose private ChainNetwork network;
-  private final Map<Long, List<Node>> nodes = new HashMap<>();
+  private final Map<Long, List<ValidatorNode>> nodes = new HashMap<>();
   private final List<Route> routes = new ArrayList<>(List.of(new Route(A, B), new Route(B, A)));
   private final List<Transfer> transfers = new ArrayList<>();
   private final Map<Long, SeenEpoch> epochs = new HashMap<>();
@@ -83,7 +83,7 @@ final class MonthTest {
     assertTrue(priceOfA() <= 11 * GWEI, "the price stops near the cost");
 
     network.connect(B, C);
-    Node b = nodes.get(B).getFirst();
+    ValidatorNode b = nodes.get(B).getFirst();
     nodes.get(C).getFirst().start();
     mallard(b.command("remote", "add", network.file(C))).succeeds();
     routes.addAll(List.of(new Route(B, C), new Route(C, B)));
@@ -104,14 +104,14 @@ final class MonthTest {
       liveWithoutTrafficUntil(() -> paid(route).equals(sent(route)));
     }
     for (Transfer transfer : transfers) {
-      for (Node node : nodesOf(transfer.route())) {
+      for (ValidatorNode node : nodesOf(transfer.route())) {
         node.awaitStatus(transfer.id(), "delivered");
         assertEquals(
             Accounts.tokens(transfer.amount()).toString(),
             node.get("/v1/messages/" + transfer.id()).path("transfer").path("amount").asString());
       }
     }
-    for (Node node : nodes.values().stream().flatMap(List::stream).toList()) {
+    for (ValidatorNode node : nodes.values().stream().flatMap(List::stream).toList()) {
       node.await("a healthy node", () -> node.view().unhealthy().isEmpty());
     }
     mallard("audit", "--chain", network.file(A), "--chain", network.file(B)).succeeds();
@@ -130,7 +130,7 @@ final class MonthTest {
     }
     network.holdBaseFee(A, GWEI);
     network.holdBaseFee(B, GWEI);
-    for (Node node : nodes.get(A)) {
+    for (ValidatorNode node : nodes.get(A)) {
       node.edit("\\[routine]", "[routine]\nprice-budget = 0.1");
       node.edit(
           "\\[\\[remote]]",
@@ -164,7 +164,7 @@ final class MonthTest {
   /** Nodes look for an epoch to end by their own clock, which runs far slower than the chains'. */
   private void awaitNewSets() {
     for (long chain : routes.stream().map(Route::from).distinct().toList()) {
-      Node node = nodes.get(chain).getFirst();
+      ValidatorNode node = nodes.get(chain).getFirst();
       SeenEpoch seen = epochs.getOrDefault(chain, new SeenEpoch(0, day));
       if (day - seen.day() > DefaultRules.EPOCH_MAX.toDays()) {
         node.await("a new validator set", () -> epochOf(node) > seen.number());
@@ -173,7 +173,7 @@ final class MonthTest {
     }
   }
 
-  private static long epochOf(Node node) {
+  private static long epochOf(ValidatorNode node) {
     return node.view().status().identity().epoch().number();
   }
 
@@ -195,7 +195,7 @@ final class MonthTest {
   }
 
   private void awaitExecution(Transfer transfer) {
-    Node node = nodes.get(transfer.route().to()).getFirst();
+    ValidatorNode node = nodes.get(transfer.route().to()).getFirst();
     node.await(
         "the execution of " + transfer.id(),
         () -> {
@@ -207,14 +207,14 @@ final class MonthTest {
   /** Sends a transfer that the rate limit delays, and checks that every node says so. */
   private void sendLarge(Route route) throws Exception {
     Transfer large = send(route, LARGE);
-    for (Node node : nodesOf(route)) {
+    for (ValidatorNode node : nodesOf(route)) {
       node.awaitStatus(large.id(), "payout-delayed");
     }
     assertNotEquals(sent(route), paid(route));
   }
 
-  private List<Node> nodesOf(Route route) {
-    List<Node> both = new ArrayList<>(nodes.get(route.to()));
+  private List<ValidatorNode> nodesOf(Route route) {
+    List<ValidatorNode> both = new ArrayList<>(nodes.get(route.to()));
     both.addAll(nodes.get(route.from()));
     return both;
   }

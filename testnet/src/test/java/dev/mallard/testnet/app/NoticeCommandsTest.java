@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -62,11 +62,11 @@ final class NoticeCommandsTest {
 
   @Test
   void aNoticeOnTheOtherChainRefusesDepositsUntilItsEndArrives() throws Exception {
-    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
+    chains.b.send(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
     bridge.run("transfer --amount 1").fails("chain 72 has announced", "accepts no deposits");
     bridge.deliver(bridge.b.lastMessageId(bridge.a)).succeeds("executed");
 
-    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().withdrawReplacement(chains.a.id));
+    chains.b.send(bridge.b.outbox(), bridge.b.outbox().withdrawReplacement(chains.a.id));
     bridge.run("transfer --amount 1").fails("chain 72 has announced", "still stands");
     mallard(bridge.readOnlyCommand("audit")).succeeds("so the bridge accepts no deposits");
 
@@ -76,7 +76,7 @@ final class NoticeCommandsTest {
 
   @Test
   void anyAccountWithdrawsALapsedAnnouncement() throws Exception {
-    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
+    chains.b.send(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
     chains.b.advanceTime(Duration.ofDays(43));
     bridge.run(WITHDRAWAL).fails("is not the administrator");
     mallard(bridge.readOnlyCommand("audit")).omits("lapsed");
@@ -94,7 +94,7 @@ final class NoticeCommandsTest {
 
   @Test
   void theOtherChainsNoticeStaysTrueAfterALapse() throws Exception {
-    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
+    chains.b.send(bridge.b.outbox(), bridge.b.outbox().announceReplacement(chains.a.id));
     bridge.deliver(bridge.b.lastMessageId(bridge.a)).succeeds("executed");
     chains.b.advanceTime(Duration.ofDays(45));
     assertContains(
@@ -108,12 +108,11 @@ final class NoticeCommandsTest {
   void holderWithoutNativeTokensExitsAtTheLowestPrice() throws Exception {
     BigInteger gas = bridge.b.outbox().LONE_GAS().send();
     chains.b.advanceTime(Duration.ofDays(1));
-    chains.b.asAdmin(
-        bridge.b.outbox(), bridge.b.outbox().setPrice(chains.a.id, BigInteger.ONE, gas));
+    chains.b.send(bridge.b.outbox(), bridge.b.outbox().setPrice(chains.a.id, BigInteger.ONE, gas));
     assertEquals(1, quoteExit().price().orElseThrow().value().signum());
-    chains.a.asAdmin(bridge.a.outbox(), bridge.a.outbox().announceReplacement(chains.b.id));
+    chains.a.send(bridge.a.outbox(), bridge.a.outbox().announceReplacement(chains.b.id));
     bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds("executed");
-    chains.b.rpc.order("anvil_setBalance", address(HOLDER), "0x0");
+    chains.b.setBalance(address(HOLDER), BigInteger.ZERO);
     chains.b.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x0");
     chains.b.advanceTime(Duration.ZERO);
 
@@ -125,12 +124,12 @@ final class NoticeCommandsTest {
     // The holder cannot pay for gas, and anvil suggests a tip even when its base fee is zero,
     // so the chain file caps the gas price at zero.
     Path free = chains.folder.resolve("free.toml");
-    Files.writeString(free, Files.readString(bridge.b.file()) + "fee-wei-max = 0\n");
+    Files.writeString(free, Files.readString(bridge.b.path) + "fee-wei-max = 0\n");
     String id =
         chains
             .run(
                 "transfer --amount 10 --from 72 --token " + bridge.b.wrapped(bridge.a, NATIVE),
-                List.of("--chain", bridge.a.file().toString(), "--chain", free.toString()))
+                List.of("--chain", bridge.a.path.toString(), "--chain", free.toString()))
             .succeeds()
             .find("sent (\\S+)");
     bridge.deliver(id).succeeds("executed");
@@ -142,8 +141,8 @@ final class NoticeCommandsTest {
    * their origin chain. It omits the search for overdue messages, because no node delivers here.
    */
   private Quote quoteExit() throws Exception {
-    ChainFile from = ChainFile.read(bridge.b.file());
-    ChainFile to = ChainFile.read(bridge.a.file());
+    ChainFile from = bridge.b.file();
+    ChainFile to = bridge.a.file();
     BridgeAddress holder = BridgeAddress.fromHex(address(HOLDER));
     BridgeAddress token = BridgeAddress.fromHex(bridge.b.wrapped(bridge.a, NATIVE));
     var exit = TransferRequest.of(from.id(), to.id(), token, tokens(10));

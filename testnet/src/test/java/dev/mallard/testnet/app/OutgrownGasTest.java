@@ -38,6 +38,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.chain.Geth;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -86,8 +87,8 @@ final class OutgrownGasTest {
   private static Geth geth;
   private static ChainNetwork network;
   private static ListedContracts listed;
-  private static ChainNetwork.Node source;
-  private static ChainNetwork.Node destination;
+  private static ValidatorNode source;
+  private static ValidatorNode destination;
   private static TestRoute lock;
   private static TestRoute mint;
   private static ListedContracts.Pool pool;
@@ -231,7 +232,7 @@ final class OutgrownGasTest {
   @Test
   @Order(1)
   void nodesOfBothChainsAlertAndStayReady() throws IOException {
-    for (ChainNetwork.Node node : List.of(source, destination)) {
+    for (ValidatorNode node : List.of(source, destination)) {
       node.await(
           "the alert", () -> node.health("arrival-gas").filter(Health::isNotice).isPresent());
       node.await("readiness", () -> node.view().unhealthy().isEmpty());

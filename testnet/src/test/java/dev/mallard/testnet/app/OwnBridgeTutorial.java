@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.app.TutorialPage.Step;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.process.Checkout;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -149,8 +149,7 @@ final class OwnBridgeTutorial {
   /** Returns a new folder with the programs {@code mallard} and {@code anvil}. */
   private Path install() throws IOException {
     Path bin = Files.createDirectory(home.resolve("bin"));
-    String anvil = "contracts-abi/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil";
-    Files.createSymbolicLink(bin.resolve("anvil"), Checkout.find(anvil).orElseThrow());
+    Files.createSymbolicLink(bin.resolve("anvil"), DevChain.program());
     String program =
         program().stream()
             .map(word -> "'" + word.replace("'", "'\\''") + "'")

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.app;
 
+import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.TestBridge.REFUND_TO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -93,7 +94,6 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 final class PlannedGasTest {
   private static final long GETH = 7_481;
   private static final long ANVIL = 7_482;
-  private static final BigInteger COIN = BigInteger.TEN.pow(18);
 
   /** Creates a contract that fills as many storage slots as the first word of its input says. */
   private static final String SLOT_FILLER =
@@ -180,7 +180,7 @@ final class PlannedGasTest {
 
   private Plan pauseSwitch(BridgeKey key, boolean pauses) throws IOException {
     return new EvmPauseSwitch(chain.deployed(), Part.TOKEN_BRIDGE, bridge.b.id)
-        .plan(Wallet.open(chain.client, new UnrecordedKey(key)), pauses);
+        .plan(chain.wallet(key), pauses);
   }
 
   @Test

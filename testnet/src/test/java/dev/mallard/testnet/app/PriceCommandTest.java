@@ -24,8 +24,8 @@ import dev.mallard.bridge.flow.price.Coverage;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.TestBridge;
 import java.io.IOException;
@@ -33,15 +33,13 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +59,7 @@ import tools.jackson.databind.JsonNode;
 final class PriceCommandTest {
   private static final Duration DAY = Duration.ofDays(1);
 
-  private TestBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
   private Price initialPrice;
@@ -76,12 +74,7 @@ final class PriceCommandTest {
 
   @BeforeEach
   void reset() throws IOException {
-    bridge.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    bridge.close();
+    bridge.restore();
   }
 
   @Test
@@ -120,7 +113,7 @@ final class PriceCommandTest {
     mallard(command("--coin-value 0.01"), "--json")
         .succeeds()
         .has("/directions/0/past/isCovered=false", "/directions/1/current/isCovered=true");
-    b.rpc.order("anvil_mine", 10);
+    b.mine(10);
     mallard(command("--blocks 5"), "--json").succeeds().has("/directions/0/measured/deliveries=0");
   }
 
@@ -160,7 +153,7 @@ final class PriceCommandTest {
   @Test
   void aSpikeDoesNotSetTheTarget() throws Exception {
     b.advanceTime(Duration.ofHours(7));
-    b.rpc.order("anvil_mine", 30);
+    b.mine(30);
     raiseGas(b, 500);
     BigInteger wanted =
         wantedWei(mallard(command("--coin-value 1 --from " + a.id), "--json").succeeds().json());
@@ -230,7 +223,7 @@ final class PriceCommandTest {
             "--from " + a.id + " --wei-per-gas " + BigInteger.TWO.pow(56))) {
       mallard(command(options)).expect(2);
     }
-    mallard("price", a.path.toString(), a.path.toString()).expect(2);
+    mallard("price", a.path, a.path).expect(2);
   }
 
   @Test
@@ -257,14 +250,14 @@ final class PriceCommandTest {
         long time = Instant.parse(step.get("notBefore").asString()).getEpochSecond();
         a.rpc.order("evm_mine", time - 1);
         assertTrue(isRefused(next), step::toString);
-        String snapshot = a.rpc.ask("evm_snapshot");
+        String snapshot = a.snapshot();
         a.rpc.order("evm_mine", time);
         int direction = wanted.weiPerGas().compareTo(next.weiPerGas());
         if (direction != 0) {
           BigInteger further = next.weiPerGas().add(BigInteger.valueOf(direction));
           assertTrue(isRefused(new Price(further, before.messageGas())), step::toString);
         }
-        a.rpc.order("evm_revert", snapshot);
+        a.revert(snapshot);
         BigInteger movedAt = a.outbox().priceRangeMovedAt(b.id).send();
         a.rpc.order("evm_setNextBlockTimestamp", time);
         bridge.sendWithGas(a, a.outbox(), setPrice(next));
@@ -412,13 +405,8 @@ final class PriceCommandTest {
   @Test
   void councilProposesAndExecutesAPriceChange(@TempDir Path temp) throws Exception {
     CouncilClient.handOver(a.chainEnd()).remaining().execute();
-    a.rpc.order("anvil_setBalance", a.validator.address().toHex(), "0xde0b6b3a7640000");
-    Path password = Files.writeString(temp.resolve("validator.password"), "open sesame");
-    String key =
-        Files.writeString(
-                temp.resolve("validator.json"),
-                BridgeKeystore.encrypt(a.validator, password, 1 << 12, new SecureRandom()))
-            .toString();
+    a.setBalance(a.validator.address().toHex(), Accounts.tokens(1));
+    String key = Accounts.keystore(temp, "validator", a.validator);
     String options = targetOptions(times(2));
     mallard(set(options, a.key)).fails("one of its validators must run this command");
     mallard(set(options, key)).isUnfinished("propose to the council", "--set " + options);
@@ -455,7 +443,7 @@ final class PriceCommandTest {
 
   private static void raiseGas(SetupChain on, long gwei) throws IOException {
     on.rpc.order("anvil_setNextBlockBaseFeePerGas", DialectRules.hex(gwei * DialectRules.GWEI));
-    on.rpc.order("anvil_mine", 1);
+    on.mine(1);
   }
 
   private RemoteFunctionCall<?> setPrice(Price price) throws IOException {

@@ -21,7 +21,7 @@ import dev.mallard.fixture.Waiter;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.ChainNetwork;
-import dev.mallard.testnet.harness.ChainNetwork.Node;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** One validator's proposals keep neither nodes nor commands from the other validators' votes. */
 @Tag("system")
@@ -57,8 +56,8 @@ final class ProposalFloodTest {
   void aVoteBeforeAFloodIsFoundWithFewCalls(@TempDir Path folder) throws Exception {
     network = new ChainNetwork(folder);
     network.deploy(A, B);
-    List<Node> nodes = List.of(network.join(A, B), network.join(A, B));
-    Node _ = network.join(B, A);
+    List<ValidatorNode> nodes = List.of(network.join(A, B), network.join(A, B));
+    ValidatorNode _ = network.join(B, A);
     network.connect(A, B);
     DialectProxy rpc = network.newRpc(A);
     ChainFile file = ChainFile.read(network.file(A));
@@ -113,8 +112,7 @@ final class ProposalFloodTest {
   }
 
   private JsonNode showJson() {
-    return JsonMapper.shared()
-        .readTree(mallard("council show --json", "--chain=" + network.file(A)).succeeds().text());
+    return mallard("council show --json", "--chain=" + network.file(A)).succeeds().json();
   }
 
   /** Returns the numbers of the shown proposals up to a number, in ascending order. */

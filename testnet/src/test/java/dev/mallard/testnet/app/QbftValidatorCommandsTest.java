@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -38,7 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,8 +64,8 @@ final class QbftValidatorCommandsTest {
   private static final String NO_STAKE = "no longer gives this validator enough stake";
 
   @TempDir private Path folder = Path.of("");
-  private SetupChain chain;
-  private SetupChain other;
+  @AutoClose private SetupChain chain;
+  @AutoClose private SetupChain other;
   private Home node;
   private String owner;
   private Instant authorizedAt;
@@ -83,12 +84,6 @@ final class QbftValidatorCommandsTest {
     // The validator's clock is two hours ahead.
     authorizedAt = Instant.ofEpochSecond(Instant.now().getEpochSecond()).plus(Duration.ofHours(2));
     mallard(command("join", owner, authorization(1, authorizedAt))).succeeds();
-  }
-
-  @AfterEach
-  void stop() {
-    chain.close();
-    other.close();
   }
 
   @Test
@@ -215,7 +210,7 @@ final class QbftValidatorCommandsTest {
     refusal(command("rotate-key", owner, newKey)).prints("add --fund 1");
 
     chain.rpc.order("anvil_setNextBlockBaseFeePerGas", "0x0");
-    chain.rpc.order("anvil_mine", 1);
+    chain.mine(1);
     ChainFile file = chain.file();
     try (DialectProxy proxy = new DialectProxy(file.rpc())) {
       // Anvil suggests a tip even when its base fee is zero.
@@ -267,14 +262,7 @@ final class QbftValidatorCommandsTest {
   }
 
   private void connect() {
-    mallard(
-            Choices.complete(
-                "connect",
-                chain.path.toString(),
-                other.path.toString(),
-                "--key",
-                chain.key,
-                "--yes"))
+    mallard(Choices.complete(words("connect", chain.path, other.path, "--key", chain.key, "--yes")))
         .succeeds();
   }
 
@@ -313,7 +301,7 @@ final class QbftValidatorCommandsTest {
     Path file = folder.resolve("authorization" + account + ".json");
     mallard(
             "validator authorize",
-            chain.path.toString(),
+            chain.path,
             "--owner=" + Wallet.open(chain.client, account).address(),
             "--validator=" + VALIDATOR,
             "--out=" + file)

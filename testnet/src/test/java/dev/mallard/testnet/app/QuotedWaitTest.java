@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -40,15 +40,15 @@ final class QuotedWaitTest extends HolderTestBase {
     // hour in the past. Moving it well ahead makes the quote independent of the wall clock.
     chains.b.advanceTime(Duration.ofHours(6));
     TokenBridge destination = bridge.b.bridge();
-    chains.b.asAdmin(
+    chains.b.send(
         destination,
         destination.setLimit(
             bridge.b.wrapped(bridge.a, NATIVE), chains.a.id, tokens(1), perSecond));
   }
 
   private static long quotedSeconds(HolderBridge bridge, long amount) throws IOException {
-    ChainFile from = ChainFile.read(bridge.a.file());
-    ChainFile to = ChainFile.read(bridge.b.file());
+    ChainFile from = bridge.a.file();
+    ChainFile to = bridge.b.file();
     try (ChainGuide quotes = ChainGuide.open(List.of(from, to))) {
       return quotes
           .quote(TransferRequest.of(from.id(), to.id(), BridgeAddress.ZERO, tokens(amount)))
@@ -137,7 +137,7 @@ final class QuotedWaitTest extends HolderTestBase {
   void transferWarnsWhileAnEarlierMessageInItsDirectionIsOverdue() throws Exception {
     v2.transfer("--amount 1");
     chains.a.advanceTime(Duration.ofMinutes(10));
-    chains.a.rpc.order("anvil_mine", 8); // Finalize a block that has the advanced timestamp.
+    chains.a.mine(8); // Finalize a block that has the advanced timestamp.
     Result late = v2.run("transfer --amount 1");
     late.expect(
         0, "A message from chain 71 to chain 72 is overdue after ", "has not arrived on chain 72");
@@ -150,7 +150,7 @@ final class QuotedWaitTest extends HolderTestBase {
     chains.a.advanceTime(Duration.ofHours(2));
     v2.transfer("--amount 1");
     MessageId id = MessageId.parse(v2.a.lastMessageId(v2.b)).orElseThrow();
-    ChainFile file = ChainFile.read(v2.a.file());
+    ChainFile file = v2.a.file();
     try (DialectProxy proxy = new DialectProxy(file.rpc());
         Deployment client =
             Families.of(file).open(file.withRpc(URI.create(proxy.url())), Access.COMMAND)) {
@@ -174,7 +174,7 @@ final class QuotedWaitTest extends HolderTestBase {
     MessageId id = MessageId.parse(v2.a.lastMessageId(v2.b)).orElseThrow();
     long oldest = chains.a.client.latestBlock() + 1;
     chains.a.rpc.order("anvil_mine", 40, 12);
-    ChainFile file = ChainFile.read(v2.a.file());
+    ChainFile file = v2.a.file();
     try (DialectProxy proxy = new DialectProxy(file.rpc());
         Deployment client =
             Families.of(file).open(file.withRpc(URI.create(proxy.url())), Access.COMMAND)) {

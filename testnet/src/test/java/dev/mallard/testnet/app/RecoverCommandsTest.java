@@ -1,28 +1,25 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
-import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.admin.CouncilCall;
 import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.NodelessNetwork;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -30,9 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
@@ -56,19 +50,18 @@ final class RecoverCommandsTest {
   private static final Duration DAY = Duration.ofDays(1);
 
   @AutoClose private NodelessNetwork network;
-  @AutoClose private RecoveryChain origin;
-  @AutoClose private RecoveryChain source;
+  @AutoClose private BridgedChain origin;
+  @AutoClose private BridgedChain source;
   private Forger forger;
   private String admin;
   private String holder;
-  private List<String> snapshots = List.of();
 
   @BeforeAll
   void deposit(@TempDir Path temp) throws Exception {
     network = new NodelessNetwork(temp, 93, 30, 30);
     network.sendHeartbeats();
-    origin = new RecoveryChain(network.folder(), 93);
-    source = new RecoveryChain(network.folder(), 94);
+    origin = BridgedChain.open(network.folder().chainFile(93));
+    source = BridgedChain.open(network.folder().chainFile(94));
     forger = new Forger(source, origin, List.of(source.key(0), source.key(1)));
     admin = " --yes --key " + Accounts.keystore(temp, "admin", 0);
     holder = " --yes --key " + Accounts.keystore(temp, "holder", 1);
@@ -79,14 +72,9 @@ final class RecoverCommandsTest {
   }
 
   @BeforeEach
-  void snapshot() throws Exception {
-    snapshots = List.of(origin.rpc.ask("evm_snapshot"), source.rpc.ask("evm_snapshot"));
-  }
-
-  @AfterEach
-  void revert() throws Exception {
-    origin.rpc.order("evm_revert", snapshots.getFirst());
-    source.rpc.order("evm_revert", snapshots.getLast());
+  void restore() throws IOException {
+    origin.restore();
+    source.restore();
   }
 
   @Test
@@ -105,8 +93,8 @@ final class RecoverCommandsTest {
     run("council call TokenBridge.setLimit " + NATIVE + " 94 1 1" + admin);
     redeem(3);
     List<Inbox.Entry> entries = new ArrayList<>(forger.pending());
-    entries.add(forger.payout(3, coins(2)));
-    entries.add(forger.payout(4, coins(1)));
+    entries.add(forger.payout(3, tokens(2)));
+    entries.add(forger.payout(4, tokens(1)));
     String first = forger.deliver(entries, 2, Forger::withWrappedOffset);
     forger.deliver(LongStream.rangeClosed(5, 140).mapToObj(forger::noOpMessage).toList(), 3);
 
@@ -126,14 +114,14 @@ final class RecoverCommandsTest {
             "/streams/0/anchor/count=1",
             "/streams/0/forgedEntries/0/index=3",
             "/streams/0/forgedEntries/137/index=140",
-            "/streams/0/forgedPayouts/0/amount='" + coins(2) + "'");
+            "/streams/0/forgedPayouts/0/amount='" + tokens(2) + "'");
     runFailing("recover unwind --from 94" + holder).prints("no rewind has begun");
     run("council call TokenBridge.setPaused 94 true" + admin);
 
     run(REPORT + " --dry-run" + holder);
-    assertEquals(BigInteger.ZERO, source.registry.slashed().send());
+    assertEquals(BigInteger.ZERO, source.registry().slashed().send());
     run(REPORT + holder);
-    assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
+    assertEquals(BigInteger.valueOf(60), source.registry().slashed().send());
     run("recover report --from 94" + holder).prints("no signer to slash");
     runFailing("recover status").prints("call TokenBridge.cancelRange 94 2 3 --at 93");
     run("council call TokenBridge.cancelRange 94 1 9 --dry-run" + admin)
@@ -150,11 +138,11 @@ final class RecoverCommandsTest {
     String resume = "council call TokenBridge.setPaused 94 false --accept no-evidence";
     runFailing(resume + admin).prints("is not contained");
     run(resume + " --despite-forgery" + admin);
-    origin.advanceTime(DAY.multipliedBy(29));
-    source.advanceTime(DAY.multipliedBy(29));
+    origin.advanceTime(DAY.multipliedBy(29), 3);
+    source.advanceTime(DAY.multipliedBy(29), 3);
     BridgeKey successor = newEpoch(5);
     runFailing("council call Inbox.reanchor 94" + admin).prints("would fail");
-    origin.advanceTime(DAY);
+    origin.advanceTime(DAY, 3);
     run("council call Inbox.reanchor 94" + admin).prints("Inbox.reanchor 94 1 1");
 
     unwindOneEntry();
@@ -164,12 +152,12 @@ final class RecoverCommandsTest {
             "done: unwind entries 2 to 11",
             "done: cancel the void payout 3");
     run("recover unwind --from 94" + holder).prints("nothing to unwind");
-    assertEquals(coins(7), origin.bridge.escrowed(NATIVE, source.id).send());
+    assertEquals(tokens(7), origin.bridge().escrowed(NATIVE, source.id).send());
 
     Forger honest = new Forger(source, origin, List.of(successor));
     honest.deliver(honest.pending(), 3);
-    origin.send(account(5), origin.bridge, origin.bridge.release(BigInteger.ONE));
-    assertEquals(coins(3), origin.client.balance(SAVINGS));
+    origin.send(account(5), origin.bridge(), origin.bridge().release(BigInteger.ONE));
+    assertEquals(tokens(3), origin.client.balance(SAVINGS));
     assertEquals(BigInteger.ZERO, origin.client.balance(Forger.ACCOUNT));
     run("recover status");
   }
@@ -182,8 +170,10 @@ final class RecoverCommandsTest {
     Forger.Step last = forger.lastEntry();
     origin.send(
         account(5),
-        origin.inbox,
-        origin.inbox.unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
+        origin.inbox(),
+        origin
+            .inbox()
+            .unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
   }
 
   @Test
@@ -195,8 +185,8 @@ final class RecoverCommandsTest {
     runFailing("council propose Inbox.reanchor 94" + validator(0)).prints("signed a forgery");
     run(REPORT + holder).prints("done: prove to the StakeRegistry that 94-93-2 was sent");
     BridgeKey successor = newEpoch(5);
-    byte[] forgers = source.registry.tableUpdate(BigInteger.ONE).send();
-    byte[] genuine = source.registry.tableUpdate(BigInteger.TWO).send();
+    byte[] forgers = source.registry().tableUpdate(BigInteger.ONE).send();
+    byte[] genuine = source.registry().tableUpdate(BigInteger.TWO).send();
     byte[] other = genuine.clone();
     other[other.length - 1]++;
 
@@ -211,7 +201,7 @@ final class RecoverCommandsTest {
 
     run("council propose Inbox.reanchor 94" + validator(0));
     newEpoch(2);
-    assertTrue(source.registry.isActive(successor.address().toHex()).send());
+    assertTrue(source.registry().isActive(successor.address().toHex()).send());
     run("council approve 6" + validator(1)).prints("done: approve Inbox.reanchor 94 1 1");
   }
 
@@ -219,7 +209,7 @@ final class RecoverCommandsTest {
   void aProposalIsCheckedAgainBeforeItExecutes() throws Exception {
     run("council propose Inbox.renewTable 94" + validator(0));
     run("council approve 1" + validator(1));
-    origin.advanceTime(DAY);
+    origin.advanceTime(DAY, 3);
     forger.deliver(List.of(forger.noOpMessage(2)), 2);
     runFailing("council approve 1" + holder).prints("use Inbox.reanchor");
   }
@@ -227,21 +217,21 @@ final class RecoverCommandsTest {
   @Test
   void aCouncilThatIsTheGuardianResumesOnlyWithoutAForgery() throws Exception {
     run("pause --at 93" + admin);
-    run("council propose TokenBridge.setGuardian " + origin.outbox.admin().send() + validator(0));
+    run("council propose TokenBridge.setGuardian " + origin.outbox().admin().send() + validator(0));
     run("council approve 1" + validator(1));
-    origin.advanceTime(DAY);
+    origin.advanceTime(DAY, 3);
     run("council approve 1" + holder);
     String propose = "council propose TokenBridge.setPaused 94 false --accept no-evidence";
     String approve = "council approve 2 --accept no-evidence";
     run(propose + validator(0));
     run(approve + validator(1));
-    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    forger.deliver(List.of(forger.payout(2, tokens(1))), 2);
 
     runFailing(propose + validator(1)).prints("is not contained");
     runFailing(approve + validator(1)).prints("is not contained");
-    origin.advanceTime(DAY);
+    origin.advanceTime(DAY, 3);
     runFailing(approve + holder).prints("is not contained");
-    assertTrue(origin.bridge.isPaused(source.id).send());
+    assertTrue(origin.bridge().isPaused(source.id).send());
     run("council approve 2 --not" + validator(1));
   }
 
@@ -250,27 +240,29 @@ final class RecoverCommandsTest {
     source.rpc.order("evm_setAutomine", false);
     for (int account = 2; account <= 3; account++) {
       var message =
-          source.outbox.send(
-              origin.id,
-              SAVINGS,
-              BigInteger.valueOf(50_000),
-              BigInteger.ZERO,
-              BigInteger.ZERO,
-              new byte[1],
-              BigInteger.ZERO);
+          source
+              .outbox()
+              .send(
+                  origin.id,
+                  SAVINGS,
+                  BigInteger.valueOf(50_000),
+                  BigInteger.ZERO,
+                  BigInteger.ZERO,
+                  new byte[1],
+                  BigInteger.ZERO);
       BigInteger fee =
           source
-              .outbox
+              .outbox()
               .quote(origin.id, BigInteger.valueOf(50_000), BigInteger.ZERO, BigInteger.ONE)
               .send();
       source.client.send(
           Wallet.open(source.client, account),
-          source.outbox.getContractAddress(),
+          source.outbox().getContractAddress(),
           fee,
           message.encodeFunctionCall(),
           300_000);
     }
-    source.rpc.order("anvil_mine", 1);
+    source.mine(1);
     source.rpc.order("evm_setAutomine", true);
     forger.deliver(forger.pending(), 3);
 
@@ -281,20 +273,20 @@ final class RecoverCommandsTest {
 
   @Test
   void aForgedSetIsFoundAndItsAuthorsAreSlashed() throws Exception {
-    byte[] table = source.registry.tableUpdate(BigInteger.ONE).send();
+    byte[] table = source.registry().tableUpdate(BigInteger.ONE).send();
     ByteBuffer.wrap(table).putLong(1, 2);
     forger.deliver(List.of(forger.validatorSet(2, table)), 1_000);
 
     runFailing("recover status").prints("forged validator set: epoch 2", "forged entry 2");
     run(REPORT + holder);
-    assertEquals(BigInteger.valueOf(60), source.registry.slashed().send());
+    assertEquals(BigInteger.valueOf(60), source.registry().slashed().send());
   }
 
   @Test
   void payoutsStayHeldUntilTheForgersSetHasExpired() throws Exception {
     restoreAdminRole();
     run("council call TokenBridge.setPaused 94 true" + admin);
-    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    forger.deliver(List.of(forger.payout(2, tokens(1))), 2);
     String status = "recover status --from 94";
     String prolong = "council call TokenBridge.prolongPause 94";
     String resume = "resume --at 93 --dry-run --despite-forgery";
@@ -310,14 +302,14 @@ final class RecoverCommandsTest {
     run("council call TokenBridge.cancel 1" + admin)
         .prints("it cancels payout 1 from chain 94: 1 native token");
     run(resume + admin).omits("delayed payout");
-    source.advanceTime(DAY);
+    source.advanceTime(DAY, 3);
     newEpoch(5);
     run("council call Outbox.announceReplacement 94" + admin);
     runFailing(status).prints("Next: keep payouts held");
-    forger.deliver(List.of(forger.payout(3, coins(1))), 3);
+    forger.deliver(List.of(forger.payout(3, tokens(1))), 3);
 
     for (int days = 0; days <= 30; days += 6) {
-      origin.advanceTime(DAY.multipliedBy(6));
+      origin.advanceTime(DAY.multipliedBy(6), 3);
       run(prolong + admin).prints(pauseEnd());
     }
     runFailing(status).prints("Later: keep payouts held", prolong, "Next: cancel");
@@ -330,7 +322,7 @@ final class RecoverCommandsTest {
   @Test
   void aCouncilSeesWhatItCancelsAndUntilWhenItHolds() throws Exception {
     run("council call TokenBridge.setPaused 94 true" + admin);
-    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    forger.deliver(List.of(forger.payout(2, tokens(1))), 2);
     String cancel = "council propose TokenBridge.cancelRange 94 ";
     runFailing(cancel + "0 0" + validator(0)).prints("matches no waiting payout");
     run(cancel + "2 9 --dry-run" + validator(0)).prints("no waiting payout yet");
@@ -339,31 +331,32 @@ final class RecoverCommandsTest {
 
     run("council propose TokenBridge.prolongPause 94" + validator(0));
     run("council approve 2" + validator(1)).omits("is paused");
-    origin.advanceTime(DAY);
+    origin.advanceTime(DAY, 3);
     run("council approve 2" + holder).prints(pauseEnd());
   }
 
   private String pauseEnd() throws Exception {
-    long end = origin.bridge.pausedUntil(source.id).send().longValueExact();
+    long end = origin.bridge().pausedUntil(source.id).send().longValueExact();
     return "is paused for chain 94 until " + Instant.ofEpochSecond(end);
   }
 
   @Test
   void aDepositToAKeylessRecipientRefillsTheEscrowButNotTheAudit() throws Exception {
-    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
-    assertEquals(coins(1), origin.client.balance(Forger.ACCOUNT));
+    forger.deliver(List.of(forger.payout(2, tokens(1))), 2);
+    assertEquals(tokens(1), origin.client.balance(Forger.ACCOUNT));
     // The command refuses deposits until the rewind, so this calls the contract.
     BigInteger zero = BigInteger.ZERO;
     String keyless = "0x000000000000000000000000000000000000dead";
     var deposit =
-        origin.bridge.send(
-            NATIVE, source.id, keyless, coins(1), zero, zero, new byte[0], SAVINGS, zero);
+        origin
+            .bridge()
+            .send(NATIVE, source.id, keyless, tokens(1), zero, zero, new byte[0], SAVINGS, zero);
     origin.client.transact(
         Wallet.open(origin.client, 1),
-        origin.bridge.getContractAddress(),
-        coins(2),
+        origin.bridge().getContractAddress(),
+        tokens(2),
         deposit.encodeFunctionCall());
-    assertEquals(coins(10), origin.bridge.escrowed(NATIVE, source.id).send());
+    assertEquals(tokens(10), origin.bridge().escrowed(NATIVE, source.id).send());
     runFailing("audit").prints("short of the wrapped supply");
   }
 
@@ -371,9 +364,9 @@ final class RecoverCommandsTest {
   void withoutAPauseTheGuardianIsAskedForOneAlsoAfterTheAnnouncement() throws Exception {
     restoreAdminRole();
     run("council call TokenBridge.setLimit " + NATIVE + " 94 1 1" + admin);
-    forger.deliver(List.of(forger.payout(2, coins(1))), 2);
+    forger.deliver(List.of(forger.payout(2, tokens(1))), 2);
     run("council call Outbox.announceReplacement 94" + admin);
-    origin.advanceTime(DAY.multipliedBy(8));
+    origin.advanceTime(DAY.multipliedBy(8), 3);
     runFailing("recover status --from 94").prints("Next: pause payouts").omits("prolongPause");
     run("council call TokenBridge.cancel 1" + admin);
     runFailing("recover status --from 94")
@@ -382,7 +375,7 @@ final class RecoverCommandsTest {
 
   @Test
   void responseToAForgedTransferIsNotCountedAsARefund() throws Exception {
-    Inbox.Entry tooMuch = forger.payout(2, coins(11));
+    Inbox.Entry tooMuch = forger.payout(2, tokens(11));
     forger.deliver(List.of(Forger.withFlags(tooMuch, OutboxEntry.RECEIPT)), 2);
     runFailing("recover status --from 94").omits("refund");
     String audit = runFailing("audit").text();
@@ -415,8 +408,8 @@ final class RecoverCommandsTest {
         .prints(
             "so that they can be cancelled: `mallard deliver 93-94-",
             "TokenBridge.prolongPause 93 --at 94");
-    String snapshot = source.rpc.ask("evm_snapshot");
-    source.advanceTime(DAY.multipliedBy(8));
+    String snapshot = source.snapshot();
+    source.advanceTime(DAY.multipliedBy(8), 3);
     Result lapsed =
         runFailing("recover status --from 94")
             .prints("Payouts on chain 94 are not held", "only after payouts on chain 94 are paused")
@@ -425,10 +418,10 @@ final class RecoverCommandsTest {
     lapsed.prints(stop, "TokenBridge.setLimit TOKEN 93 1 1 --at 94");
     run(stop + admin);
     Instant end =
-        Instant.ofEpochSecond(source.inbox.pausedUntil(origin.id).send().longValueExact());
+        Instant.ofEpochSecond(source.inbox().pausedUntil(origin.id).send().longValueExact());
     runFailing("recover status --from 94")
         .prints("Deliveries are stopped only until " + end, "Delay forged refunds without a pause");
-    source.rpc.order("evm_revert", snapshot);
+    source.revert(snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
     run(REPORT + holder);
@@ -448,7 +441,7 @@ final class RecoverCommandsTest {
         .prints("a TokenBridge that differs");
     runFailing(propose + "Outbox.open 94 " + SAVINGS + " " + SAVINGS + validator(0))
         .prints(
-            "the on-chain state requires `Outbox.open 94 " + source.outbox.getContractAddress());
+            "the on-chain state requires `Outbox.open 94 " + source.outbox().getContractAddress());
     runFailing("council call Outbox.announceReplacement 94" + admin).prints("would fail");
     run("council show")
         .prints("There are no proposals", "Inbox.reanchor CHAIN [COUNT SEQUENCE]")
@@ -456,9 +449,9 @@ final class RecoverCommandsTest {
 
     run(propose + "StakeRegistry.admit " + SAVINGS + " true" + validator(0));
     run("council approve 1" + validator(1));
-    origin.advanceTime(DAY);
+    origin.advanceTime(DAY, 3);
     run("council approve 1" + holder);
-    assertTrue(origin.registry.isAdmitted(SAVINGS).send());
+    assertTrue(origin.registry().isAdmitted(SAVINGS).send());
   }
 
   @Test
@@ -466,42 +459,34 @@ final class RecoverCommandsTest {
     restoreAdminRole();
     run("council call Outbox.announceReplacement 94" + admin);
     run("council call Outbox.withdrawReplacement 94" + admin);
-    assertEquals(BigInteger.ZERO, origin.outbox.replacementOf(source.id).send().component1());
+    assertEquals(BigInteger.ZERO, origin.outbox().replacementOf(source.id).send().component1());
     run("council call Outbox.announceReplacement 94" + admin);
-    origin.advanceTime(DAY.multipliedBy(31));
+    origin.advanceTime(DAY.multipliedBy(31), 3);
     runFailing("recover status --from 94").prints("stream is stuck", "call Inbox.renewTable 94");
     runFailing("council call Inbox.renewTable 94" + admin).prints("epoch 1, which has expired");
-    source.advanceTime(DAY.multipliedBy(31));
+    source.advanceTime(DAY.multipliedBy(31), 3);
     runFailing("recover status --from 93").prints("Outbox.announceReplacement 93 --at 94");
     newEpoch(5);
     run("council call Inbox.renewTable 94" + admin);
-    assertEquals(BigInteger.TWO, origin.inbox.stream(source.id).send().component3());
+    assertEquals(BigInteger.TWO, origin.inbox().stream(source.id).send().component3());
   }
 
   /** Gives the administrator role back to test account 0, by impersonating the council. */
   private void restoreAdminRole() throws Exception {
-    String council = origin.outbox.admin().send();
-    String data = origin.outbox.setAdmin(Accounts.address(0)).encodeFunctionCall();
-    origin.rpc.order("anvil_impersonateAccount", council);
-    origin.rpc.order("anvil_setBalance", council, "0xde0b6b3a7640000");
-    for (var contract : List.of(origin.outbox, origin.inbox, origin.bridge)) {
-      var call = Map.of("from", council, "to", contract.getContractAddress(), "data", data);
-      origin.client.awaitReceipt(origin.rpc.ask("eth_sendTransaction", call));
+    String council = origin.outbox().admin().send();
+    for (var contract : List.of(origin.outbox(), origin.inbox(), origin.bridge())) {
+      origin.sendAs(council, contract, origin.outbox().setAdmin(Accounts.address(0)));
     }
   }
 
   /** Starts an epoch on the source with a test account as a new validator, and returns its key. */
   private BridgeKey newEpoch(int account) throws Exception {
     BridgeKey key = account(account);
-    BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
-    new Registration(registry, Wallet.open(source.client, new UnrecordedKey(key)), key.address())
-        .planJoin(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(100))
-        .remaining()
-        .execute();
-    source.advanceTime(Duration.ofMinutes(1));
-    source.send(key, source.registry, source.registry.awake());
-    source.send(key, source.registry, source.registry.endEpoch());
-    source.advanceTime(Duration.ZERO);
+    source.join(source.wallet(key), key, 700, BigInteger.valueOf(100));
+    source.advanceTime(Duration.ofMinutes(1), 3);
+    source.send(key, source.registry(), source.registry().awake());
+    source.send(key, source.registry(), source.registry().endEpoch());
+    source.advanceTime(Duration.ZERO, 3);
     return key;
   }
 
@@ -510,7 +495,7 @@ final class RecoverCommandsTest {
   }
 
   private void redeem(int amount) throws Exception {
-    String token = source.wrapped(origin).getContractAddress();
+    String token = source.wrappedNative(origin).getContractAddress();
     run(
         "transfer --from 94 --token "
             + token
@@ -532,14 +517,9 @@ final class RecoverCommandsTest {
    * rejects it, and returns the command's output.
    */
   private Result approvalError(String data) throws Exception {
-    Council council =
-        Council.load(
-            origin.outbox.admin().send(),
-            origin.client.web3j(),
-            origin.client.reader(),
-            new DefaultGasProvider());
+    Council council = origin.client.load(Council::load, origin.outbox().admin().send());
     byte[] call = Numeric.hexStringToByteArray(data);
-    origin.send(origin.key(0), council, council.propose(origin.inbox.getContractAddress(), call));
+    origin.send(origin.key(0), council, council.propose(origin.inbox().getContractAddress(), call));
     BigInteger id = council.count().send();
     Result output = runFailing("council approve " + id + validator(1));
     assertFalse(council.agrees(id, origin.key(1).address().toHex()).send());
@@ -555,8 +535,7 @@ final class RecoverCommandsTest {
   }
 
   private Result runFailing(String command) {
-    assertNotEquals(0, mallard(arguments(command)).code(), command);
-    return mallard(arguments(command));
+    return mallard(arguments(command)).isRefused();
   }
 
   private String[] arguments(String command) {

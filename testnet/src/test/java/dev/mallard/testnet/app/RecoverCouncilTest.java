@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Council;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.RunningCommand;
 import dev.mallard.testnet.localnet.NodelessNetwork;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /** Tests {@code mallard recover run} in a council of which a minority helps the forgers. */
@@ -29,39 +29,34 @@ final class RecoverCouncilTest {
   private static final int MINORITY = 2;
 
   @AutoClose private NodelessNetwork network;
-  @AutoClose private RecoveryChain origin;
-  @AutoClose private RecoveryChain source;
+  @AutoClose private BridgedChain origin;
+  @AutoClose private BridgedChain source;
 
   @Test
   void aMinorityCannotKeepThePauseFromBeingProlonged(@TempDir Path temp) throws Exception {
     network = new NodelessNetwork(temp, 95, 40, 30, 30);
     network.sendHeartbeats();
-    origin = new RecoveryChain(network.folder(), 95);
-    source = new RecoveryChain(network.folder(), 96);
-    Council council =
-        Council.load(
-            origin.outbox.admin().send(),
-            origin.client.web3j(),
-            origin.client.reader(),
-            new DefaultGasProvider());
+    origin = BridgedChain.open(network.folder().chainFile(95));
+    source = BridgedChain.open(network.folder().chainFile(96));
+    Council council = origin.client.load(Council::load, origin.outbox().admin().send());
     byte[] prolong =
-        Numeric.hexStringToByteArray(origin.bridge.prolongPause(source.id).encodeFunctionCall());
-    var proposal = council.propose(origin.bridge.getContractAddress(), prolong);
+        Numeric.hexStringToByteArray(origin.bridge().prolongPause(source.id).encodeFunctionCall());
+    var proposal = council.propose(origin.bridge().getContractAddress(), prolong);
 
     // The first proposal is about to close when the prolongation falls due.
     origin.send(origin.key(MINORITY), council, proposal);
     advance(Duration.ofDays(11));
     origin.client.transact(
         Wallet.open(origin.client, 0),
-        origin.bridge.getContractAddress(),
+        origin.bridge().getContractAddress(),
         BigInteger.ZERO,
-        origin.bridge.setPaused(source.id, true).encodeFunctionCall());
+        origin.bridge().setPaused(source.id, true).encodeFunctionCall());
     Forger forger =
         new Forger(source, origin, List.of(source.key(0), source.key(1), source.key(2)));
     forger.deliver(List.of(forger.noOpMessage(1)), 1);
     advance(Duration.ofDays(3).minusMinutes(30));
     origin.send(origin.key(MINORITY), council, proposal);
-    BigInteger end = origin.bridge.pausedUntil(source.id).send();
+    BigInteger end = origin.bridge().pausedUntil(source.id).send();
 
     // The clock stands still, so the second validator finds a quorum whose delay is running.
     origin.rpc.order("anvil_setBlockTimestampInterval", 0);
@@ -73,7 +68,7 @@ final class RecoverCouncilTest {
 
     advance(Duration.ofDays(1));
     assertContains(protect(0), "done: execute TokenBridge.prolongPause");
-    assertTrue(origin.bridge.pausedUntil(source.id).send().compareTo(end) > 0);
+    assertTrue(origin.bridge().pausedUntil(source.id).send().compareTo(end) > 0);
     assertEquals(BigInteger.TWO, council.count().send());
   }
 
@@ -88,7 +83,7 @@ final class RecoverCouncilTest {
   }
 
   private void advance(Duration time) throws IOException {
-    origin.advanceTime(time);
-    source.advanceTime(time);
+    origin.advanceTime(time, 3);
+    source.advanceTime(time, 3);
   }
 }

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderBridge.VALIDATOR;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,8 +13,6 @@ import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.SentSearch;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
 import dev.mallard.chain.OutboxEntry;
@@ -23,10 +21,10 @@ import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Cli;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.RunningCommand;
@@ -65,8 +63,8 @@ final class RecoverRunTest {
   @AutoClose private final Chains opened = new Chains(Access.COMMAND);
   @AutoClose private HolderChains chains;
   @AutoClose private HolderBridge bridge;
-  @AutoClose private RecoveryChain origin;
-  @AutoClose private RecoveryChain source;
+  private BridgedChain origin;
+  private BridgedChain source;
   private Forger forger;
   private String admin;
 
@@ -74,8 +72,8 @@ final class RecoverRunTest {
   void deposit(@TempDir Path temp) throws Exception {
     chains = new HolderChains(temp, 0);
     bridge = new HolderBridge(chains, /* isReleased= */ false);
-    origin = new RecoveryChain(bridge.a.file());
-    source = new RecoveryChain(bridge.b.file());
+    origin = bridge.a;
+    source = bridge.b;
     forger = new Forger(source, origin, List.of(VALIDATOR));
     admin = " --key " + Accounts.keystore(temp, "admin", HolderChains.ADMIN);
     bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
@@ -90,8 +88,9 @@ final class RecoverRunTest {
 
   @Test
   void yesAloneNeitherSlashesNorCancels(@TempDir Path exports) throws Exception {
-    chains.a.asAdmin(
-        origin.bridge, origin.bridge.setLimit(NATIVE, source.id, BigInteger.ONE, BigInteger.ONE));
+    chains.a.send(
+        origin.bridge(),
+        origin.bridge().setLimit(NATIVE, source.id, BigInteger.ONE, BigInteger.ONE));
     forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
     run("recover run --dry-run --accept reorg" + admin)
         .prints("pause the", "cancel 1", "Permanent: the signers are slashed");
@@ -101,12 +100,12 @@ final class RecoverRunTest {
     assertContains(output, "\"slash\" on chain 72 was left out: any account can take it");
     // A Safe's first exported step ends the command.
     assertTrue(output.indexOf("\"slash\"") < output.indexOf("\"pause\""), output);
-    assertFalse(origin.bridge.isPaused(source.id).send());
+    assertFalse(origin.bridge().isPaused(source.id).send());
 
     mallard(words("recover run --yes --accept reorg" + admin))
         .fails("--confirm slash", "--confirm cancel");
-    assertTrue(origin.bridge.isPaused(source.id).send());
-    assertTrue(origin.outbox.isUnderNotice(source.id).send());
+    assertTrue(origin.bridge().isPaused(source.id).send());
+    assertTrue(origin.outbox().isUnderNotice(source.id).send());
     assertEquals(tokens(1), escrow());
     assertFalse(isSlashed());
 
@@ -123,10 +122,10 @@ final class RecoverRunTest {
 
   @Test
   void signersAreSlashedOnlyIfTheirNodeRulesOutAReorg() throws Exception {
-    String beforeTheEntry = source.rpc.ask("evm_snapshot");
+    String beforeTheEntry = source.snapshot();
     bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
     forger.deliver(forger.pending(), 2);
-    source.rpc.order("evm_revert", beforeTheEntry);
+    source.revert(beforeTheEntry);
 
     String row = "{\"streams\": [{\"id\": \"72-71\", \"side\": \"source\"";
     String halt = ", \"halted\": \"replaced\", \"haltCode\": \"reorg\"";
@@ -178,7 +177,7 @@ final class RecoverRunTest {
     assertEquals(tokens(10), escrow());
     List<Log> logs =
         origin.client.logs(
-            origin.bridge.getContractAddress(), TokenBridge.DELAYEDCANCELLED_EVENT, 0);
+            origin.bridge().getContractAddress(), TokenBridge.DELAYEDCANCELLED_EVENT, 0);
     assertEquals(tokens(9), TokenBridge.getDelayedCancelledEventFromLog(logs.getFirst()).amount);
     for (String hash : logs.stream().map(Log::getTransactionHash).distinct().toList()) {
       BigInteger gas =
@@ -191,12 +190,12 @@ final class RecoverRunTest {
   void waitingProlongsThePauseAlsoWhileTheSourceIsUnreachable(@TempDir Path temp) throws Exception {
     pause(chains.a, origin, source);
     forger.deliver(List.of(forger.payout(2, tokens(9))), 2);
-    ChainFile direct = ChainFile.read(bridge.b.file());
+    ChainFile direct = bridge.b.file();
     try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
       Path file = temp.resolve("b.toml");
       Files.writeString(file, direct.withRpc(URI.create(proxy.url())).toToml());
       try (RunningCommand waiting =
-          startWaiting("--chain " + bridge.a.file() + " --chain " + file + admin)) {
+          startWaiting("--chain " + bridge.a.path + " --chain " + file + admin)) {
         waiting.awaitOutput("Later: keep payouts held");
         awaitProlongation(waiting);
         awaitProlongation(waiting);
@@ -210,16 +209,16 @@ final class RecoverRunTest {
       }
     }
     assertEquals(tokens(1), escrow());
-    assertFalse(isSlashed() || origin.outbox.isUnderNotice(source.id).send());
+    assertFalse(isSlashed() || origin.outbox().isUnderNotice(source.id).send());
   }
 
   @Test
   void waitingKeepsThePauseAfterTheSourceHasSentTheEntries() throws Exception {
-    String snapshot = source.rpc.ask("evm_snapshot");
+    String snapshot = source.snapshot();
     sendMessage();
     // The false bundle number stays slashable, so the stream keeps a step after its correction.
     forger.deliver(forger.pending(), 3);
-    source.rpc.order("evm_revert", snapshot);
+    source.revert(snapshot);
     pause(chains.a, origin, source);
     try (RunningCommand waiting = startWaiting(bridge, admin)) {
       waiting.awaitOutput("keep payouts held");
@@ -231,23 +230,23 @@ final class RecoverRunTest {
       awaitProlongation(waiting);
       bridge.run("recover report --accept reorg").succeeds("done: slash");
       awaitProlongation(waiting);
-      chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
+      chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, false));
       waiting.awaitOutput("No stream needs a recovery");
     }
   }
 
   @Test
   void waitingLetsTheSourcesPauseEndOnceNoRefundCanCome() throws Exception {
-    byte[] table = source.registry.tableUpdate(BigInteger.ONE).send();
+    byte[] table = source.registry().tableUpdate(BigInteger.ONE).send();
     ByteBuffer.wrap(table).putLong(1, 2).putLong(9, 0);
     forger.deliver(List.of(forger.validatorSet(2, table)), 2);
     pause(chains.b, source, origin);
-    BigInteger end = source.bridge.pausedUntil(origin.id).send();
+    BigInteger end = source.bridge().pausedUntil(origin.id).send();
     advance(Duration.ofDays(3));
     try (RunningCommand waiting = startWaiting(bridge, admin)) {
       assertContains(waiting.awaitOutput("Next:"), "only while the opposite stream's forgers");
     }
-    assertEquals(end, source.bridge.pausedUntil(origin.id).send());
+    assertEquals(end, source.bridge().pausedUntil(origin.id).send());
   }
 
   @Test
@@ -264,13 +263,13 @@ final class RecoverRunTest {
     }
 
     // The key may be the administrator's on the chain that cannot be read.
-    ChainFile direct = ChainFile.read(bridge.b.file());
+    ChainFile direct = bridge.b.file();
     try (DialectProxy proxy = new DialectProxy(direct.rpc())) {
       proxy.setRules(List.of(DialectRules.http(_ -> true, 403, "gone")));
       Path file = temp.resolve("b.toml");
       Files.writeString(file, direct.withRpc(URI.create(proxy.url())).toToml());
       try (RunningCommand waiting =
-          startWaiting("--chain " + bridge.a.file() + " --chain " + file + other)) {
+          startWaiting("--chain " + bridge.a.path + " --chain " + file + other)) {
         waiting.awaitOutput("could not be checked");
       }
     }
@@ -280,9 +279,9 @@ final class RecoverRunTest {
   @ValueSource(booleans = {false, true})
   void aRefundOnAVersion1SourceIsCancelledAfterItsDelivery(boolean arrivalExpires)
       throws Exception {
-    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
-        RecoveryChain to = new RecoveryChain(old.a.file());
-        RecoveryChain from = new RecoveryChain(old.b.file())) {
+    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true)) {
+      BridgedChain to = old.a;
+      BridgedChain from = old.b;
       Forger signer = new Forger(from, to, List.of(VALIDATOR));
       old.deliver(old.transfer("--from 71 --amount 10")).succeeds();
       signer.deliver(signer.pending(), 1);
@@ -294,10 +293,10 @@ final class RecoverRunTest {
           arrivalExpires ? ChainTime.newest(to.client).add(BigInteger.valueOf(3_600)) : zero;
       chains.a.send(
           HolderChains.HOLDER,
-          to.bridge,
+          to.bridge(),
           tokens(4),
-          to.bridge.send(
-              NATIVE, from.id, holder, tokens(3), deadline, zero, new byte[0], holder, zero));
+          to.bridge()
+              .send(NATIVE, from.id, holder, tokens(3), deadline, zero, new byte[0], holder, zero));
       advance(Duration.ofHours(2));
       signer.deliver(List.of(expiredCopy(signer.pending().getFirst())), 2);
 
@@ -305,22 +304,24 @@ final class RecoverRunTest {
       mallard(old.readOnlyCommand((command + admin).split(" ", -1)))
           .succeeds("done: deliver", "done: call TokenBridge.cancel " + (arrivalExpires ? 1 : 2));
       assertEquals(
-          tokens(arrivalExpires ? 0 : 3), from.bridge.delayed(BigInteger.ONE).send().component5());
+          tokens(arrivalExpires ? 0 : 3),
+          from.bridge().delayed(BigInteger.ONE).send().component5());
     }
   }
 
   @Test
   void aRefundThatAVersion1SourceKeepsIsReportedAndCancelledAfterItsRetry() throws Exception {
-    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
-        RecoveryChain to = new RecoveryChain(old.a.file());
-        RecoveryChain from = new RecoveryChain(old.b.file())) {
+    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true)) {
+      BridgedChain to = old.a;
+      BridgedChain from = old.b;
       Forger signer = new Forger(from, to, List.of(VALIDATOR));
-      chains.b.asAdmin(from.bridge, from.bridge.registerHome(NATIVE));
-      chains.a.asAdmin(
-          to.bridge, to.bridge.registerWrapped(from.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
+      chains.b.send(from.bridge(), from.bridge().registerHome(NATIVE));
+      chains.a.send(
+          to.bridge(),
+          to.bridge().registerWrapped(from.id, NATIVE, "B", "WB", BigInteger.valueOf(18)));
       old.transfer("--from 72 --amount 3");
       old.transfer("--from 72 --amount 1");
-      DeployedChain sender = new DeployedChain(ChainFile.read(old.b.file()), from.client);
+      DeployedChain sender = new DeployedChain(old.b.file(), from.client);
       OutboxEntry real = new SentSearch(sender, to.id).require(1).entry();
       OutboxEntry larger = ForgedValues.withAmount(real, tokens(5)).at(1, 0);
       // The contracts also refund a payload that is too short for a call.
@@ -346,17 +347,17 @@ final class RecoverRunTest {
       BigInteger zero = BigInteger.ZERO;
       chains.b.send(
           HolderChains.HOLDER,
-          from.bridge,
+          from.bridge(),
           tokens(4),
-          from.bridge.send(
-              NATIVE, to.id, holder, tokens(3), zero, zero, new byte[0], holder, zero));
+          from.bridge()
+              .send(NATIVE, to.id, holder, tokens(3), zero, zero, new byte[0], holder, zero));
       for (String id : List.of("72-71-1", "71-72-1")) {
         old.run("retry " + id).fails("it would pay the forgers", "Pause payouts");
       }
-      chains.b.asAdmin(from.bridge, from.bridge.setPaused(to.id, true));
+      chains.b.send(from.bridge(), from.bridge().setPaused(to.id, true));
       advance(Duration.ofDays(6).plusHours(1));
       old.run("retry 72-71-1").fails("it would pay the forgers", "Prolong the pause");
-      chains.b.asAdmin(from.bridge, from.bridge.prolongPause(to.id));
+      chains.b.send(from.bridge(), from.bridge().prolongPause(to.id));
       old.run("retry 72-71-1").succeeds("done: retry the refund of a forged copy of 72-71-1");
       String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
       mallard(old.readOnlyCommand((command + admin).split(" ", -1)))
@@ -366,9 +367,9 @@ final class RecoverRunTest {
   }
 
   private void awaitProlongation(RunningCommand waiting) throws Exception {
-    BigInteger end = origin.bridge.pausedUntil(source.id).send();
+    BigInteger end = origin.bridge().pausedUntil(source.id).send();
     advance(Duration.ofDays(3));
-    waiting.await(() -> origin.bridge.pausedUntil(source.id).send().compareTo(end) > 0);
+    waiting.await(() -> origin.bridge().pausedUntil(source.id).send().compareTo(end) > 0);
   }
 
   @Test
@@ -387,9 +388,9 @@ final class RecoverRunTest {
 
       pause(chains.b, source, origin);
       waiting.await(
-          () -> source.inbox.stream(origin.id).send().component3().equals(BigInteger.TWO));
+          () -> source.inbox().stream(origin.id).send().component3().equals(BigInteger.TWO));
       waiting.awaitOutput("cancel the refunds");
-      assertEquals(tokens(3), source.bridge.delayed(BigInteger.ONE).send().component5());
+      assertEquals(tokens(3), source.bridge().delayed(BigInteger.ONE).send().component5());
     }
   }
 
@@ -435,10 +436,10 @@ final class RecoverRunTest {
   }
 
   private void deliverEarly() throws Exception {
-    String snapshot = source.rpc.ask("evm_snapshot");
+    String snapshot = source.snapshot();
     sendMessage();
     forger.deliver(forger.pending(), 2);
-    source.rpc.order("evm_revert", snapshot);
+    source.revert(snapshot);
   }
 
   private void sendMessage() throws Exception {
@@ -446,9 +447,9 @@ final class RecoverRunTest {
     BigInteger zero = BigInteger.ZERO;
     chains.b.send(
         HolderChains.OTHER,
-        source.outbox,
-        source.outbox.quote(origin.id, gas, zero, zero).send(),
-        source.outbox.send(origin.id, Forger.ACCOUNT, gas, zero, zero, new byte[0], zero));
+        source.outbox(),
+        source.outbox().quote(origin.id, gas, zero, zero).send(),
+        source.outbox().send(origin.id, Forger.ACCOUNT, gas, zero, zero, new byte[0], zero));
   }
 
   /** Lets a new validator outweigh the signer. The cap on new stake admits one wei a week. */
@@ -456,24 +457,18 @@ final class RecoverRunTest {
     BridgeKey key = Accounts.key(HolderChains.OTHER);
     // The destination's clock stands still meanwhile, so that its announcement does not lapse.
     for (int bond = 1; bond <= 21; bond++) {
-      new Registration(
-              ChainFile.read(bridge.b.file()).registry(),
-              Wallet.open(source.client, new UnrecordedKey(key)),
-              key.address())
-          .planJoin(key, new Endpoint("127.0.0.1", 700), BigInteger.valueOf(bond))
-          .remaining()
-          .execute();
-      source.advanceTime(Duration.ofDays(7));
+      source.join(source.wallet(key), key, 700, BigInteger.valueOf(bond));
+      source.advanceTime(Duration.ofDays(7), 3);
     }
     startEpoch(source, key, VALIDATOR);
   }
 
-  private static void startEpoch(RecoveryChain chain, BridgeKey... validators) throws IOException {
-    chain.advanceTime(Duration.ofDays(1));
+  private static void startEpoch(BridgedChain chain, BridgeKey... validators) throws IOException {
+    chain.advanceTime(Duration.ofDays(1), 3);
     for (BridgeKey validator : validators) {
-      chain.send(validator, chain.registry, chain.registry.awake());
+      chain.send(validator, chain.registry(), chain.registry().awake());
     }
-    chain.send(VALIDATOR, chain.registry, chain.registry.endEpoch());
+    chain.send(VALIDATOR, chain.registry(), chain.registry().endEpoch());
   }
 
   private static Inbox.Entry expiredCopy(Inbox.Entry entry) {
@@ -489,12 +484,12 @@ final class RecoverRunTest {
   }
 
   private SteppedWatcher watcher(Path data) throws IOException {
-    ChainFile destination = ChainFile.read(bridge.a.file());
+    ChainFile destination = bridge.a.file();
     return new SteppedWatcher(
         data,
         opened,
         List.of(
-            new WatchedEndpoints(List.of(ChainFile.read(bridge.b.file())), Optional.empty()),
+            new WatchedEndpoints(List.of(bridge.b.file()), Optional.empty()),
             new WatchedEndpoints(List.of(destination), Optional.empty())),
         1,
         Duration.ZERO,
@@ -505,14 +500,14 @@ final class RecoverRunTest {
   private Map<String, String> poll(SteppedWatcher watcher) throws IOException {
     for (int polls = 0; polls < 2; polls++) {
       advance(Duration.ofHours(1));
-      watcher.pollFirst(opened.open(ChainFile.read(bridge.a.file())).time());
+      watcher.pollFirst(opened.open(bridge.a.file()).time());
     }
     return watcher.alerts();
   }
 
-  private static void pause(HolderChains.Chain chain, RecoveryChain payer, RecoveryChain remote)
+  private static void pause(DevChain chain, BridgedChain payer, BridgedChain remote)
       throws IOException {
-    chain.asAdmin(payer.bridge, payer.bridge.setPaused(remote.id, true));
+    chain.send(payer.bridge(), payer.bridge().setPaused(remote.id, true));
   }
 
   private void advance(Duration time) throws IOException {
@@ -521,11 +516,11 @@ final class RecoverRunTest {
   }
 
   private BigInteger escrow() throws Exception {
-    return origin.bridge.escrowed(NATIVE, source.id).send();
+    return origin.bridge().escrowed(NATIVE, source.id).send();
   }
 
   private boolean isSlashed() throws Exception {
-    return source.registry.isSlashed(VALIDATOR.address().toHex()).send();
+    return source.registry().isSlashed(VALIDATOR.address().toHex()).send();
   }
 
   private Result run(String command) {

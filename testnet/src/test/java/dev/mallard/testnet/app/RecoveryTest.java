@@ -1,14 +1,15 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.RecoveryChain.NATIVE;
-import static dev.mallard.testnet.app.RecoveryChain.coins;
+import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -48,8 +49,8 @@ final class RecoveryTest {
   private static final String SAVINGS = "0x0000000000000000000000000000000000005afe";
 
   @AutoClose private LocalNetwork network;
-  @AutoClose private RecoveryChain origin;
-  @AutoClose private RecoveryChain source;
+  @AutoClose private BridgedChain origin;
+  @AutoClose private BridgedChain source;
   private String guardian;
   private String thirdParty;
 
@@ -59,8 +60,8 @@ final class RecoveryTest {
     network =
         NetworkStarter.start(
             NetworkPlan.of(folder, "1/1").withNotice(NOTICE), line -> {}, begun -> {});
-    origin = new RecoveryChain(folder, network.state().sides().get(ORIGIN).chainId());
-    source = new RecoveryChain(folder, network.state().sides().get(SOURCE).chainId());
+    origin = BridgedChain.open(folder.chainFile(network.state().sides().get(ORIGIN).chainId()));
+    source = BridgedChain.open(folder.chainFile(network.state().sides().get(SOURCE).chainId()));
     guardian = Accounts.keystore(temp, "guardian", 0);
     thirdParty = Accounts.keystore(temp, "anybody", 3);
   }
@@ -76,38 +77,38 @@ final class RecoveryTest {
         () -> accepted().signum() > 0 && accepted().equals(sent()));
 
     network.killNode(SOURCE, 0);
-    var genuine = origin.inbox.stream(source.id).send();
+    var genuine = origin.inbox().stream(source.id).send();
     Forger forger = new Forger(source, origin, List.of(source.key(0)));
     forger.deliver(
-        List.of(forger.payout(genuine.component1().longValueExact() + 1, coins(10))),
+        List.of(forger.payout(genuine.component1().longValueExact() + 1, tokens(10))),
         genuine.component2().longValueExact() + 1);
     run(redemption(4));
-    assertEquals(BigInteger.ZERO, origin.bridge.escrowed(NATIVE, source.id).send());
+    assertEquals(BigInteger.ZERO, origin.bridge().escrowed(NATIVE, source.id).send());
 
     stopTheForgery();
     replaceTheValidators();
     reanchor();
 
-    await("the stuck transfer is paid", () -> origin.client.balance(SAVINGS).equals(coins(4)));
+    await("the stuck transfer is paid", () -> origin.client.balance(SAVINGS).equals(tokens(4)));
     run(redemption(6) + " --wait");
-    assertEquals(coins(10), origin.client.balance(SAVINGS));
-    String bridge = origin.bridge.getContractAddress();
+    assertEquals(tokens(10), origin.client.balance(SAVINGS));
+    String bridge = origin.bridge().getContractAddress();
     assertEquals(2, origin.client.logs(bridge, TokenBridge.TRANSFERRELEASED_EVENT, 0).size());
     assertEquals(BigInteger.ZERO, origin.client.balance(bridge));
-    assertEquals(BigInteger.ZERO, source.wrapped(origin).totalSupply().send());
+    assertEquals(BigInteger.ZERO, source.wrappedNative(origin).totalSupply().send());
     assertEquals(BigInteger.ZERO, origin.client.balance(Forger.ACCOUNT));
 
     run("transfer --amount 1 --wait --from " + origin.id);
     String holder = Accounts.address(NetworkPlan.USER);
-    assertEquals(coins(1), source.wrapped(origin).balanceOf(holder).send());
+    assertEquals(tokens(1), source.wrappedNative(origin).balanceOf(holder).send());
     assertTrue(
         originNode.isAlive(), "the origin chain's node ran throughout, on the same data directory");
     run("recover status");
     NetworkFolder folder = network.folder();
     mallard(
             "audit",
-            folder.chainFile(origin.id.longValueExact()).toString(),
-            folder.chainFile(source.id.longValueExact()).toString())
+            folder.chainFile(origin.id.longValueExact()),
+            folder.chainFile(source.id.longValueExact()))
         .succeeds();
   }
 
@@ -115,7 +116,7 @@ final class RecoveryTest {
     assertNext("mallard pause --at " + origin.id);
     recover(" --confirm slash --accept reorg --key " + guardian)
         .prints("done: pause", "done: slash");
-    assertTrue(source.registry.isSlashed(source.key(0).address().toHex()).send());
+    assertTrue(source.registry().isSlashed(source.key(0).address().toHex()).send());
     assertNext("propose TokenBridge.cancel 1");
     // The validator's node runs meanwhile, with the same key.
     recover(" --confirm cancel --key " + origin.keystore(0))
@@ -124,23 +125,22 @@ final class RecoveryTest {
         "any account executes both proposals",
         () -> {
           recover(" --confirm cancel --key " + thirdParty);
-          return origin.outbox.isUnderNotice(source.id).send();
+          return origin.outbox().isUnderNotice(source.id).send();
         });
-    assertEquals(coins(10), origin.bridge.escrowed(NATIVE, source.id).send());
+    assertEquals(tokens(10), origin.bridge().escrowed(NATIVE, source.id).send());
   }
 
   private void replaceTheValidators() throws Exception {
     assertNext("new validators bond");
     NetworkState.Node node = network.addNode(SOURCE, BigInteger.TWO);
     mallard(
-            words(
-                "validator join --bond 0.000000000000000002 --fund 10 --yes --key "
-                    + thirdParty
-                    + " --config "
-                    + node.config()))
+            "validator join --bond 0.000000000000000002 --fund 10 --yes --key "
+                + thirdParty
+                + " --config "
+                + node.config())
         .succeeds();
     network.restartNode(SOURCE, node.index());
-    await("the new node starts an epoch", () -> source.registry.isActive(node.key()).send());
+    await("the new node starts an epoch", () -> source.registry().isActive(node.key()).send());
   }
 
   private void reanchor() throws Exception {
@@ -150,9 +150,7 @@ final class RecoveryTest {
     await("the notice passes", () -> status().contains("the notice has passed"));
     assertNext("Inbox.reanchor");
     String reanchor = "council propose Inbox.reanchor " + source.id + asValidator();
-    await(
-        "the new epoch is final",
-        () -> mallard(words(reanchor + " --dry-run" + dir())).code() == 0);
+    await("the new epoch is final", () -> mallard(reanchor + " --dry-run" + dir()).code() == 0);
     String despite = " --accept stream-diverged";
     executeProposal(propose(limit(10) + despite), despite);
     await(
@@ -168,14 +166,14 @@ final class RecoveryTest {
   }
 
   private String limit(int capacity) {
-    return "TokenBridge.setLimit " + NATIVE + " " + source.id + " " + coins(capacity) + " 1";
+    return "TokenBridge.setLimit " + NATIVE + " " + source.id + " " + tokens(capacity) + " 1";
   }
 
   private String redemption(int amount) throws Exception {
     return "transfer --from "
         + source.id
         + " --token "
-        + source.wrapped(origin).getContractAddress()
+        + source.wrappedNative(origin).getContractAddress()
         + " --recipient "
         + SAVINGS
         + " --amount "
@@ -197,15 +195,15 @@ final class RecoveryTest {
   }
 
   private BigInteger accepted() throws Exception {
-    return origin.inbox.stream(source.id).send().component1();
+    return origin.inbox().stream(source.id).send().component1();
   }
 
   private BigInteger sent() throws Exception {
-    return source.outbox.stream(origin.id).send().component1();
+    return source.outbox().stream(origin.id).send().component1();
   }
 
   private String status() {
-    return mallard(words("recover status --from " + source.id + dir())).text();
+    return mallard("recover status --from " + source.id + dir()).text();
   }
 
   private void assertNext(String step) {
@@ -215,15 +213,11 @@ final class RecoveryTest {
   }
 
   private Result run(String command) {
-    return mallard(words(command + dir())).succeeds();
+    return mallard(command + dir()).succeeds();
   }
 
   private String dir() {
     return " --dir " + network.folder().root();
-  }
-
-  private static String[] words(String command) {
-    return command.split(" ", -1);
   }
 
   private void await(String description, Callable<Boolean> condition) {

@@ -13,7 +13,7 @@ import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.ChainNetwork;
-import dev.mallard.testnet.harness.ChainNetwork.Node;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.signer.FakeSigner;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -48,13 +48,14 @@ final class ReloadTest {
     network.deploy(A, B, C);
     DialectProxy retired = network.newRpc(A);
     // A certificate of chain A needs both of its nodes.
-    List<Node> onA = List.of(network.join(A, B, retired.url()), network.join(A, B, retired.url()));
-    Node a = onA.getFirst();
-    Node b = network.join(B, A);
-    Node c = network.join(C, A);
+    List<ValidatorNode> onA =
+        List.of(network.join(A, B, retired.url()), network.join(A, B, retired.url()));
+    ValidatorNode a = onA.getFirst();
+    ValidatorNode b = network.join(B, A);
+    ValidatorNode c = network.join(C, A);
     network.connect(A, B);
     network.connect(A, C);
-    for (Node node : List.of(a, onA.getLast(), b, c)) {
+    for (ValidatorNode node : List.of(a, onA.getLast(), b, c)) {
       node.start();
     }
     b.awaitStatus(network.transfer(A, B, 1), "delivered");
@@ -67,7 +68,7 @@ final class ReloadTest {
     a.await("the warning", () -> a.health("remote-missing").isPresent());
     mallard(a.command("doctor")).prints("chain " + C + " is connected");
     mallard(a.command("check", "--live")).prints("chain " + C + " is connected");
-    for (Node node : onA) {
+    for (ValidatorNode node : onA) {
       mallard(node.command("remote", "add", network.file(C))).succeeds("chain " + C + " is served");
     }
     c.awaitStatus(stuck, "delivered");
@@ -82,7 +83,7 @@ final class ReloadTest {
           throw new DialectProxy.HttpRefusal(410, "retired");
         }));
     String waiting = network.transfer(B, A, 1);
-    for (Node node : onA) {
+    for (ValidatorNode node : onA) {
       node.edit(retired.url(), next.url());
       mallard(node.command("reload")).succeeds();
     }
@@ -104,7 +105,7 @@ final class ReloadTest {
     rotatesItsToken(b);
   }
 
-  private void refusesBadSettings(Node node, DialectProxy rpc) throws IOException {
+  private void refusesBadSettings(ValidatorNode node, DialectProxy rpc) throws IOException {
     String good = node.edit(rpc.url(), network.newRpc(B).url());
     mallard(node.command("reload")).fails("keeps its previous", "cannot be read");
     Files.writeString(node.config(), good + "[delivery]\ntakeover-blocks = 5\n");
@@ -118,7 +119,7 @@ final class ReloadTest {
     node.awaitStatus(network.transfer(B, A, 1), "delivered");
   }
 
-  private static void rotatesItsToken(Node node) throws IOException {
+  private static void rotatesItsToken(ValidatorNode node) throws IOException {
     node.edit("\\[api]", "[api]\ntoken-file = \"api.token\"");
     for (String token : List.of("a".repeat(32), "b".repeat(32))) {
       Files.writeString(node.home.resolve("api.token"), token);
@@ -141,7 +142,7 @@ final class ReloadTest {
   @Test
   void aNodeThatWaitsForItsFirstEpochReportsTheRoutesOfItsLastReload() throws Exception {
     network.deploy(A, B, C);
-    Node a = network.join(A, B);
+    ValidatorNode a = network.join(A, B);
     a.start();
     mallard(a.command("remote", "add", network.file(C))).succeeds();
     mallard(a.command("remote", "remove", B)).succeeds();
@@ -156,8 +157,8 @@ final class ReloadTest {
     byte[] key = Wallet.testKey(7);
     try (FakeSigner next = new FakeSigner(key, 0);
         FakeSigner wrongKey = new FakeSigner(Wallet.testKey(8), 0)) {
-      Node a = network.init(A, B, network.newRpc(A).url());
-      Node b = network.join(B, A);
+      ValidatorNode a = network.init(A, B, network.newRpc(A).url());
+      ValidatorNode b = network.join(B, A);
       try (FakeSigner retired = new FakeSigner(key, 0)) {
         a.edit(
             "keystore = .*\npassword-file = .*",
@@ -181,8 +182,8 @@ final class ReloadTest {
   @Test
   void aStreamNamesALowFeeBoundWhichAReloadRaises() throws Exception {
     network.deploy(A, B);
-    Node a = network.join(A, B);
-    Node b = network.join(B, A);
+    ValidatorNode a = network.join(A, B);
+    ValidatorNode b = network.join(B, A);
     network.connect(A, B);
     network.holdBaseFee(B, 1_000_000_000);
     b.edit("\\[chain]", "[chain]\nfee-wei-max = 1000\ntip-wei-min = 1");
@@ -200,7 +201,7 @@ final class ReloadTest {
   @Test
   void removingAChainDeletesOnlyAnUnusedCopyOfItsFile() throws Exception {
     network.deploy(A, B, C);
-    Node a = network.init(A, B, network.newRpc(A).url());
+    ValidatorNode a = network.init(A, B, network.newRpc(A).url());
     Path copy = a.home.resolve("chain-" + C + ".toml");
     Path secret = a.home.resolve("chain-" + C + ".rpc");
     String rpc = network.newRpc(C).url().replace("//", "//user:secret@");
@@ -237,8 +238,8 @@ final class ReloadTest {
   void aReloadKeepsAHaltAfterAReorg() throws Exception {
     network.deploy(A, B);
     DialectProxy rpc = network.newRpc(A);
-    Node a = network.join(A, B, rpc.url());
-    Node b = network.join(B, A);
+    ValidatorNode a = network.join(A, B, rpc.url());
+    ValidatorNode b = network.join(B, A);
     network.connect(A, B);
     a.start();
     b.start();
@@ -265,8 +266,8 @@ final class ReloadTest {
   void theContractsSupplyTheTokenBridgesAndStoredAnswersAreCorrected() throws Exception {
     network.deploy(A, B);
     DialectProxy rpc = network.newRpc(A);
-    Node a = network.join(A, B, rpc.url());
-    Node b = network.join(B, A);
+    ValidatorNode a = network.join(A, B, rpc.url());
+    ValidatorNode b = network.join(B, A);
     network.connect(A, B);
     a.edit("(?m)^(bridge|chain-files) = .*\n", "");
     // The node then indexes as one that does not ask its contracts.

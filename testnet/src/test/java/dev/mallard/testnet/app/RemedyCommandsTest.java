@@ -1,21 +1,21 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,8 +48,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   private static final String APP = "0x" + "a9".repeat(20);
 
   private static String[] arguments(HolderBridge bridge, String line) {
-    return Stream.concat(Stream.of(line.split(" ", -1)), bridge.files("--chain").stream())
-        .toArray(String[]::new);
+    return words(line, bridge.files("--chain"));
   }
 
   private String key(int account) throws IOException {
@@ -68,8 +66,8 @@ final class RemedyCommandsTest extends HolderTestBase {
    * Returns whether the TokenBridge, the Inbox and the Outbox, in that order, are paused for the
    * other chain.
    */
-  private static List<Boolean> paused(Side side, Side other) throws Exception {
-    BigInteger id = other.chain().id;
+  private static List<Boolean> paused(BridgedChain side, BridgedChain other) throws Exception {
+    BigInteger id = other.id;
     return List.of(
         side.bridge().isPaused(id).send(),
         side.inbox().isPaused(id).send(),
@@ -125,7 +123,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   void pausesEveryContractThatTheKeyGuards(int major) throws Exception {
     HolderBridge bridge = version(major);
     bridge.run("pause").fails("the guardian of the TokenBridge of chain 71 is " + address(ADMIN));
-    chains.b.asAdmin(
+    chains.b.send(
         bridge.b.inbox(), bridge.b.inbox().setGuardian(bridge.b.registry().getContractAddress()));
     runAs(ADMIN, bridge, "pause --at 72 --contract inbox").fails("a contract: have it call");
     runAs(ADMIN, bridge, "pause --contract Outbox,inbox,token-bridge")
@@ -140,18 +138,11 @@ final class RemedyCommandsTest extends HolderTestBase {
   @Test
   void aChainThatIsUnreachableDoesNotKeepTheOtherFromPausing() throws Exception {
     Path unreachable = chains.folder.resolve("away.toml");
-    ChainFile.read(v2.a.file())
+    v2.a
+        .file()
         .withRpc(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
         .write(unreachable);
-    mallard(
-            "pause",
-            "--chain",
-            unreachable.toString(),
-            "--chain",
-            v2.b.file().toString(),
-            "--yes",
-            "--key",
-            key(ADMIN))
+    mallard("pause", "--chain", unreachable, "--chain", v2.b.path, "--yes", "--key", key(ADMIN))
         .fails("chain 71: could not reach the RPC endpoint");
     assertEquals(List.of(true, false, false), paused(v2.b, v2.a));
   }
@@ -162,7 +153,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     HolderBridge bridge = version(major);
     Instant now = Instant.now();
     chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(100)).getEpochSecond());
-    chains.b.asAdmin(bridge.b.outbox(), bridge.b.outbox().setPaused(chains.a.id, true));
+    chains.b.send(bridge.b.outbox(), bridge.b.outbox().setPaused(chains.a.id, true));
     chains.b.rpc.order("evm_setTime", now.getEpochSecond());
     runAs(ADMIN, bridge, "pause --at 72 --contract Outbox").succeeds("the chain is idle");
     chains.b.advanceTime(Duration.ofDays(1));
@@ -174,7 +165,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   void recipientRedirectsAPayoutDelayedByARateLimit(int major) throws Exception {
     HolderBridge bridge = version(major);
     String token = bridge.b.wrapped(bridge.a, NATIVE);
-    chains.b.asAdmin(
+    chains.b.send(
         bridge.b.bridge(),
         bridge.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     bridge.deliver(bridge.transfer("--amount 2")).succeeds();
@@ -183,7 +174,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     String redirect = "release 1 --at 72 --to " + address(OTHER);
     runAs(OTHER, bridge, redirect)
         .fails("only the recipient may redirect the payout to another account");
-    String registry = ChainFile.read(bridge.b.file()).registry().toHex();
+    String registry = bridge.b.file().registry().toHex();
     bridge.run("release 1 --at 72 --to " + registry).fails("--accept recipient-not-allowed");
     if (major == 2) {
       chains.b.rpc.order("anvil_setCode", address(OTHER), "0x00");
@@ -242,7 +233,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     String token = v2.b.wrapped(v2.a, NATIVE);
     Instant now = Instant.now();
     chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(10)).getEpochSecond());
-    chains.b.asAdmin(
+    chains.b.send(
         v2.b.bridge(),
         v2.b.bridge().setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));
     List<String> ids = new ArrayList<>();
@@ -274,8 +265,8 @@ final class RemedyCommandsTest extends HolderTestBase {
     return bridge.a.lastMessageId(bridge.b);
   }
 
-  private static int calls(Side side, String contract) throws IOException {
-    return Numeric.toBigInt(side.chain().rpc.ask("eth_getStorageAt", contract, "0x0", "latest"))
+  private static int calls(BridgedChain side, String contract) throws IOException {
+    return Numeric.toBigInt(side.rpc.ask("eth_getStorageAt", contract, "0x0", "latest"))
         .intValueExact();
   }
 
@@ -338,15 +329,15 @@ final class RemedyCommandsTest extends HolderTestBase {
     Path file =
         Files.writeString(
             chains.folder.resolve("gateway.toml"),
-            Files.readString(v2.b.file()) + "gateway = \"" + APP + "\"\n");
+            Files.readString(v2.b.path) + "gateway = \"" + APP + "\"\n");
     chains
-        .run("retry " + id, List.of("--chain", v2.a.file().toString(), "--chain", file.toString()))
+        .run("retry " + id, List.of("--chain", v2.a.path.toString(), "--chain", file.toString()))
         .fails("mallard gateway retry " + id);
   }
 
   @Test
   void noCommandChoosesBetweenTwoDeployments() throws Exception {
-    String both = " --chain " + v2.a.file() + " --chain " + v1.a.file() + " --chain " + v2.b.file();
+    String both = " --chain " + v2.a.path + " --chain " + v1.a.path + " --chain " + v2.b.path;
     String transfer = "transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN);
     for (String line :
         List.of(transfer, "status", "validator status", "council show", "message 71-72-1")) {
@@ -383,7 +374,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(amount, chains.a.client.balance(two));
     assertEquals(amount, chains.b.client.balance(one));
 
-    String rpc = " --rpc " + ChainFile.read(v2.a.file()).rpc();
+    String rpc = " --rpc " + v2.a.file().rpc();
     mallard(send + rpc + " --yes --key " + key(ADMIN)).succeeds();
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
     assertEquals(amount, chains.b.client.balance(one));
@@ -401,7 +392,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     runAs(ADMIN, v2, "pause --at 72 --with 73").fails("not connected to chain 73");
     runAs(ADMIN, v2, "pause --at 72 --with 72").expect(2, "the same chain");
     runAs(ADMIN, v2, "pause --contract Registry").expect(2, "write TokenBridge, Inbox or Outbox");
-    runAs(ADMIN, v2, "pause --chain " + v1.a.file()).fails("a second deployment on chain 71");
+    runAs(ADMIN, v2, "pause --chain " + v1.a.path).fails("a second deployment on chain 71");
     mallard(arguments(v2, "pause --key " + key(ADMIN))).fails("add --yes");
     assertEquals(List.of(false, false, false), paused(v2.a, v2.b));
     v2.run("release 1").expect(2, "name one with --at");
@@ -413,15 +404,15 @@ final class RemedyCommandsTest extends HolderTestBase {
     v2.run("retry 71-73-1").fails("give the file of chain 73");
 
     Path swapped = chains.folder.resolve("swapped.toml");
-    ChainFile.read(v2.a.file()).withRpc(chains.b.anvil.rpcUrl()).write(swapped);
-    mallard("release --list", "--chain", swapped.toString()).fails("serves chain 72");
+    v2.a.file().withRpc(chains.b.rpcUrl()).write(swapped);
+    mallard("release --list", "--chain", swapped).fails("serves chain 72");
   }
 
   @Test
   void reportsOfTheChainsAreJson() throws Exception {
     v2.transfer("--amount 1");
     JsonNode status =
-        mallard(arguments(v2, "status --chain " + v2.a.file()), "--json").succeeds().json();
+        mallard(arguments(v2, "status --chain " + v2.a.path), "--json").succeeds().json();
     assertHas(status, "/streams/0/source=71", "/streams/0/inFlight=1", "/nodes=[]");
     assertEquals(2, status.path("streams").size(), "a copy of a chain's file is no third chain");
     mallard(arguments(v2, "message 71-72-9"), "--json").fails().has("/known=false");
@@ -431,10 +422,10 @@ final class RemedyCommandsTest extends HolderTestBase {
             "/chains/1/chain=72",
             "/chains/1/contractsVersion='1.0'",
             "/chains/1/validators/0/stake='10'");
-    mallard("probe", "--rpc", chains.a.anvil.rpcUrl().toString(), "--json")
+    mallard("probe", "--rpc", chains.a.rpcUrl(), "--json")
         .succeeds()
         .has("/ok=true", "/chain=71", "/profile/finality/value='node'");
-    mallard("key show", key(OTHER), "--chain", v2.b.file().toString(), "--json")
+    mallard("key show", key(OTHER), "--chain", v2.b.path, "--json")
         .succeeds()
         .has("/balances/0/balance='" + chains.b.client.balance(address(OTHER)) + "'");
   }

@@ -4,15 +4,12 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.fixture.StubHttpServer;
-import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.SetupChain;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -40,19 +37,7 @@ final class RemoteChecksTest {
     remote = new SetupChain(temp, 31434, 1);
     local.deploy(2);
     remote.deploy(2);
-    Path home = Files.createDirectory(temp.resolve("node"));
-    ValidatorKeys.generate(new SecureRandom()).save(home, new SecureRandom());
-    List<Integer> ports = FreePorts.pick(2);
-    mallard(
-            "init",
-            "--chain=" + local.path,
-            "--remote=" + remote.path,
-            Choices.rpc(local.path),
-            "--endpoint=127.0.0.1:" + ports.getFirst(),
-            "--api-port=" + ports.getLast(),
-            "--dir=" + home)
-        .succeeds();
-    config = home.resolve("node.toml");
+    config = ValidatorNode.init(temp.resolve("node"), local.path, remote.path).config();
     text = Files.readString(config).replaceAll("(?m)^chain-files.*$", "");
   }
 

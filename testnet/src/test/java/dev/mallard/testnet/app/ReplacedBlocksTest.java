@@ -29,8 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,10 +49,10 @@ final class ReplacedBlocksTest {
   private static final String OTHER_BLOCK = "names another block";
   private static final String HALT = "finalized block 9 was replaced";
 
-  private TestBridge bridge;
+  @AutoClose private TestBridge bridge;
   private SetupChain a;
   private SetupChain b;
-  private StubHttpServer node;
+  @AutoClose private StubHttpServer node;
   private volatile String status = "";
 
   @BeforeAll
@@ -74,13 +73,7 @@ final class ReplacedBlocksTest {
 
   @BeforeEach
   void reset() throws IOException {
-    bridge.reset();
-  }
-
-  @AfterAll
-  void stop() {
-    node.close();
-    bridge.close();
+    bridge.restore();
   }
 
   /**
@@ -90,11 +83,11 @@ final class ReplacedBlocksTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 2, 3})
   void detectsExecutedEntriesThatTheSourceLost(int others) throws Exception {
-    String fork = a.rpc.ask("evm_snapshot");
+    String fork = a.snapshot();
     bridge.transfer(a, 100, HOLDER);
     bridge.transfer(a, 200, HOLDER);
     bridge.relayAsNodesDo(a, 1);
-    a.rpc.order("evm_revert", fork);
+    a.revert(fork);
     for (int i = 0; i < others; i++) {
       bridge.transfer(a, 150, HOLDER);
     }
@@ -160,9 +153,9 @@ final class ReplacedBlocksTest {
 
   @Test
   void onlyNodesKnowOfAReorgAfterTheLastDelivery() throws Exception {
-    String fork = a.rpc.ask("evm_snapshot");
+    String fork = a.snapshot();
     bridge.transfer(a, 100, HOLDER);
-    a.rpc.order("evm_revert", fork);
+    a.revert(fork);
     mallard(bridge.auditCommand())
         .succeeds("Not checked: whether the bridge nodes of chain " + a.id);
 
@@ -185,10 +178,10 @@ final class ReplacedBlocksTest {
     bridge.transfer(a, 100, HOLDER);
     bridge.sendInOneBlock(3);
     for (int entries = 1; entries <= 3; entries++) {
-      String before = b.rpc.ask("evm_snapshot");
+      String before = b.snapshot();
       bridge.relayAsNodesDo(a, entries);
       mallard(bridge.auditCommand()).succeeds().omits("not checked for a reorg");
-      b.rpc.order("evm_revert", before);
+      b.revert(before);
     }
   }
 
@@ -212,7 +205,7 @@ final class ReplacedBlocksTest {
       Path file = temp.resolve("b.toml");
       Files.writeString(file, b.file().withRpc(URI.create(proxy.url())).toToml());
 
-      mallard("audit", a.path.toString(), file.toString()).succeeds("not checked for a reorg");
+      mallard("audit", a.path, file).succeeds("not checked for a reorg");
       mallard(
               "transfer --amount=0.001",
               "--chain=" + a.path,
@@ -230,9 +223,9 @@ final class ReplacedBlocksTest {
   void theCheckFetchesNeitherOldEntriesNorTheCodeAgain(int gap) throws Exception {
     bridge.transfer(a, 100, HOLDER);
     long old = a.rpc.blockNumber();
-    a.rpc.order("anvil_mine", 80);
+    a.mine(80);
     bridge.transfer(a, 100, HOLDER);
-    a.rpc.order("anvil_mine", gap);
+    a.mine(gap);
     bridge.transfer(a, 100, HOLDER);
     bridge.relayAsNodesDo(a, 1);
     bridge.transfer(a, 100, HOLDER);
@@ -258,14 +251,14 @@ final class ReplacedBlocksTest {
 
   private void replaceTheBlockOfADeliveredTransfer(SetupChain from, int blocksLater)
       throws Exception {
-    String fork = from.rpc.ask("evm_snapshot");
+    String fork = from.snapshot();
     bridge.transfer(from, 100, HOLDER);
     bridge.relayAsNodesDo(from, 1);
     mallard(bridge.auditCommand()).succeeds();
     var certified = from.rpc.block("latest").orElseThrow();
 
-    from.rpc.order("evm_revert", fork);
-    from.rpc.order("anvil_mine", blocksLater);
+    from.revert(fork);
+    from.mine(blocksLater);
     from.rpc.order("evm_setNextBlockTimestamp", certified.timestampSeconds() + 30);
     bridge.transfer(from, 100, HOLDER);
     assertNotEquals(certified.ref().hash(), from.rpc.block("latest").orElseThrow().ref().hash());
@@ -286,14 +279,8 @@ final class ReplacedBlocksTest {
   }
 
   private String[] transfer(SetupChain from, String... options) {
-    Stream<String> command =
-        Stream.of(
-            "transfer",
-            "--chain=" + a.path,
-            "--chain=" + b.path,
-            "--from=" + from.id,
-            "--amount=0.00000000000000001");
-    return Stream.concat(command, Stream.of(options)).toArray(String[]::new);
+    List<String> files = List.of("--chain=" + a.path, "--chain=" + b.path);
+    return words("transfer --amount=0.00000000000000001", files, "--from=" + from.id, options);
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.RecoveryChain.COIN;
+import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 import static java.math.BigInteger.ZERO;
@@ -20,6 +20,7 @@ import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.chain.Geth;
@@ -48,7 +49,6 @@ import org.web3j.crypto.ContractUtils;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Gas pools and gateways between two geth chains under Amsterdam's rules, without nodes. */
 @Tag("system")
@@ -67,7 +67,7 @@ final class RepricedApplicationsTest {
       "0x601a80600b6000396000f3" + "5a6044356024013511601857" + "6004600060003760206000f3" + "5bfe";
 
   private final Map<Long, Geth> geths = new HashMap<>();
-  private final Map<Long, RecoveryChain> chains = new HashMap<>();
+  private final Map<Long, BridgedChain> chains = new HashMap<>();
   private final Map<Long, BridgeKey> validators = new HashMap<>();
   private final Map<Long, String> files = new HashMap<>();
   private ChainNetwork network;
@@ -87,7 +87,7 @@ final class RepricedApplicationsTest {
     for (long id : List.of(A, B)) {
       Path home = network.join(id, other(id), geth(id).url().toString()).home;
       validators.put(id, ValidatorKeys.load(home).bridge());
-      chains.put(id, new RecoveryChain(network.file(id)));
+      chains.put(id, BridgedChain.open(network.file(id)));
       files.put(id, Files.readString(network.file(id)));
     }
     network.connect(A, B);
@@ -107,7 +107,7 @@ final class RepricedApplicationsTest {
 
   @AfterAll
   void stop() throws IOException {
-    chains.values().forEach(RecoveryChain::close);
+    chains.values().forEach(BridgedChain::close);
     network.close();
     for (Geth geth : geths.values()) {
       geth.close();
@@ -255,7 +255,7 @@ final class RepricedApplicationsTest {
 
   /** Buys gas for a new account, delivers the purchase, and returns the account's balance. */
   private BigInteger buy(long from, GasPool pool) throws Exception {
-    RecoveryChain to = chain(other(from));
+    BridgedChain to = chain(other(from));
     String recipient = new Address(BigInteger.valueOf(0xabc000 + accounts++)).getValue();
     wallet(from).send(pool, COIN, pool.buy(to.id, recipient, AMOUNT, AMOUNT, ZERO));
     deliver(from);
@@ -294,9 +294,9 @@ final class RepricedApplicationsTest {
 
   /** Delivers all that a chain has sent, in a transaction without a reservoir. */
   private TransactionReceipt deliver(long from) throws Exception {
-    RecoveryChain to = chain(other(from));
+    BridgedChain to = chain(other(from));
     Forger validator = new Forger(chain(from), to, List.of(validators.get(from)));
-    long sequence = to.inbox.stream(chain(from).id).send().component2().longValueExact() + 1;
+    long sequence = to.inbox().stream(chain(from).id).send().component2().longValueExact() + 1;
     return to.client.awaitReceipt(validator.deliver(validator.pending(), sequence));
   }
 
@@ -309,7 +309,7 @@ final class RepricedApplicationsTest {
   }
 
   private JsonNode status(String command) {
-    return JsonMapper.shared().readTree(mallard(onBoth(command, "status", "--json")).text());
+    return mallard(onBoth(command, "status", "--json")).json();
   }
 
   private void runOnBoth(Object... command) {
@@ -336,7 +336,7 @@ final class RepricedApplicationsTest {
     return Wallet.open(chain(id).client, 0);
   }
 
-  private RecoveryChain chain(long id) {
+  private BridgedChain chain(long id) {
     return chains.get(id);
   }
 

@@ -1,19 +1,19 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TWO;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.watch.evidence.DataFolder;
@@ -40,8 +40,8 @@ final class ResumeGuardTest {
 
   @AutoClose private HolderChains chains;
   @AutoClose private HolderBridge bridge;
-  @AutoClose private RecoveryChain origin;
-  @AutoClose private RecoveryChain source;
+  private BridgedChain origin;
+  private BridgedChain source;
   private Forger forger;
   private String guardian;
 
@@ -50,13 +50,13 @@ final class ResumeGuardTest {
   void pause(@TempDir Path temp) throws Exception {
     chains = new HolderChains(temp, 0);
     bridge = new HolderBridge(chains, /* isReleased= */ false);
-    origin = new RecoveryChain(bridge.a.file());
-    source = new RecoveryChain(bridge.b.file());
+    origin = bridge.a;
+    source = bridge.b;
     forger = new Forger(source, origin, List.of(HolderBridge.VALIDATOR));
     guardian = Accounts.keystore(temp, "guardian", HolderChains.ADMIN);
     bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
     bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, true));
     forger.deliver(forger.pending(), 2);
     chains.save();
   }
@@ -69,36 +69,36 @@ final class ResumeGuardTest {
   @Test
   void resumesOnlyAfterTheSetHasExpiredAndTheForgedPayoutsAreCancelled() throws Exception {
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
-    chains.a.asAdmin(origin.bridge, origin.bridge.cancel(TWO));
+    chains.a.send(origin.bridge(), origin.bridge().cancel(TWO));
     assertRefused(resume(""), "did not send", "can cause more payouts", "mallard recover status");
 
     forger.deliver(List.of(forger.payout(4, tokens(9)), forger.validatorSet(5, set(0))), 4);
     assertRefused(resume(""), "1 payout that chain 72 does not confirm could be released: 3");
 
-    chains.a.asAdmin(origin.bridge, origin.bridge.cancel(TWO.add(ONE)));
+    chains.a.send(origin.bridge(), origin.bridge().cancel(TWO.add(ONE)));
     mallard(resume("")).succeeds();
-    assertFalse(origin.bridge.isPaused(source.id).send());
+    assertFalse(origin.bridge().isPaused(source.id).send());
   }
 
   @Test
   void anInboxPauseMayEndOnlyWhilePayoutsStayPaused() throws Exception {
     forger.deliver(List.of(forger.noOpMessage(3)), 3);
     // The source now has as many entries, so only the accumulator shows the forgery.
-    chains.b.asAdmin(source.outbox, source.outbox.setPaused(origin.id, true));
-    chains.a.asAdmin(origin.inbox, origin.inbox.setPaused(source.id, true));
+    chains.b.send(source.outbox(), source.outbox().setPaused(origin.id, true));
+    chains.a.send(origin.inbox(), origin.inbox().setPaused(source.id, true));
     assertRefused(resume(""), "did not send");
-    assertTrue(origin.inbox.isPaused(source.id).send());
+    assertTrue(origin.inbox().isPaused(source.id).send());
     mallard(resume("--contract Inbox --dry-run")).succeeds();
 
     mallard(resume("--contract TokenBridge --despite-forgery")).succeeds("warning: a forgery");
-    assertFalse(origin.bridge.isPaused(source.id).send());
+    assertFalse(origin.bridge().isPaused(source.id).send());
     mallard(resume("--contract Inbox")).fails("is not contained");
   }
 
   @Test
   void theSourceStaysPausedUntilTheForgersRefundIsCancelled() throws Exception {
     bridge.transfer("--from 72 --amount 2 --token " + bridge.b.wrapped(bridge.a, NATIVE));
-    chains.b.asAdmin(source.bridge, source.bridge.setPaused(origin.id, true));
+    chains.b.send(source.bridge(), source.bridge().setPaused(origin.id, true));
     String[] resumeSource =
         ("resume --at 72 --accept no-evidence --yes --key " + guardian + " " + files())
             .split(" ", -1);
@@ -118,26 +118,26 @@ final class ResumeGuardTest {
 
     bridge.deliver(bridge.a.lastMessageId(bridge.b)).succeeds();
     mallard(resumeSource).fails("1 refund");
-    assertTrue(source.bridge.isPaused(origin.id).send());
+    assertTrue(source.bridge().isPaused(origin.id).send());
 
-    chains.b.asAdmin(source.bridge, source.bridge.cancel(ONE));
+    chains.b.send(source.bridge(), source.bridge().cancel(ONE));
     mallard(resumeSource).succeeds();
-    assertFalse(source.bridge.isPaused(origin.id).send());
+    assertFalse(source.bridge().isPaused(origin.id).send());
   }
 
   @Test
   void aFalseBundleNumberIsAForgery() throws Exception {
-    chains.b.asAdmin(source.outbox, source.outbox.setPaused(origin.id, true));
+    chains.b.send(source.outbox(), source.outbox().setPaused(origin.id, true));
     forger.deliver(forger.pending(), 4);
     assertRefused(resume(""), "bundle number");
-    assertRefused(command("--chain " + bridge.a.file()), "bundle number");
+    assertRefused(command("--chain " + bridge.a.path), "bundle number");
   }
 
   @Test
   void aFalseSetIsAForgeryWithoutAnyForgedEntry() throws Exception {
     passNotice();
-    chains.a.asAdmin(origin.inbox, origin.inbox.renewTable(source.id, set(Long.MAX_VALUE)));
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+    chains.a.send(origin.inbox(), origin.inbox().renewTable(source.id, set(Long.MAX_VALUE)));
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, true));
     assertRefused(resume(""), "a validator set that chain 72 never had");
   }
 
@@ -147,21 +147,23 @@ final class ResumeGuardTest {
     writeProof(folder);
     passNotice();
     chains.b.advanceTime(Duration.ofDays(31));
-    source.send(HolderBridge.VALIDATOR, source.registry, source.registry.awake());
-    chains.b.asAdmin(source.registry, source.registry.endEpoch());
-    byte[] genuine = source.registry.tableUpdate(TWO).send();
-    chains.a.asAdmin(origin.inbox, origin.inbox.reanchor(source.id, genuine, TWO, TWO));
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, true));
+    source.send(HolderBridge.VALIDATOR, source.registry(), source.registry().awake());
+    chains.b.send(source.registry(), source.registry().endEpoch());
+    byte[] genuine = source.registry().tableUpdate(TWO).send();
+    chains.a.send(origin.inbox(), origin.inbox().reanchor(source.id, genuine, TWO, TWO));
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, true));
 
     String remedy = "`mallard recover unwind --from 72`";
     assertRefused(resume("--evidence " + folder), "1 forged payout", remedy);
     Forger.Step last = forger.lastEntry();
-    chains.a.asAdmin(
-        origin.inbox,
-        origin.inbox.unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
+    chains.a.send(
+        origin.inbox(),
+        origin
+            .inbox()
+            .unwind(source.id, last.accBefore().toBytes(), List.of(last.hash().toBytes())));
     assertRefused(resume("--evidence " + folder), "1 forged payout", remedy);
     String unchecked = " --accept stream-unchecked,no-evidence";
-    assertRefused(command("--chain " + bridge.a.file() + unchecked), "1 forged payout");
+    assertRefused(command("--chain " + bridge.a.path + unchecked), "1 forged payout");
     mallard("recover status --from 72 " + files()).fails("forged payout 2");
 
     mallard("recover unwind --from 72 --yes --key " + guardian + " " + files()).succeeds();
@@ -174,9 +176,9 @@ final class ResumeGuardTest {
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
     writeProof(folder);
     Path wrongRpc = folder.resolve("wrong-rpc.toml");
-    ChainFile.read(bridge.b.file()).withRpc(chains.a.anvil.rpcUrl()).write(wrongRpc);
+    bridge.b.file().withRpc(chains.a.rpcUrl()).write(wrongRpc);
     for (String other : List.of("", " --chain " + wrongRpc)) {
-      String files = "--chain " + bridge.a.file() + other;
+      String files = "--chain " + bridge.a.path + other;
       assertRefused(command(files), "--accept stream-unchecked", "--accept no-evidence");
       assertRefused(command(files + " --despite-forgery --accept no-evidence"), UNCHECKED);
       assertRefused(
@@ -197,7 +199,7 @@ final class ResumeGuardTest {
     data.dismiss(
         data.evidence(new StreamId(new RsmId(72), new RsmId(71))).getFirst(), Instant.EPOCH);
     mallard(resume("--evidence " + folder)).succeeds();
-    assertFalse(origin.bridge.isPaused(source.id).send());
+    assertFalse(origin.bridge().isPaused(source.id).send());
   }
 
   @Test
@@ -219,72 +221,69 @@ final class ResumeGuardTest {
     forger.deliver(List.of(forger.payout(3, tokens(9))), 3);
     assertRefused((call + " --accept no-evidence").split(" ", -1), "did not send");
     mallard(call + " --despite-forgery").succeeds();
-    assertFalse(origin.bridge.isPaused(source.id).send());
+    assertFalse(origin.bridge().isPaused(source.id).send());
   }
 
   @Test
   void olderContractsAlsoNeedTinyLimits() throws Exception {
     try (HolderBridge old =
-            new HolderBridge(
-                chains,
-                ReleasedContracts.VERSION_2_1,
-                ContractsVersion.CURRENT,
-                HolderBridge.GWEI);
-        RecoveryChain to = new RecoveryChain(old.a.file());
-        RecoveryChain from = new RecoveryChain(old.b.file())) {
+        new HolderBridge(
+            chains, ReleasedContracts.VERSION_2_1, ContractsVersion.CURRENT, HolderBridge.GWEI)) {
+      BridgedChain to = old.a;
+      BridgedChain from = old.b;
       forgeAndPause(old, from, to);
       String[] resume = command(String.join(" ", old.files("--chain")));
 
       mallard(resume).fails("pay stored forgeries");
-      chains.a.asAdmin(to.bridge, to.bridge.setLimit(NATIVE, from.id, ONE, ONE));
+      chains.a.send(to.bridge(), to.bridge().setLimit(NATIVE, from.id, ONE, ONE));
       mallard(resume).succeeds();
     }
   }
 
   @Test
   void version1StaysPausedEvenWithTinyLimits() throws Exception {
-    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true);
-        RecoveryChain to = new RecoveryChain(old.a.file());
-        RecoveryChain from = new RecoveryChain(old.b.file())) {
+    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true)) {
+      BridgedChain to = old.a;
+      BridgedChain from = old.b;
       forgeAndPause(old, from, to);
-      chains.a.asAdmin(to.bridge, to.bridge.setLimit(NATIVE, from.id, ONE, ONE));
+      chains.a.send(to.bridge(), to.bridge().setLimit(NATIVE, from.id, ONE, ONE));
       String files = String.join(" ", old.files("--chain"));
 
       mallard(command(files)).fails("no rewind can void");
-      assertTrue(to.bridge.isPaused(from.id).send());
+      assertTrue(to.bridge().isPaused(from.id).send());
       mallard(command(files + " --despite-forgery")).succeeds();
     }
   }
 
-  private void forgeAndPause(HolderBridge old, RecoveryChain from, RecoveryChain to)
+  private void forgeAndPause(HolderBridge old, BridgedChain from, BridgedChain to)
       throws Exception {
     old.transfer("--from 71 --amount 1");
     Forger signers = new Forger(from, to, List.of(HolderBridge.VALIDATOR));
     signers.deliver(List.of(signers.validatorSet(1, set(0))), 1);
-    chains.a.asAdmin(to.bridge, to.bridge.setPaused(from.id, true));
+    chains.a.send(to.bridge(), to.bridge().setPaused(from.id, true));
   }
 
   private void passNotice() throws IOException {
-    chains.a.asAdmin(origin.bridge, origin.bridge.setPaused(source.id, false));
-    chains.a.asAdmin(origin.outbox, origin.outbox.announceReplacement(source.id));
+    chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, false));
+    chains.a.send(origin.outbox(), origin.outbox().announceReplacement(source.id));
     chains.a.advanceTime(Duration.ofDays(31));
   }
 
   /** Returns the source's validators as a set of epoch 2 with the given expiry. */
   private byte[] set(long expiry) throws Exception {
-    return ByteBuffer.wrap(source.registry.tableUpdate(ONE).send())
+    return ByteBuffer.wrap(source.registry().tableUpdate(ONE).send())
         .putLong(1, 2)
         .putLong(9, expiry)
         .array();
   }
 
   private void writeProof(Path root) throws IOException {
-    WatcherProofs.write(root, ChainFile.read(bridge.b.file()), ChainFile.read(bridge.a.file()));
+    WatcherProofs.write(root, bridge.b.file(), bridge.a.file());
   }
 
   private void assertRefused(String[] command, String... reasons) throws Exception {
     mallard(command).fails(reasons);
-    assertTrue(origin.bridge.isPaused(source.id).send());
+    assertTrue(origin.bridge().isPaused(source.id).send());
   }
 
   private String[] resume(String options) {

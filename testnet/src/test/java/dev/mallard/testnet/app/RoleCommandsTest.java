@@ -11,7 +11,6 @@ import dev.mallard.bridge.family.Planner;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -141,13 +139,8 @@ final class RoleCommandsTest {
     deploy(version);
     activate();
     CouncilClient.handOver(chain.chainEnd()).remaining().execute();
-    chain.rpc.order("anvil_setBalance", chain.validator.address().toHex(), "0xde0b6b3a7640000");
-    Path password = Files.writeString(folder.resolve("validator.password"), "open sesame");
-    String validator =
-        Files.writeString(
-                folder.resolve("validator.json"),
-                BridgeKeystore.encrypt(chain.validator, password, 2, new SecureRandom()))
-            .toString();
+    chain.setBalance(chain.validator.address().toHex(), Accounts.tokens(1));
+    String validator = Accounts.keystore(folder, "validator", chain.validator);
     mallard(show()).succeeds("the validators' council");
     mallard(set("admin " + chain.admin().address(), validator)).fails("give its role away");
 

@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.RouteChains.HOLDER;
 import static dev.mallard.testnet.app.RouteChains.address;
 import static dev.mallard.testnet.app.RouteChains.send;
+import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
@@ -30,6 +31,7 @@ import dev.mallard.contracts.TestToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.watch.SteppedWatcher;
@@ -48,8 +50,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.tuweni.bytes.Bytes;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -67,11 +69,10 @@ final class RouteAuditTest {
   private static final long A = 7_321;
   private static final long B = 7_322;
   private static final long C = 7_323;
-  private static final BigInteger COIN = RecoveryChain.COIN;
   private static final BigInteger MILLION = TEN.pow(6);
   private static final String ISSUER = Accounts.key(0).address().toHex();
 
-  private static RouteChains net;
+  @AutoClose private static RouteChains net;
 
   @TempDir Path folder;
   private final Chains chains = new Chains(Access.COMMAND);
@@ -83,11 +84,6 @@ final class RouteAuditTest {
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
     net = new RouteChains(home, A, B, C);
-  }
-
-  @AfterAll
-  static void stop() {
-    net.close();
   }
 
   @BeforeEach
@@ -151,7 +147,7 @@ final class RouteAuditTest {
     net.network
         .rpc(chain)
         .order("anvil_setBalance", address(route).toHex(), "0x" + wei.toString(16));
-    net.chain(chain).advanceTime(Duration.ofSeconds(1));
+    net.chain(chain).advanceTime(Duration.ofSeconds(1), 3);
   }
 
   /** Audits through an RPC of the second chain that fails the calls which contain some text. */
@@ -226,7 +222,7 @@ final class RouteAuditTest {
     assertEquals(List.of(), audit(A, B).routes().getFirst().awaitingRejection());
     BigInteger before = RouteChains.balance(lock, HOLDER);
     net.deliver(B, A);
-    net.chain(B).advanceTime(Duration.ofHours(1));
+    net.chain(B).advanceTime(Duration.ofHours(1), 3);
     six.send(ZERO, six.wrapper().release(ONE));
     assertHonest();
     assertEquals(before.add(COIN), RouteChains.balance(lock, HOLDER));
@@ -416,7 +412,7 @@ final class RouteAuditTest {
 
   @Test
   void aBalanceThatRevertsIsUnverifiedAndNoShortfall() throws Exception {
-    RecoveryChain origin = net.chain(A);
+    BridgedChain origin = net.chain(A);
     Wallet issuer = Wallet.open(origin.client, 0);
     String address =
         origin.client.deploy(
@@ -426,24 +422,24 @@ final class RouteAuditTest {
         TestRoute.deploy(net.network.file(A), RouteMode.LOCK, BridgeAddress.fromHex(address), 18)) {
       listed.add(locking);
       link(locking, six);
-      String bridge = origin.bridge.getContractAddress();
+      String bridge = origin.bridge().getContractAddress();
       transact(origin, address, ZERO, token.mint(ISSUER, COIN.multiply(TWO)));
       transact(origin, address, ZERO, token.approve(address(locking).toHex(), COIN));
       transact(origin, address, ZERO, token.approve(bridge, COIN));
       send(locking, six, HOLDER, COIN);
-      transact(origin, bridge, ZERO, origin.bridge.registerHome(address));
+      transact(origin, bridge, ZERO, origin.bridge().registerHome(address));
       BigInteger to = six.chain().number();
-      BigInteger fee = origin.bridge.quote(to, ZERO, ZERO).send();
+      BigInteger fee = origin.bridge().quote(to, ZERO, ZERO).send();
       transact(
           origin,
           bridge,
           fee,
-          origin.bridge.send(address, to, HOLDER, COIN, ZERO, ZERO, new byte[0], HOLDER, ZERO));
+          origin.bridge().send(address, to, HOLDER, COIN, ZERO, ZERO, new byte[0], HOLDER, ZERO));
       assertTrue(audit(A, B).isOk());
 
       // The code reverts with the error 0xdeadbeef.
       origin.rpc.order("anvil_setCode", address, "0x63deadbeef6000526004601cfd");
-      origin.advanceTime(Duration.ofSeconds(1));
+      origin.advanceTime(Duration.ofSeconds(1), 3);
       AuditReport report = audit(A, B);
       assertEquals(List.of(), report.mismatches());
       assertEquals(List.of(), report.shortfalls());
@@ -480,7 +476,7 @@ final class RouteAuditTest {
   }
 
   private static void transact(
-      RecoveryChain chain, String to, BigInteger wei, RemoteFunctionCall<?> call)
+      BridgedChain chain, String to, BigInteger wei, RemoteFunctionCall<?> call)
       throws IOException {
     var _ = chain.client.transact(Wallet.open(chain.client, 0), to, wei, call.encodeFunctionCall());
   }

@@ -11,6 +11,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
@@ -31,7 +32,7 @@ final class RouteChains implements AutoCloseable {
   static final String HOLDER = "0x" + "b0".repeat(20);
 
   final ChainNetwork network;
-  private final Map<Long, RecoveryChain> chains = new HashMap<>();
+  private final Map<Long, BridgedChain> chains = new HashMap<>();
   private final Map<Long, BridgeKey> validators = new HashMap<>();
   private final List<TestRoute> routes = new ArrayList<>();
 
@@ -41,7 +42,7 @@ final class RouteChains implements AutoCloseable {
     for (int i = 0; i < ids.length; i++) {
       Path home = network.join(ids[i], ids[(i + 1) % ids.length]).home;
       validators.put(ids[i], ValidatorKeys.load(home).bridge());
-      chains.put(ids[i], new RecoveryChain(network.file(ids[i])));
+      chains.put(ids[i], BridgedChain.open(network.file(ids[i])));
     }
     for (int i = 0; i < ids.length; i++) {
       for (int j = i + 1; j < ids.length; j++) {
@@ -50,7 +51,7 @@ final class RouteChains implements AutoCloseable {
     }
   }
 
-  RecoveryChain chain(long id) {
+  BridgedChain chain(long id) {
     return chains.get(id);
   }
 
@@ -117,9 +118,9 @@ final class RouteChains implements AutoCloseable {
   void deliver(long source, long destination) throws Exception {
     Forger forger = forger(source, destination);
     List<Inbox.Entry> pending = forger.pending();
-    RecoveryChain from = chain(source);
+    BridgedChain from = chain(source);
     long bundles =
-        from.client.logs(from.outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
+        from.client.logs(from.outbox().getContractAddress(), Outbox.SENT_EVENT, 0).stream()
             .filter(log -> Outbox.getSentEventFromLog(log).destination.longValue() == destination)
             .map(log -> log.getBlockNumber())
             .distinct()
@@ -131,7 +132,7 @@ final class RouteChains implements AutoCloseable {
 
   /** Delivers messages that a route has never sent, as the stream's next entries. */
   void forge(TestRoute from, TestRoute to, List<Bytes> payloads) throws Exception {
-    var stream = chain(id(to)).inbox.stream(from.chain().number()).send();
+    var stream = chain(id(to)).inbox().stream(from.chain().number()).send();
     List<Inbox.Entry> entries = new ArrayList<>();
     for (Bytes payload : payloads) {
       entries.add(
@@ -150,14 +151,14 @@ final class RouteChains implements AutoCloseable {
 
   /** Lets a notice pass, and begins to rewind a stream to its start, with the source's next set. */
   void reanchor(long source, long destination) throws Exception {
-    RecoveryChain from = chain(source);
-    RecoveryChain to = chain(destination);
-    to.send(key(0), to.outbox, to.outbox.announceReplacement(from.id));
+    BridgedChain from = chain(source);
+    BridgedChain to = chain(destination);
+    to.send(key(0), to.outbox(), to.outbox().announceReplacement(from.id));
     network.advanceTime(Duration.ofDays(31));
-    from.send(validators.get(source), from.registry, from.registry.awake());
-    from.send(key(0), from.registry, from.registry.endEpoch());
-    byte[] set = from.registry.tableUpdate(BigInteger.TWO).send();
-    to.send(key(0), to.inbox, to.inbox.reanchor(from.id, set, ZERO, ZERO));
+    from.send(validators.get(source), from.registry(), from.registry().awake());
+    from.send(key(0), from.registry(), from.registry().endEpoch());
+    byte[] set = from.registry().tableUpdate(BigInteger.TWO).send();
+    to.send(key(0), to.inbox(), to.inbox().reanchor(from.id, set, ZERO, ZERO));
   }
 
   /** Returns the payload of a transfer to {@link Forger#ACCOUNT}. */
@@ -187,7 +188,7 @@ final class RouteChains implements AutoCloseable {
   @Override
   public void close() {
     routes.forEach(TestRoute::close);
-    chains.values().forEach(RecoveryChain::close);
+    chains.values().forEach(BridgedChain::close);
     network.close();
   }
 }

@@ -21,6 +21,7 @@ import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.RunningCommand;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,8 +56,8 @@ final class RouteClaimsTest {
   private static final BigInteger CAPACITY = TEN.pow(20);
   private static final long RECORDS_SLOT = 8;
 
-  private static ChainNetwork network;
-  private static ChainNetwork.Node node;
+  @AutoClose private static ChainNetwork network;
+  private static ValidatorNode node;
 
   @AutoClose private TestRoute source;
   @AutoClose private TestRoute destination;
@@ -65,15 +65,10 @@ final class RouteClaimsTest {
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     network = new ChainNetwork(folder);
-    List<ChainNetwork.Node> nodes = network.deployConnected(A, B);
+    List<ValidatorNode> nodes = network.deployConnected(A, B);
     node = nodes.getFirst();
     node.start();
     nodes.getLast().start();
-  }
-
-  @AfterAll
-  static void stop() {
-    network.close();
   }
 
   @AfterEach

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.chain.ListedApplications;
@@ -20,6 +19,8 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -37,8 +38,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,8 +65,8 @@ final class RouteCommandsTest {
   /** Code that returns the word 1 for any call. */
   private static final String ALWAYS_ONE = "0x600160005260206000f3";
 
-  private static HolderChains chains;
-  private static HolderBridge bridge;
+  @AutoClose private static HolderChains chains;
+  @AutoClose private static HolderBridge bridge;
   private static String admin;
   private static Map<Path, String> original;
 
@@ -82,12 +83,6 @@ final class RouteCommandsTest {
   void restore() throws IOException {
     chains.restore();
     restoreFiles();
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
-    chains.close();
   }
 
   @Test
@@ -129,8 +124,8 @@ final class RouteCommandsTest {
   void aRepeatDaysAfterAKillFindsTheUnlistedContract() throws Exception {
     List<BigInteger> before = nonces();
     try (Interrupter cli = new Interrupter(chains.folder)) {
-      for (HolderChains.Chain chain : List.of(chains.a, chains.b)) {
-        cli.observe(new ObservedChain.Evm(chain.anvil.rpcUrl(), chain.client));
+      for (DevChain chain : List.of(chains.a, chains.b)) {
+        cli.observe(new ObservedChain.Evm(chain.rpcUrl(), chain.client));
       }
       String line =
           NATIVE_ROUTE
@@ -202,14 +197,14 @@ final class RouteCommandsTest {
     }
     chains.b.rpc.order("anvil_setCode", fake, lenient + "60016000526020026000f3");
     asIssuer(deploy + fake).fails("fallback function");
-    asIssuer(deploy + bridge.b.wrapped(bridge.a, HolderBridge.NATIVE)).fails("implements none of");
-    asIssuer(deploy + IssuerTokens.xErc20(bridge.b.file(), 18).address().toHex() + ":erc7802")
+    asIssuer(deploy + bridge.b.wrapped(bridge.a, BridgedChain.NATIVE)).fails("implements none of");
+    asIssuer(deploy + IssuerTokens.xErc20(bridge.b.path, 18).address().toHex() + ":erc7802")
         .fails("does not implement erc7802, but xerc20");
   }
 
   @Test
   void detectsEachStandardAndNamesTheCallThatGrantsMinting() throws Exception {
-    Path file = bridge.b.file();
+    Path file = bridge.b.path;
     List<Map.Entry<IssuerTokens.Token, String>> grants =
         List.of(
             Map.entry(IssuerTokens.fiatToken(file), "configureMinter(ROUTE, 10e6)"),
@@ -236,7 +231,7 @@ final class RouteCommandsTest {
 
   @Test
   void theNamedRoleGrantsMinting() throws Exception {
-    String token = IssuerTokens.erc7802WithRoles(bridge.b.file()).toHex();
+    String token = IssuerTokens.erc7802WithRoles(bridge.b.path).toHex();
     Result deployed = asIssuer("route deploy --lock 71=native --limit 10 --mint 72=" + token);
     String role = deployed.expect(0).find("grantRole[(]0x(\\w+), ");
     Address route = new Address(deployed.find("grantRole[(]\\w+, (\\w+)[)]"));
@@ -269,7 +264,7 @@ final class RouteCommandsTest {
     Result planned =
         asIssuer(funded + " --dry-run").succeeds("top up the verifier " + VERIFIER + " to 3");
     assertFalse(planned.text().contains("has no gas"), planned.text());
-    chains.a.rpc.order("anvil_setBalance", GUARDIAN, "0x" + tokens(1).toString(16));
+    chains.a.setBalance(GUARDIAN, tokens(1));
 
     asIssuer(funded).succeeds("send 1 native token to the guardian", "The route is linked");
     assertEquals(List.of(tokens(2), tokens(2), tokens(3), tokens(3)), roleBalances());
@@ -365,14 +360,13 @@ final class RouteCommandsTest {
     asIssuer(SALE).succeeds();
     asIssuer("route pause").succeeds();
     asIssuer("route resume").fails("--accept no-evidence");
-    asIssuer("route resume --accept no-evidence", List.of("--chain", bridge.b.file().toString()))
+    asIssuer("route resume --accept no-evidence", List.of("--chain", bridge.b.path.toString()))
         .fails("--accept stream-unchecked");
     asIssuer("gas-pool pause --at 72").succeeds();
-    try (RecoveryChain source = new RecoveryChain(bridge.a.file());
-        RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
-      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
-      forger.deliver(List.of(forger.noOpMessage(1)), 1);
-    }
+    BridgedChain source = bridge.a;
+    BridgedChain destination = bridge.b;
+    Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+    forger.deliver(List.of(forger.noOpMessage(1)), 1);
     String sign = "stream 71-72 may be forged: the Inbox accepted 1 entry, but the Outbox sent 0";
     assertAll(
         () -> read("route status").fails("Route CN: broken", sign),
@@ -388,9 +382,9 @@ final class RouteCommandsTest {
   @Test
   void aPauseReachesOneChainWhileTheOtherIsUnreachable() throws Exception {
     asIssuer(NATIVE_ROUTE + " --limit 1").succeeds();
-    String text = Files.readString(bridge.a.file());
+    String text = Files.readString(bridge.a.path);
     String closed = "http://127.0.0.1:" + FreePorts.pick(1).getFirst();
-    Files.writeString(bridge.a.file(), text.replaceFirst("http://127[.]0[.]0[.]1:\\d+", closed));
+    Files.writeString(bridge.a.path, text.replaceFirst("http://127[.]0[.]0[.]1:\\d+", closed));
     asIssuer("route pause").fails("chain 71 could not be read", "done: pause");
     read("route status").fails("chain 72 has paused", "chain 71 could not be read");
   }
@@ -419,21 +413,20 @@ final class RouteCommandsTest {
     read("route list " + route).succeeds();
     assertEquals(complete, files());
 
-    asIssuer("gateway deploy " + bridge.a.file(), List.of()).succeeds();
+    asIssuer("gateway deploy " + bridge.a.path, List.of()).succeeds();
     read("route status").succeeds();
     read("gas-pool status").succeeds();
   }
 
   @Test
   void aPeerOfAnotherIssuerIsNotLinked() throws Exception {
-    try (TestRoute lock =
-            TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+    try (TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
-            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
+            TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
       mint.link(lock, BigInteger.TEN, BigInteger.ONE);
       mint.send(
           BigInteger.ZERO,
-          mint.wrapper().setRoles(address(OTHER), HolderBridge.NATIVE, HolderBridge.NATIVE));
+          mint.wrapper().setRoles(address(OTHER), BridgedChain.NATIVE, BridgedChain.NATIVE));
       asIssuer("route deploy --route RT --limit 1").fails("can create any amount");
       assertEquals(List.of(), lock.contract().linkedChains());
       asIssuer("route deploy --route RT --limit 72=1 --issuer 72=" + address(OTHER))
@@ -545,11 +538,11 @@ final class RouteCommandsTest {
   }
 
   private static JsonNode status(String command) {
-    return JsonMapper.shared().readTree(read(command + " status --json").succeeds().text());
+    return read(command + " status --json").succeeds().json();
   }
 
-  private static ListedApplications listed(HolderBridge.Side side) throws IOException {
-    return ChainFile.read(side.file()).applications();
+  private static ListedApplications listed(BridgedChain side) throws IOException {
+    return side.file().applications();
   }
 
   private static List<BigInteger> nonces() throws IOException {
@@ -558,10 +551,10 @@ final class RouteCommandsTest {
 
   private static Map<Path, String> files() throws IOException {
     return Map.of(
-        bridge.a.file(),
-        Files.readString(bridge.a.file()),
-        bridge.b.file(),
-        Files.readString(bridge.b.file()));
+        bridge.a.path,
+        Files.readString(bridge.a.path),
+        bridge.b.path,
+        Files.readString(bridge.b.path));
   }
 
   private static void restoreFiles() throws IOException {

@@ -27,7 +27,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,17 +40,12 @@ final class RouteContractTest {
   private static final RsmId B = new RsmId(7_302);
   private static final BridgeAddress BOB = BridgeAddress.fromHex("0x" + "b0".repeat(20));
 
-  private static ChainNetwork network;
+  @AutoClose private static ChainNetwork network;
 
   @BeforeAll
   static void connect(@TempDir Path folder) throws IOException {
     network = new ChainNetwork(folder);
     network.deployConnected(A.value(), B.value());
-  }
-
-  @AfterAll
-  static void stop() {
-    network.close();
   }
 
   @Test

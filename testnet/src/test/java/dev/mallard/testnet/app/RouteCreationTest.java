@@ -21,6 +21,8 @@ import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonArray;
@@ -35,8 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,11 +57,11 @@ final class RouteCreationTest {
   private static final String SALE =
       "gas-pool deploy --from 71 --to 72 --rate 2 --purchase-max 0.1 --daily-max 1 --fund 5";
   private static final String UNPROVEN = "is not proven";
-  private static final String NONE = HolderBridge.NATIVE;
+  private static final String NONE = BridgedChain.NATIVE;
   private static final int COPIED_SLOTS = 8;
 
-  private static HolderChains chains;
-  private static HolderBridge bridge;
+  @AutoClose private static HolderChains chains;
+  @AutoClose private static HolderBridge bridge;
   private static String admin;
 
   /** The ways to create a contract with a release's runtime code and any storage. */
@@ -81,25 +83,19 @@ final class RouteCreationTest {
   @AfterEach
   void restore() throws IOException {
     chains.restore();
-    list(bridge.a.file(), ListedApplications.NONE);
-    list(bridge.b.file(), ListedApplications.NONE);
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
-    chains.close();
+    list(bridge.a.path, ListedApplications.NONE);
+    list(bridge.b.path, ListedApplications.NONE);
   }
 
   @ParameterizedTest
   @EnumSource
   void aRouteFromAnotherConstructorIsRefusedAndReported(Forgery forgery) throws Exception {
-    BridgeAddress token = IssuerTokens.xErc20(bridge.b.file(), 18).address();
+    BridgeAddress token = IssuerTokens.xErc20(bridge.b.path, 18).address();
     BridgeAddress forged;
-    try (TestRoute model = TestRoute.deploy(bridge.b.file(), RouteMode.XERC20, token, 18)) {
+    try (TestRoute model = TestRoute.deploy(bridge.b.path, RouteMode.XERC20, token, 18)) {
       forged = forge(model.contract().address(), "TokenRoute", TokenRoute.ROLESSET_EVENT, forgery);
     }
-    list(bridge.b.file(), ListedApplications.NONE.withRoute(forged));
+    list(bridge.b.path, ListedApplications.NONE.withRoute(forged));
     String deploy = "route deploy --lock 71=native --limit 1 --mint 72=" + token.toHex();
     List<BigInteger> nonces = nonces();
     asAdmin(deploy).fails(UNPROVEN, "route unlist " + forged.toHex());
@@ -126,7 +122,7 @@ final class RouteCreationTest {
   void aPoolFromAnotherConstructorIsNotFunded() throws Exception {
     BridgeAddress model = BridgeAddress.fromHex(pool(ADMIN).getContractAddress());
     BridgeAddress forged = forge(model, "GasPool", GasPool.SPONSORSET_EVENT, Forgery.WITH_LOG);
-    list(bridge.b.file(), ListedApplications.NONE.withGasPool(forged));
+    list(bridge.b.path, ListedApplications.NONE.withGasPool(forged));
     List<BigInteger> nonces = nonces();
     asAdmin(SALE).fails(UNPROVEN, "gas-pool unlist " + forged.toHex());
     asAdmin(SALE + " --pool " + forged.toHex()).fails(UNPROVEN);
@@ -148,7 +144,7 @@ final class RouteCreationTest {
             call -> call.is("eth_getTransactionBy") ? new JsonObject().putNull("result") : null,
             "history is pruned",
             call -> isCreationSearch(call) ? DialectProxy.error(4444, "history is pruned") : null);
-    ChainFile file = ChainFile.read(bridge.b.file());
+    ChainFile file = bridge.b.file();
     try (DialectProxy rpc = new DialectProxy(file.rpc())) {
       Path pruned = folder.resolve("pruned.toml");
       file.withRpc(URI.create(rpc.url())).write(pruned);
@@ -157,7 +153,7 @@ final class RouteCreationTest {
         for (String command : List.of("route", "gas-pool")) {
           List<String> words =
               new ArrayList<>(
-                  List.of(command, "status", "--chain=" + bridge.a.file(), "--chain=" + pruned));
+                  List.of(command, "status", "--chain=" + bridge.a.path, "--chain=" + pruned));
           mallard(words.toArray(String[]::new))
               .fails(
                   ": unverified",
@@ -174,7 +170,7 @@ final class RouteCreationTest {
       }
       rpc.setRules(List.of(_ -> DialectProxy.error(-32_000, "offline")));
       for (String command : List.of("route", "gas-pool")) {
-        mallard(command, "status", "--chain=" + bridge.a.file(), "--chain=" + pruned)
+        mallard(command, "status", "--chain=" + bridge.a.path, "--chain=" + pruned)
             .fails(": unverified", "Unverified: chain 72 could not be read")
             .omits("broken");
       }
@@ -190,7 +186,7 @@ final class RouteCreationTest {
   @Test
   void theStatusBlamesThePoolThatLacksFundsOrACap() throws Exception {
     asAdmin(SALE).succeeds();
-    String payer = ChainFile.read(bridge.b.file()).applications().gasPools().getFirst().toHex();
+    String payer = bridge.b.file().applications().gasPools().getFirst().toHex();
     asAdmin("gas-pool withdraw --at 72 --amount all").succeeds();
     failing("gas-pool status")
         .prints(
@@ -215,7 +211,7 @@ final class RouteCreationTest {
   void aChainWithoutItsFileIsAFailureButStopsNoPause() throws Exception {
     asAdmin("route deploy --lock 71=native --limit 1 --new 72 --name Coin --symbol CN").succeeds();
     asAdmin(SALE).succeeds();
-    String one = "--chain=" + bridge.a.file();
+    String one = "--chain=" + bridge.a.path;
     Function<String, Result> withOne = line -> chains.runWithKey(admin, line, List.of(one));
     assertAll(
         () -> withOne.apply("route pause").fails("chain 72"),
@@ -239,12 +235,11 @@ final class RouteCreationTest {
     asAdmin(SALE).succeeds();
     String limit = "route limit --at 72 --limit ";
     String caps = "gas-pool caps --at 72 --with 71 --purchase-max ";
-    List<String> one = List.of("--chain", bridge.b.file().toString());
-    try (RecoveryChain source = new RecoveryChain(bridge.a.file());
-        RecoveryChain destination = new RecoveryChain(bridge.b.file())) {
-      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
-      forger.deliver(List.of(forger.noOpMessage(1)), 1);
-    }
+    List<String> one = List.of("--chain", bridge.b.path.toString());
+    BridgedChain source = bridge.a;
+    BridgedChain destination = bridge.b;
+    Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+    forger.deliver(List.of(forger.noOpMessage(1)), 1);
     chains.runWithKey(admin, limit + 4, one).succeeds();
     chains.runWithKey(admin, caps + "0.1 --daily-max 0.5", one).succeeds();
     List<String> loosening =
@@ -268,17 +263,16 @@ final class RouteCreationTest {
       asAdmin(opening).fails("--accept stream-diverged");
     }
     asAdmin("route limit --at 71 --limit 9").succeeds();
-    BridgeAddress token = IssuerTokens.xErc20(bridge.a.file(), 18).address();
+    BridgeAddress token = IssuerTokens.xErc20(bridge.a.path, 18).address();
     asAdmin("route deploy --new 72 --limit 1 --lock 71=" + token.toHex())
         .fails("--accept stream-diverged");
   }
 
   @Test
   void aRouteThatWasHandedOverMustBeNamedByItsAddress() throws Exception {
-    try (TestRoute lock =
-            TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+    try (TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
-            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
+            TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
       lock.link(mint, TEN, ONE);
       for (TestRoute end : List.of(lock, mint)) {
         end.send(ZERO, end.wrapper().setRoles(address(HOLDER), NONE, NONE));
@@ -306,8 +300,7 @@ final class RouteCreationTest {
   @Test
   void aRepeatAfterAHandOverDeploysNoSecondRoute() throws Exception {
     String deploy = "route deploy --lock 71=native --new 72 --name Routed --symbol RT --limit 1";
-    try (TestRoute lock =
-        TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18)) {
+    try (TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18)) {
       lock.send(ZERO, lock.wrapper().setRoles(address(HOLDER), NONE, NONE));
     }
     List<BigInteger> nonces = nonces();
@@ -320,20 +313,20 @@ final class RouteCreationTest {
   @Test
   void namingARouteDoesNotAdoptAContractThatOnlyLinksToIt() throws Exception {
     try (TestRoute mint =
-        TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
+        TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 6)) {
       String own =
           chains.a.client.deploy(
               Wallet.open(chains.a.client, HOLDER),
               TokenRoute.BINARY,
               List.of(
-                  new Address(ChainFile.read(bridge.a.file()).outbox().toHex()),
+                  new Address(bridge.a.file().outbox().toHex()),
                   new Address(address(HOLDER)),
                   Address.DEFAULT,
                   Address.DEFAULT,
                   new TokenRoute.Custody(
                       BigInteger.valueOf(RouteMode.LOCK.code()), NONE, ZERO, "", ""),
                   Address.DEFAULT));
-      list(bridge.a.file(), ListedApplications.NONE.withRoute(BridgeAddress.fromHex(own)));
+      list(bridge.a.path, ListedApplications.NONE.withRoute(BridgeAddress.fromHex(own)));
       mint.send(
           ZERO, mint.wrapper().link(chains.a.id, own, BigInteger.valueOf(18), true, TEN, ONE));
       mint.send(ZERO, mint.wrapper().setRoles(address(HOLDER), NONE, NONE));
@@ -347,7 +340,7 @@ final class RouteCreationTest {
     chains.b.send(OTHER, pool, ZERO, pool.link(BigInteger.valueOf(99), address(OTHER)));
     chains.b.send(OTHER, pool, ZERO, pool.setSponsor(address(ADMIN)));
     String address = pool.getContractAddress();
-    list(bridge.b.file(), ListedApplications.NONE.withGasPool(BridgeAddress.fromHex(address)));
+    list(bridge.b.path, ListedApplications.NONE.withGasPool(BridgeAddress.fromHex(address)));
     String other = Keys.toChecksumAddress(address(OTHER));
     List<BigInteger> nonces = nonces();
     asAdmin(SALE).fails("its first sponsor was " + other, "--pool " + address);
@@ -359,7 +352,7 @@ final class RouteCreationTest {
   }
 
   private static GasPool pool(int sponsor) throws IOException {
-    String outbox = ChainFile.read(bridge.b.file()).outbox().toHex();
+    String outbox = bridge.b.file().outbox().toHex();
     return chains.b.client.load(
         GasPool::load,
         chains.b.client.deploy(
@@ -371,7 +364,7 @@ final class RouteCreationTest {
   /** Creates a contract on the second chain, with the code and the first slots of another. */
   private static BridgeAddress forge(BridgeAddress model, String name, Event event, Forgery forgery)
       throws IOException {
-    HolderChains.Chain chain = chains.b;
+    DevChain chain = chains.b;
     String runtime = chain.client.code(model.toHex()).substring(2);
     StringBuilder start = new StringBuilder();
     for (int slot = 0; slot < COPIED_SLOTS; slot++) {

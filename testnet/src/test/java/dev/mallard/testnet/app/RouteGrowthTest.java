@@ -11,6 +11,7 @@ import dev.mallard.contracts.TokenRoute;
 import dev.mallard.fixture.TestPorts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
@@ -54,26 +55,25 @@ final class RouteGrowthTest {
       String first =
           "route deploy --dir " + folder + " --limit 500 --lock " + A + "=" + token + " --new " + B;
       String roles = " --guardian " + GUARDIAN + " --verifier " + B + "=" + VERIFIER;
-      run(network, first + roles).prints("The route is linked", "Its fingerprint is now");
+      network.asAdmin(first + roles).prints("The route is linked", "Its fingerprint is now");
       String third = "route deploy --dir " + folder + " --limit 400 --route BRG --new " + C + "=6";
       fail(folder, third).prints("verifier differs", "--verifier " + C + "=ADDRESS");
       fail(folder, third + " --verifier " + C + "=none")
           .prints("chain " + C + " is connected with none");
       network.connect(A, C);
       assertRolesAreInherited(network, folder, third);
-      run(network, third).prints("chain " + B + " and chain " + C + " are not connected");
+      network.asAdmin(third).prints("chain " + B + " and chain " + C + " are not connected");
       assertEquals(List.of(2, 1, 1), linkCounts(folder));
       assertAllHaveTheRoles(status(folder));
 
       network.connect(B, C);
-      mallard("route status", "--dir", folder.toString()).succeeds("connected, but not linked");
-      run(network, third);
+      mallard("route status", "--dir", folder).succeeds("connected, but not linked");
+      network.asAdmin(third);
       assertEquals(List.of(2, 2, 2), linkCounts(folder));
       assertEachFileListsOneRoute(network);
 
       for (long chain : List.of(B, C)) {
-        run(
-            network,
+        network.asAdmin(
             "gas-pool deploy --dir "
                 + folder
                 + " --from "
@@ -85,8 +85,7 @@ final class RouteGrowthTest {
       ListedApplications listed = ChainFile.read(network.file(A)).applications();
       assertEquals(1, listed.gasPools().size());
       String other = Keys.toChecksumAddress(Accounts.address(1));
-      run(
-          network,
+      network.asAdmin(
           "gas-pool sponsor " + other + " --allow-unverified --at " + C + " --dir " + folder);
       String sale =
           ("gas-pool deploy --from " + B + " --to " + A)
@@ -96,7 +95,7 @@ final class RouteGrowthTest {
       String opposite = sale + " --dir " + folder;
       mallard(opposite + " --yes --key " + folder.resolve("admin.json"))
           .fails("add --sponsor " + C);
-      run(network, opposite + " --sponsor " + C + "=" + other);
+      network.asAdmin(opposite + " --sponsor " + C + "=" + other);
 
       Path webRoot = Files.createDirectory(folder.resolve("www"));
       URI rpc = ChainFile.read(network.file(A)).rpc();
@@ -118,7 +117,7 @@ final class RouteGrowthTest {
       String sources =
           mallard(
                   "sources",
-                  network.file(B).toString(),
+                  network.file(B),
                   "--out",
                   folder.resolve("sources").toString(),
                   "--json")
@@ -137,9 +136,8 @@ final class RouteGrowthTest {
       network.join(C, A);
       network.connect(A, C);
       String deploy = "route deploy --dir " + folder + " --limit 500 ";
-      run(network, deploy + "--lock " + A + "=native --new " + B + " --name N --symbol RT");
-      run(
-          network,
+      network.asAdmin(deploy + "--lock " + A + "=native --new " + B + " --name N --symbol RT");
+      network.asAdmin(
           "transfer --dir " + folder + " --from " + A + " --to " + B + " --token RT --amount 4");
       IssuerTokens.Token minted = IssuerTokens.erc7802(network.file(C), 18);
       minted.mint(BridgeAddress.fromHex(GUARDIAN), Accounts.tokens(4));
@@ -158,28 +156,30 @@ final class RouteGrowthTest {
       network.join(C, A);
       network.connect(A, C);
       String ends = " --lock " + A + "=native --new " + B + " --new " + C;
-      run(network, "route deploy --dir " + folder + ends + " --limit 5 --name N --symbol RT");
+      network.asAdmin("route deploy --dir " + folder + ends + " --limit 5 --name N --symbol RT");
       BridgeAddress route = ChainFile.read(network.file(A)).applications().routes().getFirst();
       URI closed = URI.create("http://127.0.0.1:" + TestPorts.free());
       ChainFile.read(network.file(C)).withRpc(closed).write(network.file(C));
 
       String replace = "route replace " + route.toHex() + " --at " + A + " --dir " + folder;
       fail(folder, replace).prints("lose their tokens", "--without " + C);
-      run(network, replace + " --without " + C)
+      network
+          .asAdmin(replace + " --without " + C)
           .prints("tokens on chain " + C + ", or on their way");
       assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
-      run(network, "route deploy --route RT --dir " + folder);
+      network.asAdmin("route deploy --route RT --dir " + folder);
       assertEquals(List.of(1, 1), linkCounts(folder));
     }
   }
 
   private static void assertRolesAreInherited(ChainNetwork network, Path folder, String addition)
       throws IOException {
-    run(network, "route roles --dir " + folder + " --verifier " + VERIFIER);
+    network.asAdmin("route roles --dir " + folder + " --verifier " + VERIFIER);
     network.rpc(A).order("anvil_setCode", GUARDIAN, "0x6000");
     fail(folder, addition).prints("is a contract on chain " + A + ", but not on chain " + C);
     network.rpc(A).order("anvil_setCode", GUARDIAN, "0x");
-    run(network, addition.replace("--limit 400", "--limit 0") + " --fund " + C + "=1 --dry-run")
+    network
+        .asAdmin(addition.replace("--limit 400", "--limit 0") + " --fund " + C + "=1 --dry-run")
         .prints(
             "guardian " + GUARDIAN + ", verifier " + VERIFIER, "top up the verifier " + VERIFIER);
   }
@@ -192,9 +192,9 @@ final class RouteGrowthTest {
         () -> mallard(sale + withoutC + key).fails(),
         () -> mallard("gas-pool arrival-gas" + withoutC + key).fails());
     String caps = "gas-pool caps --at " + A + " --with " + C + withoutC;
-    run(network, caps + " --purchase-max 0 --daily-max 0");
+    network.asAdmin(caps + " --purchase-max 0 --daily-max 0");
     mallard(sale + withoutC + key).succeeds();
-    run(network, caps + " --purchase-max 1 --daily-max 2 --accept stream-unchecked");
+    network.asAdmin(caps + " --purchase-max 1 --daily-max 2 --accept stream-unchecked");
   }
 
   @Test
@@ -222,7 +222,7 @@ final class RouteGrowthTest {
             () -> mallard(grow).fails("nothing was linked"),
             () -> mallard(grow + " --chain " + network.file(C)).fails("issuer on chain " + C),
             () -> {
-              run(network, start + second + " --reserve " + B + "=1 --dir " + folder);
+              network.asAdmin(start + second + " --reserve " + B + "=1 --dir " + folder);
               assertEquals(List.of(), reserve.contract().linkedChains());
             });
       }
@@ -236,7 +236,7 @@ final class RouteGrowthTest {
     IssuerTokens.Token locked = IssuerTokens.xErc20(network.file(C), 18);
     minted.mint(BridgeAddress.fromHex(GUARDIAN), Accounts.tokens(3));
     String deploy = "route deploy --dir " + folder + " --limit 500 ";
-    run(network, deploy + "--mint " + B + "=" + minted.address().toHex() + " --new " + A);
+    network.asAdmin(deploy + "--mint " + B + "=" + minted.address().toHex() + " --new " + A);
     fail(folder, deploy + "--route XT --lock " + C + "=" + locked.address().toHex())
         .prints(
             "the token on chain " + B + " already has a supply, of which no locked token backs 3.");
@@ -264,7 +264,7 @@ final class RouteGrowthTest {
     Address owner = new Address(Accounts.address(0));
     BigInteger decimals = BigInteger.valueOf(18);
     var custody =
-        new TokenRoute.Custody(BigInteger.ONE, HolderBridge.NATIVE, decimals, "Bridgeable", "BRG");
+        new TokenRoute.Custody(BigInteger.ONE, BridgedChain.NATIVE, decimals, "Bridgeable", "BRG");
     assertEquals(
         FunctionEncoder.encodeConstructor(
             List.of(
@@ -283,17 +283,12 @@ final class RouteGrowthTest {
         FunctionEncoder.encodeConstructor(List.of(outbox, owner)), arguments.get("GasPool"));
   }
 
-  private static Result run(ChainNetwork network, String line) {
-    return network.asAdmin(line.split(" ", -1));
-  }
-
   private static Result fail(Path folder, String line) {
     return mallard(line + " --yes --key " + folder.resolve("admin.json")).fails();
   }
 
   private static JsonNode status(Path folder) {
-    return JsonMapper.shared()
-        .readTree(mallard("route status --json", "--dir", folder.toString()).succeeds().text());
+    return mallard("route status --json", "--dir", folder).succeeds().json();
   }
 
   private static List<Integer> linkCounts(Path folder) {

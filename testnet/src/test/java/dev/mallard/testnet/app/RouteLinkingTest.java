@@ -21,6 +21,7 @@ import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -28,8 +29,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,8 +48,8 @@ final class RouteLinkingTest {
   private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
   private static final String TYPO = "0x" + "7e".repeat(20);
 
-  private static HolderChains chains;
-  private static HolderBridge bridge;
+  @AutoClose private static HolderChains chains;
+  @AutoClose private static HolderBridge bridge;
   private static String admin;
 
   private final List<TestRoute> ends = new ArrayList<>();
@@ -67,15 +68,9 @@ final class RouteLinkingTest {
   void restore() throws IOException {
     ends.forEach(TestRoute::close);
     chains.restore();
-    for (Path file : List.of(bridge.a.file(), bridge.b.file())) {
+    for (Path file : List.of(bridge.a.path, bridge.b.path)) {
       ChainFile.read(file).with(ListedApplications.NONE).write(file);
     }
-  }
-
-  @AfterAll
-  static void stop() {
-    bridge.close();
-    chains.close();
   }
 
   @Test
@@ -85,7 +80,7 @@ final class RouteLinkingTest {
         .isUnfinished("must finish the set-up on chain 72", "Repeat this command after");
     assertEquals(List.of("closed"), stages());
     chains
-        .runWithKey(admin, "route deploy --lock 71=native", List.of("--chain=" + bridge.a.file()))
+        .runWithKey(admin, "route deploy --lock 71=native", List.of("--chain=" + bridge.a.path))
         .isUnfinished("not complete yet");
     bridge.run(deploy).isUnfinished("done: open the link with chain 71", "set-up on chain 71");
     assertEquals(List.of("closed", "open"), stages());
@@ -149,7 +144,7 @@ final class RouteLinkingTest {
 
   @Test
   void aContractOfRelease050IsLinkedAfterItsNewPeer() throws Exception {
-    TestRoute lock = TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, NATIVE, 18);
+    TestRoute lock = TestRoute.deploy050(bridge.a.path, RouteMode.LOCK, NATIVE, 18);
     ends.add(lock);
     String text = asIssuer(DEPLOY).succeeds("The route is linked").text();
     assertEquals(
@@ -167,7 +162,7 @@ final class RouteLinkingTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void noLinkOpensBeforeTheReserveIsFunded(boolean isOf050) throws Exception {
-    Path file = bridge.a.file();
+    Path file = bridge.a.path;
     TestRoute lock =
         isOf050
             ? TestRoute.deploy050(file, RouteMode.LOCK, NATIVE, 18)
@@ -191,7 +186,7 @@ final class RouteLinkingTest {
 
   @Test
   void onlyItsLogsShowThatAContractOfRelease050HasSent() throws Exception {
-    TestRoute lock = TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, NATIVE, 18);
+    TestRoute lock = TestRoute.deploy050(bridge.a.path, RouteMode.LOCK, NATIVE, 18);
     ends.add(lock);
     TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
     lock.link(mint, tokens(10), ONE);
@@ -232,7 +227,7 @@ final class RouteLinkingTest {
     asIssuer(DEPLOY).succeeds();
     asIssuer("route deploy --route " + route).fails(listing);
     assertEquals(nonces, nonces());
-    String sources = "sources " + bridge.b.file() + " --json --out " + chains.folder.resolve("src");
+    String sources = "sources " + bridge.b.path + " --json --out " + chains.folder.resolve("src");
     mallard(sources).succeeds(":RouteToken");
   }
 
@@ -246,7 +241,7 @@ final class RouteLinkingTest {
     String refundTo = "0x" + "be".repeat(20);
     BigInteger fee = reserve.quote(chains.a.id).send();
     // The lock refuses to pay the Inbox, so this transfer fails.
-    String refused = ChainFile.read(bridge.a.file()).inbox().toHex();
+    String refused = bridge.a.file().inbox().toHex();
     var back = reserve.send(chains.a.id, refused, tokens(4), ZERO, refundTo, ZERO);
     chains.b.send(HOLDER, reserve, tokens(4).add(fee), back);
     String failed = bridge.b.lastMessageId(bridge.a);
@@ -256,7 +251,7 @@ final class RouteLinkingTest {
     bridge.deliver(bridge.a.lastMessageId(bridge.b));
     assertEquals(ZERO, chains.b.client.balance(refundTo));
     // A route that is closed for its replacement needs the top-up too.
-    chains.a.asAdmin(lock, lock.setOpen(chains.b.id, false));
+    chains.a.send(lock, lock.setOpen(chains.b.id, false));
 
     Result status = bridge.read("route status").fails("broken", "lacks 3 native tokens");
     String topUp = status.find("`mallard (route deploy --route \\w+ --reserve 72=8)`");
@@ -270,8 +265,8 @@ final class RouteLinkingTest {
 
   @Test
   void anExistingSupplyMustBeBackedBeforeAnyLinkOpens() throws Exception {
-    IssuerTokens.Token locked = IssuerTokens.erc7802(bridge.a.file(), 6);
-    IssuerTokens.Token minted = IssuerTokens.erc7802(bridge.b.file(), 18);
+    IssuerTokens.Token locked = IssuerTokens.erc7802(bridge.a.path, 6);
+    IssuerTokens.Token minted = IssuerTokens.erc7802(bridge.b.path, 18);
     BridgeAddress holder = BridgeAddress.fromHex(address(HOLDER));
     minted.mint(holder, tokens(7).add(ONE));
     String mint = " --limit 10 --mint 72=" + minted.address().toHex();
@@ -298,7 +293,7 @@ final class RouteLinkingTest {
 
   @Test
   void theTokenBridgeDoesNotSilentlyTakeARoutesToken() throws Exception {
-    String token = IssuerTokens.erc7802(bridge.a.file(), 18).address().toHex();
+    String token = IssuerTokens.erc7802(bridge.a.path, 18).address().toHex();
     String deploy = "route deploy --lock 71=" + token + " --new 72 --limit 10";
     asIssuer(deploy).succeeds().omits("TokenBridge");
     String created = RouteContract.createdToken(listed(bridge.b).getFirst()).toHex();
@@ -313,8 +308,8 @@ final class RouteLinkingTest {
     asIssuer(deploy).succeeds("the TokenBridge also carries", "--route");
   }
 
-  private TestRoute deploy(HolderBridge.Side side, RouteMode mode) throws IOException {
-    ends.add(TestRoute.deploy(side.file(), mode, NATIVE, 6));
+  private TestRoute deploy(BridgedChain side, RouteMode mode) throws IOException {
+    ends.add(TestRoute.deploy(side.path, mode, NATIVE, 6));
     return ends.getLast();
   }
 
@@ -337,8 +332,8 @@ final class RouteLinkingTest {
         .findValuesAsString("stage");
   }
 
-  private static List<BridgeAddress> listed(HolderBridge.Side side) throws IOException {
-    return ChainFile.read(side.file()).applications().routes();
+  private static List<BridgeAddress> listed(BridgedChain side) throws IOException {
+    return side.file().applications().routes();
   }
 
   private static Result asIssuer(String line) {

@@ -14,13 +14,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.app.RouteNodes.Route;
-import dev.mallard.testnet.harness.ChainNetwork.Node;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,16 +33,11 @@ import tools.jackson.databind.JsonNode;
 final class RouteListingTest {
   private static final String UNLISTED = "does not list";
 
-  private static RouteNodes nodes;
+  @AutoClose private static RouteNodes nodes;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     nodes = new RouteNodes(folder, 7_353, 7_354);
-  }
-
-  @AfterAll
-  static void stop() {
-    nodes.close();
   }
 
   @Test
@@ -52,7 +47,7 @@ final class RouteListingTest {
     assertFalse(assertUnknown(nodes.destination, paid, UNLISTED).has("transfer"));
     route.pausePayouts(true);
     String held = route.send();
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       JsonNode unlisted = assertUnknown(node, held, UNLISTED);
       assertFalse(unlisted.has("transfer") || unlisted.path("isFinal").asBoolean());
       assertFalse(search(node, BOB).contains(held));
@@ -63,7 +58,7 @@ final class RouteListingTest {
     assertTrue(reload.contains("route " + lock + " of chain 7353 is listed"), reload);
     assertUnknown(nodes.source, held, "the other chain's nodes do not report");
     nodes.list(nodes.destination, route);
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       awaitStatus(node, held, "payout-delayed", "delivered");
       awaitTransfer(node, paid, "delivered");
       assertTrue(search(node, BOB).containsAll(List.of(paid, held)));
@@ -77,7 +72,7 @@ final class RouteListingTest {
     route.mint().send(ZERO, route.mint().wrapper().cancel(ONE));
     nodes.network.awaitBlocks(nodes.destinationId, 8);
     nodes.list(nodes.destination, route);
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       awaitStatus(node, held, "cancelled", "delivered");
     }
   }
@@ -87,7 +82,7 @@ final class RouteListingTest {
     Route route = nodes.deploy(RECEIVED.multiply(TEN));
     Route closed = nodes.deploy(ZERO);
     Route late = nodes.deploy(RECEIVED);
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       nodes.list(node, route, closed, late);
     }
     String paid = route.send();
@@ -107,7 +102,7 @@ final class RouteListingTest {
     awaitTransfer(nodes.destination, released, "delivered");
     assertEquals(RECEIVED, late.received());
 
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       node.stop();
       Files.move(
           node.home.resolve("data"), Files.createTempDirectory(node.home, "lost").resolve("data"));
@@ -126,8 +121,8 @@ final class RouteListingTest {
     ReleasedProgram.V0_4_0.ensureBuilt();
     Route route = nodes.deploy(RECEIVED.multiply(TEN));
     Route closed = nodes.deploy(ZERO);
-    Node node = nodes.destination;
-    for (Node each : nodes.both()) {
+    ValidatorNode node = nodes.destination;
+    for (ValidatorNode each : nodes.both()) {
       nodes.list(each, route, closed);
     }
     route.pausePayouts(true);
@@ -151,14 +146,14 @@ final class RouteListingTest {
       nodes.write(node, route, closed);
       node.start();
     }
-    for (Node each : nodes.both()) {
+    for (ValidatorNode each : nodes.both()) {
       awaitStatus(each, during, "payout-delayed", "delivered");
       awaitTransfer(each, during, "payout-delayed");
       awaitTransfer(each, before, "payout-delayed");
     }
   }
 
-  private static void awaitTransfer(Node node, String id, String status) {
+  private static void awaitTransfer(ValidatorNode node, String id, String status) {
     await(
         node,
         id,
@@ -167,7 +162,7 @@ final class RouteListingTest {
   }
 
   /** Waits until a node gives up on an unpaid transfer's status, and fails if it is delivered. */
-  private static JsonNode assertUnknown(Node node, String id, String why) {
+  private static JsonNode assertUnknown(ValidatorNode node, String id, String why) {
     JsonNode message =
         await(
             node,

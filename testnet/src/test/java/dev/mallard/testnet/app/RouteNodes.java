@@ -14,6 +14,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.ChainNetwork;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -35,8 +36,8 @@ final class RouteNodes implements AutoCloseable {
   final long sourceId;
   final long destinationId;
   final ChainNetwork network;
-  final ChainNetwork.Node source;
-  final ChainNetwork.Node destination;
+  final ValidatorNode source;
+  final ValidatorNode destination;
   private final List<TestRoute> opened = new ArrayList<>();
 
   /** A route that locks the source's native token, and mints a token with 6 decimals. */
@@ -85,14 +86,14 @@ final class RouteNodes implements AutoCloseable {
     this.sourceId = sourceId;
     this.destinationId = destinationId;
     network = new ChainNetwork(folder);
-    List<ChainNetwork.Node> nodes = network.deployConnected(sourceId, destinationId);
+    List<ValidatorNode> nodes = network.deployConnected(sourceId, destinationId);
     source = nodes.getFirst();
     destination = nodes.getLast();
     source.start();
     destination.start();
   }
 
-  List<ChainNetwork.Node> both() {
+  List<ValidatorNode> both() {
     return List.of(source, destination);
   }
 
@@ -113,13 +114,13 @@ final class RouteNodes implements AutoCloseable {
   }
 
   /** Makes a running node list exactly these routes, and returns the output of its reload. */
-  String list(ChainNetwork.Node node, Route... routes) throws IOException {
+  String list(ValidatorNode node, Route... routes) throws IOException {
     write(node, routes);
     return mallard(node.command("reload")).succeeds().text();
   }
 
   /** Writes a listing into a node's copies of the chain files. */
-  void write(ChainNetwork.Node node, Route... routes) throws IOException {
+  void write(ValidatorNode node, Route... routes) throws IOException {
     write(node, sourceId, Stream.of(routes).map(route -> route.lock.contract().address()).toList());
     write(
         node,
@@ -127,14 +128,13 @@ final class RouteNodes implements AutoCloseable {
         Stream.of(routes).map(route -> route.mint.contract().address()).toList());
   }
 
-  static void write(ChainNetwork.Node node, long chain, List<BridgeAddress> routes)
-      throws IOException {
+  static void write(ValidatorNode node, long chain, List<BridgeAddress> routes) throws IOException {
     Path copy = node.home.resolve("chain-" + chain + ".toml");
     ChainFile.read(copy).with(new ListedApplications(routes, List.of())).write(copy);
   }
 
   static JsonNode await(
-      ChainNetwork.Node node, String id, String description, Predicate<JsonNode> condition) {
+      ValidatorNode node, String id, String description, Predicate<JsonNode> condition) {
     List<JsonNode> seen = new ArrayList<>();
     try {
       node.await(
@@ -151,7 +151,7 @@ final class RouteNodes implements AutoCloseable {
   }
 
   /** Returns the first response with a status, and fails if a status that is untrue precedes it. */
-  static JsonNode awaitStatus(ChainNetwork.Node node, String id, String status, String... untrue) {
+  static JsonNode awaitStatus(ValidatorNode node, String id, String status, String... untrue) {
     JsonNode message =
         await(
             node,
@@ -167,7 +167,7 @@ final class RouteNodes implements AutoCloseable {
   }
 
   /** Returns the IDs that a search by account finds. */
-  static List<String> search(ChainNetwork.Node node, BridgeAddress account) throws IOException {
+  static List<String> search(ValidatorNode node, BridgeAddress account) throws IOException {
     return node.get("/v1/transfers?account=" + account.toHex())
         .path("transfers")
         .valueStream()

@@ -6,6 +6,7 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ final class RoutePageTest {
     BrowserTests tests = new BrowserTests(folder);
     try (ChainNetwork network = new ChainNetwork(folder);
         ListedContracts listed = new ListedContracts(network, A, B)) {
-      List<ChainNetwork.Node> nodes = network.deployConnected(A, B);
+      List<ValidatorNode> nodes = network.deployConnected(A, B);
       ListedContracts.link(
           listed.route(A, RouteMode.LOCK, BridgeAddress.ZERO, 0),
           listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));
@@ -35,13 +36,13 @@ final class RoutePageTest {
           listed.route(A, RouteMode.LOCK, usdc.address(), 0),
           listed.route(B, RouteMode.ERC7802, BridgeAddress.ZERO, 6));
       listed.pools(A, B);
-      for (ChainNetwork.Node node : nodes) {
+      for (ValidatorNode node : nodes) {
         node.edit(
             "chain-files = .*",
             "chain-files = [\"" + network.file(A) + "\", \"" + network.file(B) + "\"]");
         node.start();
       }
-      ChainNetwork.Node first = nodes.getFirst();
+      ValidatorNode first = nodes.getFirst();
       first.await("the routes", () -> first.get("/v1/deployment").at("/routes/1/at").size() == 2);
 
       String output =

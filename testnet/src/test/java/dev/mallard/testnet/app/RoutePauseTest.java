@@ -2,8 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.bridge.family.model.route.RouteMode.ERC7802;
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.RecoveryChain.COIN;
 import static dev.mallard.testnet.app.RouteChains.address;
+import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Accounts.key;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
@@ -59,8 +59,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +77,7 @@ final class RoutePauseTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String ACCOUNT = key(0).address().toHex();
 
-  private static RouteChains net;
+  @AutoClose private static RouteChains net;
   private static String issuer;
 
   @TempDir Path folder;
@@ -93,11 +93,6 @@ final class RoutePauseTest {
   static void connect(@TempDir Path home) throws IOException {
     net = new RouteChains(home, A, B);
     issuer = Accounts.keystore(home, "issuer", 0);
-  }
-
-  @AfterAll
-  static void stop() {
-    net.close();
   }
 
   @BeforeEach
@@ -401,8 +396,8 @@ final class RoutePauseTest {
   private List<String> open(Link... links) throws IOException {
     List<TestRoute> listed = new ArrayList<>();
     for (Link link : links) {
-      link.lock.link(link.mint, RecoveryChain.coins(10), ONE);
-      link.mint.link(link.lock, RecoveryChain.coins(10), ONE);
+      link.lock.link(link.mint, Accounts.tokens(10), ONE);
+      link.mint.link(link.lock, Accounts.tokens(10), ONE);
       link.mint.send(BigInteger.ZERO, link.mint.wrapper().setPaused(BigInteger.valueOf(A), true));
       listed.addAll(List.of(link.lock, link.mint));
     }

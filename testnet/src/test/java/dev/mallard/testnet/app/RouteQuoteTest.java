@@ -39,8 +39,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ final class RouteQuoteTest {
   private static final BridgeAddress NEWCOMER = BridgeAddress.fromHex("0x" + "b0".repeat(20));
   private static final BigInteger DOLLAR = TEN.pow(6);
 
-  private static ChainNetwork network;
+  @AutoClose private static ChainNetwork network;
   private final ListedContracts listed = new ListedContracts(network, A, B, C);
 
   @BeforeAll
@@ -73,11 +73,6 @@ final class RouteQuoteTest {
   @AfterEach
   void unlist() throws IOException {
     listed.close();
-  }
-
-  @AfterAll
-  static void stop() {
-    network.close();
   }
 
   @Test

@@ -10,17 +10,17 @@ import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.chain.ListingFile;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ import org.web3j.crypto.Keys;
 /** {@code mallard route replace}, on chains whose newest blocks are not final. */
 @Tag("system")
 final class RouteReplaceTest {
-  private static HolderChains chains;
+  @AutoClose private static HolderChains chains;
   private static String admin;
 
   @BeforeAll
@@ -39,21 +39,16 @@ final class RouteReplaceTest {
     admin = Accounts.keystore(folder, "admin", ADMIN);
   }
 
-  @AfterAll
-  static void stop() {
-    chains.close();
-  }
-
   private static Result asIssuer(HolderBridge bridge, String line) {
     return chains.runWithKey(admin, line, bridge.files("--chain"));
   }
 
-  private static List<BridgeAddress> listed(HolderBridge.Side side) throws IOException {
-    return ChainFile.read(side.file()).applications().routes();
+  private static List<BridgeAddress> listed(BridgedChain side) throws IOException {
+    return side.file().applications().routes();
   }
 
   private static Result audit(HolderBridge bridge) {
-    return mallard("audit", bridge.a.file().toString(), bridge.b.file().toString()).succeeds();
+    return mallard("audit", bridge.a.path, bridge.b.path).succeeds();
   }
 
   @Test
@@ -105,9 +100,9 @@ final class RouteReplaceTest {
   @Test
   void aSuccessorRepairsAUsedLinkWithWrongDecimals() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false);
-        TestRoute lock = TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
-            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
+            TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
       String peer = mint.contract().address().toHex();
       lock.send(ZERO, lock.wrapper().link(chains.b.id, peer, TEN, false, tokens(9), ONE));
       lock.send(ZERO, lock.wrapper().setOpen(chains.b.id, true));
@@ -123,9 +118,8 @@ final class RouteReplaceTest {
       asIssuer(bridge, replace + " --abandon " + lost).succeeds();
 
       // A holder's file still lists the predecessor.
-      var both =
-          ChainFile.read(bridge.b.file()).applications().withRoute(mint.contract().address());
-      new ListingFile(bridge.b.file()).write(both);
+      var both = bridge.b.file().applications().withRoute(mint.contract().address());
+      new ListingFile(bridge.b.path).write(both);
       mallard(bridge.readOnlyCommand("route", "status")).succeeds("RT: ok");
       assertEquals(tokens(4), chains.a.client.balance(listed(bridge.a).getFirst().toHex()));
     }
@@ -134,9 +128,9 @@ final class RouteReplaceTest {
   @Test
   void aSuccessorRepairsAUsedLinkWithAWrongPeer() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false);
-        TestRoute lock = TestRoute.deploy(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18);
+        TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
-            TestRoute.deploy(bridge.b.file(), RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
+            TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
       lock.send(ZERO, lock.wrapper().link(chains.b.id, address(9), TEN, false, tokens(9), ONE));
       lock.send(ZERO, lock.wrapper().setOpen(chains.b.id, true));
       mint.link(lock, tokens(9), ONE);
@@ -156,7 +150,7 @@ final class RouteReplaceTest {
   @Test
   void eachIssuerTakesItsTurnOnceTheSuccessorCanMint() throws Exception {
     try (HolderBridge bridge = new HolderBridge(chains, false)) {
-      var token = IssuerTokens.erc7802(bridge.b.file(), 18);
+      var token = IssuerTokens.erc7802(bridge.b.path, 18);
       asIssuer(
               bridge,
               "route deploy --lock 71=native --mint 72=" + token.address().toHex() + " --limit 4")
@@ -222,7 +216,7 @@ final class RouteReplaceTest {
       assertEquals(BigInteger.TWO, chains.a.client.balance(before.getFirst().toHex()));
 
       try (TestRoute released =
-          TestRoute.deploy050(bridge.a.file(), RouteMode.LOCK, BridgeAddress.ZERO, 18)) {
+          TestRoute.deploy050(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18)) {
         String refused = "route replace " + released.contract().address().toHex() + " --at 71";
         asIssuer(bridge, refused).fails("release 0.5.0");
       }

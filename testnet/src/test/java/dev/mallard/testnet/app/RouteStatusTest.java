@@ -28,7 +28,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.RouteNodes.Route;
-import dev.mallard.testnet.harness.ChainNetwork.Node;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,16 +51,11 @@ import tools.jackson.databind.JsonNode;
 final class RouteStatusTest {
   private static final BigInteger AMPLE = RECEIVED.multiply(TEN);
 
-  private static RouteNodes nodes;
+  @AutoClose private static RouteNodes nodes;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     nodes = new RouteNodes(folder, 7_351, 7_352);
-  }
-
-  @AfterAll
-  static void stop() {
-    nodes.close();
   }
 
   @Test
@@ -73,7 +68,7 @@ final class RouteStatusTest {
     String delayed = limited.send();
     String held = paused.send();
 
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       JsonNode transfer = awaitStatus(node, paid, "delivered").path("transfer");
       assertEquals(address(limited.lock()), transfer.path("route").asString());
       assertEquals(SENT.toString(), transfer.path("amount").asString());
@@ -86,7 +81,7 @@ final class RouteStatusTest {
     }
 
     nodes.network.advanceTime(Duration.ofMinutes(30));
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       assertTrue(awaitStatus(node, delayed, "delivered").at("/transfer/wasDelayed").asBoolean());
       awaitStatus(node, held, "payout-delayed", "delivered");
     }
@@ -108,7 +103,7 @@ final class RouteStatusTest {
     listEverywhere(route);
     String first = route.send();
     String second = route.send();
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       JsonNode message = awaitStatus(node, second, "payout-delayed", "delivered");
       assertWaits(message, "verifier", mint, 2);
       assertFalse(message.at("/transfer/waits").has("isConfirmed"));
@@ -127,7 +122,7 @@ final class RouteStatusTest {
 
     route.pausePayouts(true);
     confirm(mint, TWO);
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       JsonNode message =
           await(
               node,
@@ -156,7 +151,7 @@ final class RouteStatusTest {
     awaitStatus(nodes.destination, cancelled, "payout-delayed", "delivered");
     nodes.network.rpc(nodes.sourceId).order("evm_increaseTime", 240);
     paused.mint().send(ZERO, paused.mint().wrapper().cancel(ONE));
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       assertNeedsClaim(node, failed, "failed");
       assertNeedsClaim(node, expired, "expired");
       assertNeedsClaim(node, cancelled, "cancelled");
@@ -171,7 +166,7 @@ final class RouteStatusTest {
     closed.pauseRefunds(true);
     rejections.add(closed.reject(failed));
     awaitClaim(failed, "refund-delayed", "delayed");
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       assertWaits(
           await(node, failed, "delayed", seen -> seen.path("transfer").has("waits")),
           "pause",
@@ -218,7 +213,7 @@ final class RouteStatusTest {
     listEverywhere(route);
     route.pausePayouts(true);
     String id = route.send();
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       awaitStatus(node, id, "payout-delayed", "delivered");
       assertEquals(List.of(true, false), holdOf(node, id));
     }
@@ -229,12 +224,12 @@ final class RouteStatusTest {
     assertTrue(hasHoldEnded(route, route.mint(), id));
     assertFalse(hasHoldEnded(route, lock, id));
     assertFalse(awaitClaim(id, "cancelled", "delayed").path("isFinal").asBoolean());
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       assertEquals(List.of(false, true), holdOf(node, id));
     }
 
     confirm(lock, ONE);
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       JsonNode last = await(node, id, "final", seen -> seen.path("isFinal").asBoolean());
       assertEquals("refunded", last.at("/transfer/claim").asString(""));
       assertFalse(node.get("/v1/messages/" + id + "/details").has("held"));
@@ -263,7 +258,7 @@ final class RouteStatusTest {
   }
 
   /** Returns whether a pause holds a transfer's tokens, and whether the verifier does. */
-  private static List<Boolean> holdOf(Node node, String id) throws IOException {
+  private static List<Boolean> holdOf(ValidatorNode node, String id) throws IOException {
     await(node, id, "found on its source", seen -> seen.has("sourceTransaction"));
     JsonNode details = node.get("/v1/messages/" + id + "/details");
     assertTrue(details.has("held"), details::toString);
@@ -274,7 +269,7 @@ final class RouteStatusTest {
   @Test
   void theDeploymentHasTheNewListingOnceAReloadReturns() throws IOException {
     Route route = nodes.deploy(RECEIVED);
-    Node node = nodes.source;
+    ValidatorNode node = nodes.source;
     assertFalse(node.get("/v1/deployment").toString().contains(address(route.lock())));
     nodes.list(node, route);
     assertTrue(node.get("/v1/deployment").toString().contains(address(route.lock())));
@@ -285,7 +280,7 @@ final class RouteStatusTest {
   @Test
   void aListedContractThatIsNoRouteIsReportedAndHoldsUpNoOther() throws IOException {
     Route route = nodes.deploy(RECEIVED.divide(TWO));
-    Node node = nodes.destination;
+    ValidatorNode node = nodes.destination;
     BridgeAddress outbox = ChainFile.read(nodes.network.file(nodes.destinationId)).outbox();
     BridgeAddress remote = ChainFile.read(nodes.network.file(nodes.sourceId)).bridge();
     RouteNodes.write(
@@ -314,7 +309,7 @@ final class RouteStatusTest {
 
   @Test
   void aReloadRefusesAListingThatTheNodeCannotServe() throws IOException {
-    Node node = nodes.source;
+    ValidatorNode node = nodes.source;
     try {
       RouteNodes.write(
           node,
@@ -332,12 +327,12 @@ final class RouteStatusTest {
     }
   }
 
-  private static String output(Node node, Object... command) {
+  private static String output(ValidatorNode node, Object... command) {
     return mallard(node.command(command)).text().replaceAll("\\s+", " ");
   }
 
   private static void listEverywhere(Route... routes) throws IOException {
-    for (Node node : nodes.both()) {
+    for (ValidatorNode node : nodes.both()) {
       nodes.list(node, routes);
     }
   }
@@ -347,7 +342,7 @@ final class RouteStatusTest {
     route.send(ZERO, route.wrapper().confirm(List.of(number), List.of(cause)));
   }
 
-  private static void assertNeedsClaim(Node node, String id, String status) {
+  private static void assertNeedsClaim(ValidatorNode node, String id, String status) {
     JsonNode message =
         await(
             node,

@@ -27,6 +27,7 @@ import dev.mallard.testnet.app.ListedContracts.Pool;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -42,8 +43,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,8 +62,8 @@ final class RouteTransferTest {
   private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
   private static final BridgeAddress BOB = BridgeAddress.fromHex("0x" + "b0".repeat(20));
 
-  private static ChainNetwork network;
-  private static ChainNetwork.Node node;
+  @AutoClose private static ChainNetwork network;
+  private static ValidatorNode node;
   private static TestRoute served;
 
   @TempDir private Path folder;
@@ -72,7 +73,7 @@ final class RouteTransferTest {
   @BeforeAll
   static void start(@TempDir Path home) throws Exception {
     network = new ChainNetwork(home);
-    List<ChainNetwork.Node> nodes = network.deployConnected(A, B);
+    List<ValidatorNode> nodes = network.deployConnected(A, B);
     node = nodes.getFirst();
     try (ListedContracts contracts = new ListedContracts(network, A, B)) {
       served = contracts.route(A, RouteMode.LOCK, NATIVE, 0);
@@ -93,11 +94,6 @@ final class RouteTransferTest {
   @AfterEach
   void unlist() throws IOException {
     listed.close();
-  }
-
-  @AfterAll
-  static void stop() {
-    network.close();
   }
 
   @Test

@@ -7,6 +7,7 @@ import static dev.mallard.testnet.app.RouteChains.balance;
 import static dev.mallard.testnet.app.RouteChains.id;
 import static dev.mallard.testnet.app.RouteChains.send;
 import static dev.mallard.testnet.app.RouteChains.setRoles;
+import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Accounts.key;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
@@ -55,8 +56,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -71,11 +72,10 @@ import tools.jackson.databind.JsonNode;
 final class RouteWatchTest {
   private static final long A = 7_311;
   private static final long B = 7_312;
-  private static final BigInteger COIN = RecoveryChain.COIN;
   private static final BridgeKey KEY = key(5);
   private static final String RECIPIENT = "0x" + "c0".repeat(20);
 
-  private static RouteChains net;
+  @AutoClose private static RouteChains net;
 
   @TempDir Path folder;
   private final Chains chains = new Chains(Access.COMMAND);
@@ -89,11 +89,6 @@ final class RouteWatchTest {
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
     net = new RouteChains(home, A, B);
-  }
-
-  @AfterAll
-  static void stop() {
-    net.close();
   }
 
   /** Each test forges entries, so each begins with the chains as they were connected. */
@@ -167,8 +162,8 @@ final class RouteWatchTest {
 
   /** Finalizes both chains after some time, and polls twice. */
   private Map<String, String> pollAfter(Duration time) throws IOException {
-    net.chain(A).advanceTime(time);
-    net.chain(B).advanceTime(time);
+    net.chain(A).advanceTime(time, 3);
+    net.chain(B).advanceTime(time, 3);
     now = Collections.max(List.of(now.plus(time), time()));
     watcher.poll(now);
     watcher.poll(now);

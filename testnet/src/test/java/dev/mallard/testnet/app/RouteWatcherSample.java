@@ -47,7 +47,7 @@ final class RouteWatcherSample {
         net.network.rpc(chain).order("anvil_setBalance", verifier.toHex(), "0x" + "1".repeat(17));
         net.file(chain, route).write(folder.resolve(chain + ".toml"));
       }
-      RouteChains.send(lock, mint, RouteChains.HOLDER, RecoveryChain.COIN);
+      RouteChains.send(lock, mint, RouteChains.HOLDER, Accounts.COIN);
       net.deliver(A, B);
       try (WatcherProcess watcher =
           WatcherSample.start(
@@ -62,7 +62,7 @@ final class RouteWatcherSample {
             watcher,
             () -> !mint.contract().held(FORGED.source(), 1).orElseThrow().awaitsVerifier());
         DataFolder data = new DataFolder(folder.resolve("data"));
-        net.forge(lock, mint, List.of(RouteChains.transfer(lock, RecoveryChain.COIN)));
+        net.forge(lock, mint, List.of(RouteChains.transfer(lock, Accounts.COIN)));
         await(watcher, () -> watcher.alert("forgery").isPresent());
         data.dismiss(data.evidence(FORGED).getFirst(), Instant.now());
         await(watcher, () -> !data.evidence(FORGED).isEmpty());

@@ -2,27 +2,25 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.price.PriceHistory;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.fixture.Waiter;
-import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.node.MallardNode;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.TestBridge;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
@@ -103,7 +101,8 @@ final class RoutineWorkTest {
     assertTrue(metric(b, "mallard_payouts_due_seconds") > 3_600);
     assertEquals(0, received());
 
-    NodeConfig asNew = config(folder.resolve("node" + b.id).resolve("node.toml"), Map.of());
+    NodeConfig asNew =
+        ValidatorNode.readConfig(folder.resolve("node" + b.id).resolve("node.toml"), Map.of());
     assertEquals(List.of(), Objects.requireNonNull(nodes.get(b)).reload(asNew));
     await(() -> received() == 1_000 && metric(b, "mallard_payouts_waiting") == 0);
     await(() -> metric(b, "mallard_routine_spent_coins{kind=\"release\"") > 0);
@@ -223,10 +222,7 @@ final class RoutineWorkTest {
     SetupChain other = bridge.other(chain);
     Path path = Files.createDirectories(folder.resolve("node" + chain.id));
     NodeFolder home = new NodeFolder(path, new SecureRandom());
-    Path password = Files.writeString(path.resolve("bridge-key.password"), "open sesame");
-    Files.writeString(
-        path.resolve("bridge-key.json"),
-        BridgeKeystore.encrypt(chain.validator, password, 2, new SecureRandom()));
+    Accounts.keystore(path, "bridge-key", chain.validator);
     home.writeChain(chain.file());
     home.writeChain(other.file());
     Endpoint endpoint = new Endpoint("127.0.0.1", port(chain));
@@ -240,12 +236,7 @@ final class RoutineWorkTest {
                 apiPort(chain))
             + ("\ncontacts = [\"127.0.0.1:" + port(other) + "\"]\n" + remoteKeys));
     chain.rpc.order("anvil_setBalance", chain.validator.address().toHex(), "0xffffffffffffffffff");
-    nodes.put(chain, MallardNode.start(config(home.config(), flags)));
-  }
-
-  private static NodeConfig config(Path file, Map<String, String> flags) {
-    ConfigResult read = ConfigFile.read(file, Map.of(), flags);
-    return assertInstanceOf(ConfigResult.Valid.class, read, read::toString).config();
+    nodes.put(chain, MallardNode.start(ValidatorNode.readConfig(home.config(), flags)));
   }
 
   private void advance(Duration time) throws IOException {

@@ -16,7 +16,6 @@ import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.mirror.CertificateAuthority;
 import dev.mallard.testnet.signer.FakeSigner;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -31,7 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,10 +50,10 @@ final class RpcConnectionsTest {
   private static final String TRUST_STORE = "-Djavax.net.ssl.trustStore";
 
   @TempDir private static Path folder = Path.of("");
-  private static SetupChain chain;
+  @AutoClose private static SetupChain chain;
   private static URI plain = URI.create("");
   private static CertificateAuthority ca;
-  private static TlsProxy rpc;
+  @AutoClose private static TlsProxy rpc;
 
   @BeforeAll
   static void start() throws Exception {
@@ -68,12 +67,6 @@ final class RpcConnectionsTest {
     plain = chain.file().rpc();
     ca = new CertificateAuthority(folder.resolve("ca"));
     rpc = new TlsProxy(ca, "rpc.test", plain);
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    rpc.close();
-    chain.close();
   }
 
   private static ProcessBuilder mallard(String arguments, Path log, String... jvmOptions) {

@@ -29,9 +29,7 @@ final class ScaleCommandTest {
     List<ProcessHandle> before = ProcessHandle.current().children().toList();
 
     Result result =
-        mallard(
-            "bench scale --remotes 2 --bundles 4 --block-millis 50 --backlog 1 --json",
-            file.toString());
+        mallard("bench scale --remotes 2 --bundles 4 --block-millis 50 --backlog 1 --json", file);
 
     String out = result.succeeds().out();
     assertEquals(before, ProcessHandle.current().children().toList());

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +15,8 @@ import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -24,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ final class SendCheckTest extends HolderTestBase {
     v2.run("transfer --amount 1 --gas 50000 --recipient " + SAFE).fails();
     v2.run("transfer --amount 1 --accept recipient-is-a-contract --recipient " + SAFE).fails();
 
-    ChainFile there = ChainFile.read(v2.b.file());
+    ChainFile there = v2.b.file();
     for (BridgeAddress own :
         List.of(there.registry(), there.inbox(), there.outbox(), there.bridge(), wrapped())) {
       assertRefused(deposit(own.toHex()), "recipient-not-allowed");
@@ -76,7 +77,7 @@ final class SendCheckTest extends HolderTestBase {
   @Test
   void aDelayedPayoutCountsAsOwed() throws Exception {
     v2.deliver(v2.transfer("--amount 10")).succeeds();
-    chains.a.asAdmin(
+    chains.a.send(
         v2.a.bridge(), v2.a.bridge().setLimit(NATIVE, chains.b.id, tokens(1), BigInteger.ONE));
     v2.deliver(v2.transfer("--from 72 --amount 10 --token " + wrapped().toHex()));
     assertEquals(BigInteger.ZERO, v2.a.bridge().escrowed(NATIVE, chains.b.id).send());
@@ -98,9 +99,9 @@ final class SendCheckTest extends HolderTestBase {
   @Test
   void aStreamWhoseEndsDifferRefusesOnlyDeposits() throws Exception {
     v2.deliver(v2.transfer("--amount 10")).succeeds();
-    String fork = chains.a.rpc.ask("evm_snapshot");
+    String fork = chains.a.snapshot();
     v2.deliver(v2.transfer("--amount 1")).succeeds();
-    chains.a.rpc.order("evm_revert", fork);
+    chains.a.revert(fork);
     chains.a.rpc.order("anvil_setNonce", address(HOLDER), "0x10");
     v2.transfer("--amount 2 --accept stream-diverged --accept escrow-short");
 
@@ -112,16 +113,16 @@ final class SendCheckTest extends HolderTestBase {
   @Test
   void anUnreachableDestinationRefusesOnlyDeposits() throws Exception {
     v2.deliver(v2.transfer("--amount 10")).succeeds();
-    List<Path> withoutB = List.of(v2.a.file(), offline(v2.b));
+    List<Path> withoutB = List.of(v2.a.path, offline(v2.b));
     assertRefused(deposit(address(HOLDER)), withoutB, "destination-unchecked");
     chains.run("transfer --amount 1 --accept destination-unchecked", options(withoutB)).fails();
 
-    List<Path> withoutA = List.of(offline(v2.a), v2.b.file());
+    List<Path> withoutA = List.of(offline(v2.a), v2.b.path);
     assertEquals(List.of(), refusals(exit(1), withoutA));
     chains.run("transfer --from 72 --amount 1 --token W", options(withoutA)).succeeds();
     assertEquals(tokens(9), wrappedBalance(v2));
 
-    String registry = ChainFile.read(v2.a.file()).registry().toHex();
+    String registry = v2.a.file().registry().toHex();
     assertRefused(exit(1).withRecipient(account(registry)), withoutA, "recipient-not-allowed");
     chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
     assertRefused(exit(1).withRecipient(account(SAFE)), withoutA, "recipient-is-a-contract");
@@ -131,7 +132,7 @@ final class SendCheckTest extends HolderTestBase {
   void aFailedReadOfTheSourceSkipsNoCheckOfAReturn() throws Exception {
     v2.deliver(v2.transfer("--amount 10")).succeeds();
     chains.b.rpc.order("anvil_setCode", SAFE, "0x00");
-    try (DialectProxy proxy = new DialectProxy(chains.b.anvil.rpcUrl())) {
+    try (DialectProxy proxy = new DialectProxy(chains.b.rpcUrl())) {
       AtomicBoolean hasFailed = new AtomicBoolean();
       var failure = DialectRules.lacks("eth_getCode");
       proxy.setRules(
@@ -143,7 +144,7 @@ final class SendCheckTest extends HolderTestBase {
           List.of("recipient-only-on-source"),
           refusals(
               exit(1).withRecipient(account(SAFE)),
-              List.of(v2.a.file(), withRpc(v2.b, proxy.url()))));
+              List.of(v2.a.path, withRpc(v2.b, proxy.url()))));
       assertTrue(hasFailed.get());
     }
   }
@@ -152,9 +153,9 @@ final class SendCheckTest extends HolderTestBase {
   void aStreamThatCannotBeComparedRefusesOnlyDeposits() throws Exception {
     v2.deliver(v2.transfer("--amount 10")).succeeds();
     v2.transfer("--amount 1");
-    try (DialectProxy proxy = new DialectProxy(chains.a.anvil.rpcUrl())) {
+    try (DialectProxy proxy = new DialectProxy(chains.a.rpcUrl())) {
       proxy.setRules(List.of(DialectRules.lacks("eth_getLogs")));
-      List<Path> files = List.of(withRpc(v2.a, proxy.url()), v2.b.file());
+      List<Path> files = List.of(withRpc(v2.a, proxy.url()), v2.b.path);
 
       assertRefused(deposit(address(HOLDER)), files, "stream-unchecked");
       assertEquals(List.of(), refusals(exit(1), files));
@@ -163,7 +164,7 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void aDestinationWithoutNewBlocksRefusesADepositUnlessItMayIdle() throws Exception {
-    try (DialectProxy proxy = new DialectProxy(chains.b.anvil.rpcUrl())) {
+    try (DialectProxy proxy = new DialectProxy(chains.b.rpcUrl())) {
       String old =
           "0x" + Long.toHexString(Instant.now().minus(Duration.ofDays(1)).getEpochSecond());
       proxy.setRules(
@@ -175,10 +176,10 @@ final class SendCheckTest extends HolderTestBase {
             return response;
           }));
       Path stalled = withRpc(v2.b, proxy.url());
-      assertRefused(deposit(address(HOLDER)), List.of(v2.a.file(), stalled), "destination-stalled");
+      assertRefused(deposit(address(HOLDER)), List.of(v2.a.path, stalled), "destination-stalled");
 
       Files.writeString(stalled, "empty-blocks = false\n" + Files.readString(stalled));
-      assertEquals(List.of(), refusals(deposit(address(HOLDER)), List.of(v2.a.file(), stalled)));
+      assertEquals(List.of(), refusals(deposit(address(HOLDER)), List.of(v2.a.path, stalled)));
     }
   }
 
@@ -194,11 +195,10 @@ final class SendCheckTest extends HolderTestBase {
 
   @Test
   void aNodeKeepsListingATokenWhoseOriginIsUnreachable() throws Exception {
-    ChainFile origin = ChainFile.read(v2.a.file());
+    ChainFile origin = v2.a.file();
     try (DialectProxy proxy = new DialectProxy(origin.rpc());
         ChainGuide guide =
-            ChainGuide.open(
-                List.of(origin.withRpc(URI.create(proxy.url())), ChainFile.read(v2.b.file())))) {
+            ChainGuide.open(List.of(origin.withRpc(URI.create(proxy.url())), v2.b.file()))) {
       var listed = guide.deployment().tokens();
       assertTrue(listed.stream().anyMatch(token -> token.at().size() == 2));
       proxy.setRules(List.of(DialectRules.lacks("eth_call")));
@@ -219,7 +219,7 @@ final class SendCheckTest extends HolderTestBase {
   private void assertRefused(TransferRequest request, List<Path> files, String code)
       throws IOException {
     assertEquals(List.of(code), refusals(request, files));
-    HolderChains.Chain source = request.from().equals(A) ? chains.a : chains.b;
+    DevChain source = request.from().equals(A) ? chains.a : chains.b;
     BigInteger nonce = source.nonce(HOLDER);
     String line =
         ("transfer --json --amount 1 --from "
@@ -276,43 +276,32 @@ final class SendCheckTest extends HolderTestBase {
   }
 
   private void leaveInBridge(BigInteger wei) throws IOException {
-    chains.a.rpc.order(
-        "anvil_setBalance", v2.a.bridge().getContractAddress(), "0x" + wei.toString(16));
+    chains.a.setBalance(v2.a.bridge().getContractAddress(), wei);
   }
 
   /** Leaves the state of a forged deposit whose stream has been repaired. */
   private void mintUnbacked(BigInteger amount) throws Exception {
     String bridge = v2.b.bridge().getContractAddress();
-    chains.b.rpc.order("anvil_impersonateAccount", bridge);
-    chains.b.rpc.order("anvil_setBalance", bridge, "0x" + tokens(1).toString(16));
-    String mint =
-        chains
-            .b
-            .client
-            .load(BridgedToken::load, wrapped().toHex())
-            .mint(address(HOLDER), amount)
-            .encodeFunctionCall();
-    chains.b.client.awaitReceipt(
-        chains.b.rpc.ask(
-            "eth_sendTransaction", Map.of("from", bridge, "to", wrapped().toHex(), "data", mint)));
+    BridgedToken token = chains.b.client.load(BridgedToken::load, wrapped().toHex());
+    chains.b.sendAs(bridge, token, token.mint(address(HOLDER), amount));
     assertEquals(amount, wrappedBalance(v2));
   }
 
   private List<Path> files() {
-    return List.of(v2.a.file(), v2.b.file());
+    return List.of(v2.a.path, v2.b.path);
   }
 
   private static List<String> options(List<Path> files) {
     return files.stream().map(file -> "--chain=" + file).toList();
   }
 
-  private Path offline(HolderBridge.Side side) throws IOException {
+  private Path offline(BridgedChain side) throws IOException {
     return withRpc(side, "http://127.0.0.1:" + FreePorts.pick(1).getFirst());
   }
 
-  private Path withRpc(HolderBridge.Side side, String url) throws IOException {
+  private Path withRpc(BridgedChain side, String url) throws IOException {
     return Files.writeString(
-        chains.folder.resolve("other-rpc-" + side.chain().id + ".toml"),
-        ChainFile.read(side.file()).withRpc(URI.create(url)).toToml());
+        chains.folder.resolve("other-rpc-" + side.id + ".toml"),
+        side.file().withRpc(URI.create(url)).toToml());
   }
 }

@@ -6,17 +6,15 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 
 import dev.mallard.app.client.NodeApi;
 import dev.mallard.app.setup.NodeFolder;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.node.MallardNode;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.signer.FakeSigner;
 import io.vertx.core.json.JsonObject;
@@ -45,7 +43,7 @@ final class SetupCommandsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path folder = Path.of("");
-  private final List<AnvilChain> chains = new ArrayList<>();
+  private final List<DevChain> chains = new ArrayList<>();
   private final List<AutoCloseable> nodes = new ArrayList<>();
   private final List<FakeSigner> signers = new ArrayList<>();
 
@@ -54,15 +52,15 @@ final class SetupCommandsTest {
     for (AutoCloseable node : nodes) {
       node.close();
     }
-    chains.forEach(AnvilChain::close);
+    chains.forEach(DevChain::close);
     signers.forEach(FakeSigner::close);
   }
 
   @Test
   void twoChainsAreBridgedByAHandfulOfCommands() throws Exception {
-    List<Integer> ports = FreePorts.pick(2 + 2 * NODES);
-    chains.add(chain(31401, ports.get(0)));
-    chains.add(chain(31402, ports.get(1)));
+    List<Integer> ports = FreePorts.pick(2 * NODES);
+    chains.add(chain(31401));
+    chains.add(chain(31402));
     String admin = Accounts.keystore(folder, "admin", 0);
     String owner = Accounts.keystore(folder, "owner", 1);
     List<String> files = List.of(path("a.toml"), path("b.toml"));
@@ -83,13 +81,13 @@ final class SetupCommandsTest {
               files.get(1 - side),
               Choices.rpc(Path.of(files.get(side))),
               "--endpoint",
-              "127.0.0.1:" + ports.get(2 + node),
+              "127.0.0.1:" + ports.get(node),
               "--listen-host",
               "127.0.0.1",
               "--api-port",
-              ports.get(2 + NODES + node).toString(),
+              ports.get(NODES + node).toString(),
               "--dir",
-              home.toString())
+              home)
           .succeeds();
       String address = address(home);
       if (node < 2) {
@@ -116,7 +114,7 @@ final class SetupCommandsTest {
                 admin,
                 "--yes"))
         .succeeds(
-            "50 %  127.0.0.1:" + ports.get(2), "set the price of messages to chain 31402: 0.0");
+            "50 %  127.0.0.1:" + ports.getFirst(), "set the price of messages to chain 31402: 0.0");
     handOver(files, admin);
     for (Path config : configs) {
       nodes.add(node(config));
@@ -125,7 +123,7 @@ final class SetupCommandsTest {
 
     assertATransferArrives(files, owner);
     assertTransferIsReported(files, configs.getFirst());
-    int apiPort = ports.get(2 + NODES);
+    int apiPort = ports.get(NODES);
     new DocExamples(folder.resolve("my-dapp"), files, "http://127.0.0.1:" + apiPort).runAll();
     assertRecoversFromSignerOutage(apiPort, files, owner);
   }
@@ -164,21 +162,13 @@ final class SetupCommandsTest {
     String destinationFile = files.get(1);
     mallard("message 31401-31402-1", "--chain", sourceFile, "--chain", destinationFile)
         .succeeds("executed", "chain 31402, block");
-    mallard("message 31401-31402-1", "--config", config.toString()).succeeds("quacked");
-    mallard(
-            "status",
-            "--chain",
-            sourceFile,
-            "--chain",
-            destinationFile,
-            "--config",
-            config.toString())
+    mallard("message 31401-31402-1", "--config", config).succeeds("quacked");
+    mallard("status", "--chain", sourceFile, "--chain", destinationFile, "--config", config)
         .succeeds("in flight", "READY");
   }
 
   private static MallardNode node(Path config) throws IOException {
-    ConfigResult read = ConfigFile.read(config, Map.of(), Map.of());
-    return MallardNode.start(((ConfigResult.Valid) read).config());
+    return MallardNode.start(ValidatorNode.readConfig(config, Map.of()));
   }
 
   /**
@@ -203,9 +193,9 @@ final class SetupCommandsTest {
     return BridgeAddress.fromHex("0x" + keystore.getString("address")).toHex();
   }
 
-  private AnvilChain chain(long id, int port) throws IOException {
-    AnvilChain chain = AnvilChain.start(new RsmId(id), port, 1, 6, folder);
-    chain.startClock();
+  private DevChain chain(long id) throws IOException {
+    DevChain chain = DevChain.start(folder, id, 1, 6);
+    chain.localChain().startClock();
     return chain;
   }
 

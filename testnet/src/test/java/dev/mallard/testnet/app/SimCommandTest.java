@@ -18,7 +18,7 @@ class SimCommandTest {
   void passingSeedsExitWithZeroAndPrintASummary(@TempDir Path folder) throws Exception {
     Path json = folder.resolve("runs.json");
     assertContains(
-        mallard("sim", "--seeds", "3", "--from", "5", "--json", json.toString()).expect(0).out(),
+        mallard("sim", "--seeds", "3", "--from", "5", "--json", json).expect(0).out(),
         "3 seeds (5 to 7)");
     assertTrue(Files.readString(json).contains("\"failed\" : 0"));
   }
@@ -27,15 +27,7 @@ class SimCommandTest {
   void mutantExitsWithOneAndPrintsItsTrace(@TempDir Path folder) throws Exception {
     Path svg = folder.resolve("run.svg");
     assertContains(
-        mallard(
-                "sim",
-                "--seed",
-                "1",
-                "--mutant",
-                "ack-before-fsync",
-                "--trace",
-                "--svg",
-                svg.toString())
+        mallard("sim", "--seed", "1", "--mutant", "ack-before-fsync", "--trace", "--svg", svg)
             .expect(1)
             .out(),
         "G-3");
@@ -45,8 +37,8 @@ class SimCommandTest {
   @Test
   void aSavedPlanRunsAgain(@TempDir Path folder) {
     Path plan = folder.resolve("seed-1.plan");
-    mallard("sim", "--seed", "1", "--save", plan.toString()).expect(0);
-    mallard("sim", "--plan", plan.toString()).expect(0);
+    mallard("sim", "--seed", "1", "--save", plan).expect(0);
+    mallard("sim", "--plan", plan).expect(0);
   }
 
   @Test
@@ -89,11 +81,11 @@ class SimCommandTest {
 
   @Test
   void unusableFileIsRejectedBeforeTheRun(@TempDir Path folder) throws Exception {
-    mallard("sim", "--plan", folder.toString()).isUsageError();
-    mallard("sim", "--seeds", "5", "--json", folder.toString()).isUsageError();
-    mallard("demo", "--json", folder.toString()).isUsageError();
+    mallard("sim", "--plan", folder).isUsageError();
+    mallard("sim", "--seeds", "5", "--json", folder).isUsageError();
+    mallard("demo", "--json", folder).isUsageError();
     Path binary = Files.write(folder.resolve("binary.plan"), new byte[] {(byte) 0xff, 0, 1});
-    mallard("sim", "--plan", binary.toString()).isUsageError("binary.plan: is not UTF-8 text");
+    mallard("sim", "--plan", binary).isUsageError("binary.plan: is not UTF-8 text");
   }
 
   @Test

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.BareDeployment.COIN;
 import static dev.mallard.testnet.app.StakeStubs.CUSTOM;
 import static dev.mallard.testnet.app.StakeStubs.STUB;
-import static dev.mallard.testnet.app.StakeStubs.coins;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.StakeStubs.recordedBlocks;
 import static dev.mallard.testnet.app.StakeStubs.seconds;
+import static dev.mallard.testnet.harness.Accounts.COIN;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
@@ -25,7 +25,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,16 +37,11 @@ import org.web3j.abi.datatypes.Address;
 @Tag("EPOCH-10")
 final class StakeAdviceTest {
   @TempDir private Path folder = Path.of("");
-  private SetupChain chain;
+  @AutoClose private SetupChain chain;
 
   @BeforeEach
   void start() throws IOException {
     chain = new SetupChain(folder, 31_481, 0);
-  }
-
-  @AfterEach
-  void stop() {
-    chain.close();
   }
 
   @Test
@@ -80,13 +75,13 @@ final class StakeAdviceTest {
     StubContract module = StubContract.install(chain.rpc, STUB);
     Address operator = new Address(chain.admin().address());
     module.answer("stakeOf", operator, ONE.shiftLeft(200));
-    module.answer("totalStake", coins(5));
+    module.answer("totalStake", tokens(5));
     Result impossible = dryRun(CUSTOM);
     assertAll(
         () -> impossible.prints("the registry records at most 792281625.14"),
         () -> impossible.prints("more than its totalStake() of 5"));
 
-    module.answer("stakeOf", operator, coins(5));
+    module.answer("stakeOf", operator, tokens(5));
     dryRun(CUSTOM).omits("records at most", "totalStake()");
   }
 

@@ -1,15 +1,15 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.BareDeployment.COIN;
 import static dev.mallard.testnet.app.StakeStubs.CUSTOM;
 import static dev.mallard.testnet.app.StakeStubs.SFC;
 import static dev.mallard.testnet.app.StakeStubs.STUB;
 import static dev.mallard.testnet.app.StakeStubs.VALIDATORS;
 import static dev.mallard.testnet.app.StakeStubs.address;
-import static dev.mallard.testnet.app.StakeStubs.coins;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.app.StakeStubs.recordedBlocks;
 import static dev.mallard.testnet.app.StakeStubs.seconds;
+import static dev.mallard.testnet.harness.Accounts.COIN;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
@@ -57,7 +57,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,16 +80,11 @@ final class StakeSourceCommandsTest {
       "rpc error: code = Internal desc = validator not found";
 
   @TempDir private Path folder = Path.of("");
-  private SetupChain chain;
+  @AutoClose private SetupChain chain;
 
   @BeforeEach
   void start() throws IOException {
     chain = new SetupChain(folder, 31_481, 0);
-  }
-
-  @AfterEach
-  void stop() {
-    chain.close();
   }
 
   @Test
@@ -132,7 +127,7 @@ final class StakeSourceCommandsTest {
         .fails("another --unbonding-days");
     mallard(chain.deployCommand("--stake=bonds")).fails("another --stake");
 
-    chain.reset();
+    chain.forgetDeployment();
     constants.answer("withdrawalPeriodTime", seconds(Duration.ofMinutes(1)));
     mallard(chain.deployCommand("--stake=chain", "--test-network")).succeeds();
     assertEquals(seconds(Duration.ofHours(16)), chain.registry().tableSeconds().send());
@@ -148,13 +143,13 @@ final class StakeSourceCommandsTest {
     String first = authorize(0, Wallet.open(chain.client, 1).address(), "first.json");
     mallard(join(node, chain.key, first)).fails("names the owner");
     mallard(join(node, owner, first)).succeeds();
-    assertEquals(Map.of(node.key(), coins(60)), stakes());
+    assertEquals(Map.of(node.key(), tokens(60)), stakes());
 
     // Authorizations are ordered by the second in which they were made, so this one is postdated.
     Path unsigned = folder.resolve("second.json");
     mallard(
             "validator authorize",
-            chain.path.toString(),
+            chain.path,
             "--owner=" + chain.admin().address(),
             "--validator=" + address(0),
             "--out=" + unsigned)
@@ -179,7 +174,7 @@ final class StakeSourceCommandsTest {
             second,
             sign(typedData, 0))
         .succeeds();
-    assertEquals(Map.of(spare.key(), coins(60)), stakes());
+    assertEquals(Map.of(spare.key(), tokens(60)), stakes());
     mallard(join(node(), owner, first)).fails("has since authorized");
   }
 
@@ -190,7 +185,7 @@ final class StakeSourceCommandsTest {
         .succeeds();
     try (SetupChain other = new SetupChain(folder, 31_482, 0)) {
       StubContract.install(other.rpc, STUB)
-          .answer("stakeOf", new Address(other.admin().address()), coins(5));
+          .answer("stakeOf", new Address(other.admin().address()), tokens(5));
       other.deploy(2, CUSTOM);
       Home node = Home.create(folder).configure(chain.file(), other.file());
       mallard(join(node, chain.key, authorize(0, chain.admin().address(), "first.json")))
@@ -219,9 +214,9 @@ final class StakeSourceCommandsTest {
 
       StubContract sfc = new StubContract(chain.rpc, SFC);
       sendHeartbeat(node);
-      sfc.answer("totalActiveStake", coins(30));
+      sfc.answer("totalActiveStake", tokens(30));
       mallard("audit", a, b, "--json").succeeds().has("/chains/0/validatorSource/coverage=");
-      sfc.answer("getValidator", new Uint256(1), ZERO, coins(60), ONE); // Another layout.
+      sfc.answer("getValidator", new Uint256(1), ZERO, tokens(60), ONE); // Another layout.
       mallard("audit", a, b)
           .prints("does not answer a query with 190,000 gas", "so validators may keep");
       assertContains(
@@ -505,12 +500,7 @@ final class StakeSourceCommandsTest {
         Numeric.toHexStringNoPrefixZeroPadded(VALIDATORS.get(validator).getPrivateKey(), 64);
     Path key = Files.writeString(folder.resolve("nodekey"), hex);
     Path file = folder.resolve(name);
-    mallard(
-            "validator authorize",
-            chain.path.toString(),
-            "--owner=" + owner,
-            "--key=" + key,
-            "--out=" + file)
+    mallard("validator authorize", chain.path, "--owner=" + owner, "--key=" + key, "--out=" + file)
         .succeeds();
     return "--authorization=" + file;
   }
@@ -524,12 +514,7 @@ final class StakeSourceCommandsTest {
   }
 
   private void sendHeartbeat(Home node) throws IOException {
-    chain.rpc.order("anvil_setBalance", node.key(), Numeric.encodeQuantity(COIN));
-    chain.rpc.order("anvil_impersonateAccount", node.key());
-    String data = chain.registry().awake().encodeFunctionCall();
-    Map<String, String> transaction =
-        Map.of("from", node.key(), "to", chain.file().registry().toHex(), "data", data);
-    chain.client.awaitReceipt(chain.rpc.ask("eth_sendTransaction", transaction));
+    chain.sendAs(node.key(), chain.registry(), chain.registry().awake());
   }
 
   private Home node() throws IOException {

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 
@@ -35,13 +35,13 @@ final class StakeStubs {
   /** Installs an SFC whose validators have 60 and 40 tokens, and returns its constants contract. */
   static StubContract installSonic(SetupChain chain, Duration unbonding) throws IOException {
     StubContract sfc = StubContract.install(chain.rpc, SFC);
-    sfc.answer("totalActiveStake", coins(100));
+    sfc.answer("totalActiveStake", tokens(100));
     sfc.answer("constsAddress", Numeric.toBigInt(STUB.toHex()));
     sfc.answer("getEpochValidatorIDs", new Uint256(0), BigInteger.valueOf(32), ONE, ONE);
     for (int i = 0; i < VALIDATORS.size(); i++) {
       Uint256 id = new Uint256(i + 1L);
       sfc.answer("getValidatorID", new Address(address(i)), id.getValue());
-      sfc.answer("getValidator", id, ZERO, coins(i == 0 ? 60 : 40), Numeric.toBigInt(address(i)));
+      sfc.answer("getValidator", id, ZERO, tokens(i == 0 ? 60 : 40), Numeric.toBigInt(address(i)));
     }
     StubContract constants = StubContract.install(chain.rpc, STUB);
     constants.answer("withdrawalPeriodTime", seconds(unbonding));
@@ -61,10 +61,6 @@ final class StakeStubs {
 
   static String address(int validator) {
     return "0x" + Keys.getAddress(VALIDATORS.get(validator));
-  }
-
-  static BigInteger coins(long count) {
-    return COIN.multiply(BigInteger.valueOf(count));
   }
 
   static BigInteger seconds(Duration time) {

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
@@ -11,17 +11,13 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.app.HolderChains.Chain;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
 import java.nio.file.Path;
@@ -43,11 +39,11 @@ final class StoredForgeryTest {
   @Test
   void onVersion21ATinyLimitLeavesTimeToCancelAStoredForgery(@TempDir Path temp) throws Exception {
     try (HolderChains chains = new HolderChains(temp);
-        HolderBridge bridge = new HolderBridge(chains, VERSION_2_1, CURRENT, HolderBridge.GWEI);
-        RecoveryChain destination = new RecoveryChain(bridge.a.file());
-        RecoveryChain source = new RecoveryChain(bridge.b.file())) {
-      Chain chain = chains.a;
-      TokenBridge payer = destination.bridge;
+        HolderBridge bridge = new HolderBridge(chains, VERSION_2_1, CURRENT, HolderBridge.GWEI)) {
+      BridgedChain destination = bridge.a;
+      BridgedChain source = bridge.b;
+      DevChain chain = chains.a;
+      TokenBridge payer = destination.bridge();
       String[] status = bridge.readOnlyCommand("recover", "status", "--from", "72");
 
       // The forged transfer fails and is stored, because the escrow is still empty.
@@ -60,32 +56,32 @@ final class StoredForgeryTest {
           payer.send(NATIVE, source.id, holder, tokens(5), ZERO, ZERO, new byte[0], holder, ZERO);
       chain.send(OTHER, payer, tokens(6), deposit);
 
-      chain.asAdmin(payer, payer.setPaused(source.id, true));
+      chain.send(payer, payer.setPaused(source.id, true));
       bridge.run("recover report --accept reorg").succeeds();
       replaceValidators(chains.b, source);
-      chain.asAdmin(destination.outbox, destination.outbox.announceReplacement(source.id));
+      chain.send(destination.outbox(), destination.outbox().announceReplacement(source.id));
       assertContains(nextStep(status), "keep payouts held");
       mallard(status).prints(WARNING, TINY_LIMIT);
 
       for (int i = 0; i < 2; i++) {
         chain.advanceTime(Duration.ofDays(6));
-        chain.asAdmin(payer, payer.prolongPause(source.id));
+        chain.send(payer, payer.prolongPause(source.id));
       }
       Result expired = mallard(status);
       assertContains(nextStep(status), TINY_LIMIT);
       expired.prints(WARNING, "cooldown", "until the tiny rate limits are in force");
       expired.omits("mallard resume");
 
-      chain.asAdmin(payer, payer.setLimit(NATIVE, source.id, ONE, ONE));
+      chain.send(payer, payer.setLimit(NATIVE, source.id, ONE, ONE));
       assertContains(nextStep(status), "mallard resume --at 71 --with 72");
-      chain.asAdmin(payer, payer.setPaused(source.id, false));
-      chain.send(OTHER, destination.inbox, ZERO, destination.inbox.retry(source.id, stored));
+      chain.send(payer, payer.setPaused(source.id, false));
+      chain.send(OTHER, destination.inbox(), ZERO, destination.inbox().retry(source.id, stored));
       chain.advanceTime(Duration.ofDays(1));
       mallard(status)
           .prints(WARNING, "delayed until", "Next: cancel the forged payouts")
           .omits("Change no rate limit");
 
-      chain.asAdmin(payer, payer.cancel(ONE));
+      chain.send(payer, payer.cancel(ONE));
       assertEquals(ZERO, chain.client.balance(Forger.ACCOUNT));
       assertEquals(tokens(5), payer.escrowed(NATIVE, source.id).send());
     }
@@ -96,21 +92,18 @@ final class StoredForgeryTest {
   }
 
   /** Bonds a new validator up to the stake floor, at the weekly cap, and starts an epoch. */
-  private static void replaceValidators(Chain chain, RecoveryChain source) throws Exception {
+  private static void replaceValidators(DevChain chain, BridgedChain source) throws Exception {
     BridgeKey key = Accounts.key(OTHER);
-    BridgeAddress registry = BridgeAddress.fromHex(source.registry.getContractAddress());
-    new Registration(registry, Wallet.open(source.client, new UnrecordedKey(key)), key.address())
-        .planJoin(key, new Endpoint("127.0.0.1", 700), ONE)
-        .remaining()
-        .execute();
-    long floor = source.registry.stakeFloor().send().longValueExact();
+    source.join(source.wallet(key), key, 700, ONE);
+    long floor = source.registry().stakeFloor().send().longValueExact();
     for (long stake = 1; stake < floor; stake++) {
-      source.advanceTime(Duration.ofDays(7));
-      chain.send(OTHER, source.registry, ONE, source.registry.addStake(key.address().toHex(), ONE));
+      source.advanceTime(Duration.ofDays(7), 3);
+      chain.send(
+          OTHER, source.registry(), ONE, source.registry().addStake(key.address().toHex(), ONE));
     }
-    source.advanceTime(Duration.ofDays(1));
-    source.send(key, source.registry, source.registry.awake());
-    source.send(key, source.registry, source.registry.endEpoch());
-    source.advanceTime(Duration.ZERO);
+    source.advanceTime(Duration.ofDays(1), 3);
+    source.send(key, source.registry(), source.registry().awake());
+    source.send(key, source.registry(), source.registry().endEpoch());
+    source.advanceTime(Duration.ZERO, 3);
   }
 }

@@ -11,14 +11,14 @@ import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,26 +29,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class StuckTransactionTest {
   private static final String RECIPIENT = "0x" + "12".repeat(20);
 
-  private AnvilChain anvil;
-  private DialectProxy proxy;
-  private ChainClient chain;
+  @AutoClose private DevChain anvil;
+  @AutoClose private DialectProxy proxy;
+  @AutoClose private ChainClient chain;
   private Wallet wallet;
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
-    anvil = AnvilChain.start(new RsmId(71), 0, 0, 1, folder);
+    anvil = DevChain.start(folder, 71, 0, 1);
     proxy = new DialectProxy(anvil.rpcUrl());
     chain = ChainClient.open(71, proxy.url());
     chain.node().order("evm_setAutomine", false);
     chain.node().order("anvil_setNonce", Accounts.address(0), "0xa");
     wallet = Wallet.open(chain, 0);
-  }
-
-  @AfterEach
-  void stop() {
-    chain.close();
-    anvil.close();
-    proxy.close();
   }
 
   @Test

@@ -11,12 +11,12 @@ import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Function;
@@ -134,11 +134,7 @@ record TestRoute(WritableChain chain, RouteContract contract) implements AutoClo
 
   /** Sends a transaction from any account of the route's chain. */
   void callAs(BridgeAddress from, BridgeAddress to, String data) throws IOException {
-    var node = chain.chain().node();
-    node.order("anvil_impersonateAccount", from.toHex());
-    node.order("anvil_setBalance", from.toHex(), "0x" + ListedContracts.ETHER.toString(16));
-    var call = Map.of("from", from.toHex(), "to", to.toHex(), "data", data);
-    chain.chain().awaitReceipt(node.ask("eth_sendTransaction", call));
+    DevChain.sendAs(chain.chain(), from.toHex(), to.toHex(), data);
   }
 
   @Override

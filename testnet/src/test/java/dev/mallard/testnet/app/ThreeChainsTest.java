@@ -24,7 +24,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -71,7 +70,7 @@ final class ThreeChainsTest {
     c = new SetupChain(temp, 31453, 0);
     mallard(c.deployCommand()).succeeds();
     abandoned = c.file();
-    c.reset();
+    c.forgetDeployment();
     TestBridge.activate(c, 2);
   }
 
@@ -284,10 +283,7 @@ final class ThreeChainsTest {
           """)
   void invalidOptionsAreUsageErrors(String option, String error) throws IOException {
     List<Path> files = List.of(a.path, b.path, c.path);
-    List<String> words = new ArrayList<>(List.of("watch", option));
-    files.forEach(file -> words.add(file.toString()));
-    words.addAll(WatcherProcess.rpcOptions(files));
-    mallard(words.toArray(String[]::new)).prints(error, "--help");
+    mallard("watch", option, files, WatcherProcess.rpcOptions(files)).prints(error, "--help");
   }
 
   @Test

@@ -1,7 +1,8 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +12,6 @@ import dev.mallard.bridge.algorand.client.AlgorandChainFile;
 import dev.mallard.bridge.evm.admin.CouncilClient;
 import dev.mallard.bridge.evm.admin.FirstEpoch;
 import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.contracts.Council;
@@ -19,7 +19,6 @@ import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Result;
@@ -35,14 +34,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.apache.tuweni.bytes.Bytes32;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.web3j.tx.gas.DefaultGasProvider;
 import org.web3j.utils.Numeric;
 
 /**
@@ -60,15 +58,14 @@ final class TokenCommandTest {
   private static final List<Integer> VALIDATORS = List.of(3, 4);
 
   private Path folder;
-  private SetupChain a;
-  private SetupChain b;
+  @AutoClose private SetupChain a;
+  @AutoClose private SetupChain b;
   private String usdt;
   private String maker;
   private String ancient;
   private String first;
   private String second;
   private String connectOutput = "";
-  private List<String> snapshots = List.of();
 
   @BeforeAll
   void connect(@TempDir Path temp) throws Exception {
@@ -88,10 +85,8 @@ final class TokenCommandTest {
             + "name = \"Pond\"\nnative-symbol = \"DUCK\"\nnative-name = \"Duck Coin\"\n");
     for (int account : VALIDATORS) {
       BridgeKey key = Accounts.key(account);
-      b.rpc.order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
-      new Registration(b.file().registry(), b.admin(), key.address())
-          .planJoin(key, new Endpoint("127.0.0.1", account), Accounts.tokens(10))
-          .execute();
+      b.setBalance(key.address().toHex(), Accounts.tokens(1));
+      b.join(b.admin(), key, account, Accounts.tokens(10));
     }
     for (SetupChain chain : List.of(a, b)) {
       FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
@@ -103,23 +98,13 @@ final class TokenCommandTest {
   }
 
   private String[] connectCommand(SetupChain admin) {
-    return Choices.complete(
-        "connect", a.path.toString(), b.path.toString(), "--key", admin.key, "--yes");
+    return Choices.complete(words("connect", a.path, b.path, "--key", admin.key, "--yes"));
   }
 
   @BeforeEach
   void reset() throws IOException {
-    if (!snapshots.isEmpty()) {
-      a.rpc.order("evm_revert", snapshots.getFirst());
-      b.rpc.order("evm_revert", snapshots.getLast());
-    }
-    snapshots = List.of(a.rpc.ask("evm_snapshot"), b.rpc.ask("evm_snapshot"));
-  }
-
-  @AfterAll
-  void stop() {
-    a.close();
-    b.close();
+    a.restore();
+    b.restore();
   }
 
   private String line(String command) {
@@ -312,12 +297,7 @@ final class TokenCommandTest {
     assertRefused(1, propose + usdt + " Tether USDT 18", first, "gives 18 decimals");
     assertRefused(1, propose + ancient + "  OLD 2", first, "without a name");
 
-    Council council =
-        Council.load(
-            b.bridge().admin().send(),
-            b.client.web3j(),
-            b.client.reader(),
-            new DefaultGasProvider());
+    Council council = b.client.load(Council::load, b.bridge().admin().send());
     String nameless =
         b.bridge()
             .registerWrapped(a.id, usdt, "", "USDT", BigInteger.valueOf(6))

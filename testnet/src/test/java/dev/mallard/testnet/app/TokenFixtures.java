@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /** The contracts of TokenFixtures.sol, compiled once for all tests of a JVM. */
 final class TokenFixtures {
@@ -67,7 +66,7 @@ final class TokenFixtures {
    * calls, but not send transactions.
    */
   static TestToken token(ChainClient chain, String address) {
-    return TestToken.load(address, chain.web3j(), chain.reader(), new DefaultGasProvider());
+    return chain.load(TestToken::load, address);
   }
 
   static void mint(ChainClient chain, String token, String holder, BigInteger units)

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.testnet.app.HolderBridge.NATIVE;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.app.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,8 +17,8 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.testnet.app.HolderBridge.Side;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -61,8 +61,8 @@ final class TransferCommandTest extends HolderTestBase {
     String token = TokenFixtures.deploy(chains.folder, chains.a.client, name);
     TokenFixtures.mint(chains.a.client, token, holder, tokens(100));
     TokenBridge destination = bridge.b.bridge();
-    chains.a.asAdmin(bridge.a.bridge(), bridge.a.bridge().registerHome(token));
-    chains.b.asAdmin(
+    chains.a.send(bridge.a.bridge(), bridge.a.bridge().registerHome(token));
+    chains.b.send(
         destination,
         destination.registerWrapped(chains.a.id, token, name, "W", BigInteger.valueOf(decimals)));
     return token;
@@ -145,7 +145,7 @@ final class TransferCommandTest extends HolderTestBase {
       assertTrue(unfunded.getJsonArray("calls").isEmpty());
       // Fund the sender with twice the bridge fee. It needs no gas, which the bundler pays.
       BigInteger reserve = new BigInteger(unfunded.getString("fee")).shiftLeft(1);
-      chains.a.rpc.order("anvil_setBalance", sender, Numeric.encodeQuantity(reserve));
+      chains.a.setBalance(sender, reserve);
       JsonArray calls =
           new JsonObject(mallard(command, "--json").succeeds().out()).getJsonArray("calls");
       mallard(command).succeeds(calls.getJsonObject(1).getString("data"));
@@ -188,11 +188,11 @@ final class TransferCommandTest extends HolderTestBase {
   @ValueSource(strings = {"release", "release ID", "claim ID"})
   void aPayoutIsReleasedEvenIfItsTokensMetadataCannotBeRead(String command) throws Exception {
     TokenBridge destination = v2.b.bridge();
-    chains.b.asAdmin(destination, destination.setPaused(chains.a.id, true));
+    chains.b.send(destination, destination.setPaused(chains.a.id, true));
     String id = v2.transfer("--amount 2");
     v2.deliver(id).succeeds();
-    chains.b.asAdmin(destination, destination.setPaused(chains.a.id, false));
-    ChainFile file = ChainFile.read(v2.b.file());
+    chains.b.send(destination, destination.setPaused(chains.a.id, false));
+    ChainFile file = v2.b.file();
     String symbol = FunctionEncoder.encode(new Function("symbol", List.of(), List.of()));
     JsonObject error = JsonObject.of("error", JsonObject.of("code", -32000, "message", "aborted"));
     try (DialectProxy proxy = new DialectProxy(file.rpc())) {
@@ -200,7 +200,7 @@ final class TransferCommandTest extends HolderTestBase {
       Path proxied = chains.folder.resolve("proxied.toml");
       Files.writeString(proxied, file.withRpc(URI.create(proxy.url())).toToml());
       chains
-          .run(command.replace("ID", id), List.of("--chain=" + v2.a.file(), "--chain=" + proxied))
+          .run(command.replace("ID", id), List.of("--chain=" + v2.a.path, "--chain=" + proxied))
           .succeeds(tokens(2) + " smallest units (token 0x");
     }
     assertEquals(tokens(2), wrappedBalance(v2));
@@ -236,13 +236,14 @@ final class TransferCommandTest extends HolderTestBase {
     mallard(line(v2, unknown)).fails("none of the known chains has mined");
   }
 
-  private static void pause(Side side, Side other, boolean isPaused) throws IOException {
-    side.chain().asAdmin(side.bridge(), side.bridge().setPaused(other.chain().id, isPaused));
+  private static void pause(BridgedChain side, BridgedChain other, boolean isPaused)
+      throws IOException {
+    side.send(side.bridge(), side.bridge().setPaused(other.id, isPaused));
   }
 
   private static boolean isLocked(HolderBridge bridge) {
     try {
-      return bridge.a.chain().client.balance(bridge.a.bridge().getContractAddress()).signum() > 0;
+      return bridge.a.client.balance(bridge.a.bridge().getContractAddress()).signum() > 0;
     } catch (IOException unreachable) {
       throw new UncheckedIOException(unreachable);
     }
@@ -287,7 +288,7 @@ final class TransferCommandTest extends HolderTestBase {
   @Test
   void waitingFailsBehindARateLimitAndAfterACancellation() throws Exception {
     TokenBridge destination = v2.b.bridge();
-    chains.b.asAdmin(
+    chains.b.send(
         destination,
         destination.setLimit(v2.b.wrapped(v2.a, NATIVE), chains.a.id, tokens(1), BigInteger.ONE));
     String within = v2.run("transfer --amount 1").succeeds().find(HASH);
@@ -297,7 +298,7 @@ final class TransferCommandTest extends HolderTestBase {
 
     assertEquals("arrived", state(v2, 0, within));
     mallard(line(v2, "--wait --follow " + beyond)).fails("for the rate limit, until 20");
-    chains.b.asAdmin(destination, destination.cancel(BigInteger.ONE));
+    chains.b.send(destination, destination.cancel(BigInteger.ONE));
     assertEquals("cancelled", state(v2, 1, beyond));
   }
 
@@ -306,12 +307,12 @@ final class TransferCommandTest extends HolderTestBase {
     Path a =
         Files.writeString(
             chains.folder.resolve("listed-a.toml"),
-            Files.readString(v2.a.file())
+            Files.readString(v2.a.path)
                 + "native-symbol = \"DUCK\"\nexplorer = \"https://scan.example/\"\n");
     Path b =
         Files.writeString(
             chains.folder.resolve("listed-b.toml"),
-            Files.readString(v2.b.file()) + "name = \"Lake\"\n");
+            Files.readString(v2.b.path) + "name = \"Lake\"\n");
     List<String> files = List.of("--chain", a.toString(), "--chain", b.toString());
     Result sent = chains.run("transfer --amount 1.5 --to lake", files);
     sent.expect(

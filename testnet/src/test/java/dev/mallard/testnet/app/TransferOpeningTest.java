@@ -23,8 +23,8 @@ final class TransferOpeningTest extends HolderTestBase {
   void aTransferOpensEachChainOnce() throws Exception {
     AtomicInteger sourceIds = new AtomicInteger();
     AtomicInteger destinationIds = new AtomicInteger();
-    ChainFile from = ChainFile.read(v2.a.file());
-    ChainFile to = ChainFile.read(v2.b.file());
+    ChainFile from = v2.a.file();
+    ChainFile to = v2.b.file();
     try (DialectProxy source = new DialectProxy(from.rpc());
         DialectProxy destination = new DialectProxy(to.rpc())) {
       List<String> files =
@@ -42,14 +42,12 @@ final class TransferOpeningTest extends HolderTestBase {
 
   @Test
   void aDestinationThatServesAnotherChainIsNoOutage() throws Exception {
-    ChainFile from = ChainFile.read(v2.a.file());
+    ChainFile from = v2.a.file();
     Path wrong = chains.folder.resolve("wrong-rpc.toml");
-    Files.writeString(wrong, ChainFile.read(v2.b.file()).withRpc(from.rpc()).toToml());
+    Files.writeString(wrong, v2.b.file().withRpc(from.rpc()).toToml());
     var before = v2.a.lastMessageId(v2.b);
 
-    chains
-        .run("transfer --amount 1", List.of("--chain=" + v2.a.file(), "--chain=" + wrong))
-        .fails();
+    chains.run("transfer --amount 1", List.of("--chain=" + v2.a.path, "--chain=" + wrong)).fails();
 
     assertEquals(before, v2.a.lastMessageId(v2.b));
   }

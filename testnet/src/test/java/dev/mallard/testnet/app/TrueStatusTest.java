@@ -19,8 +19,8 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.demo.forgery.ForgedDelivery;
 import dev.mallard.testnet.harness.ChainNetwork;
-import dev.mallard.testnet.harness.ChainNetwork.Node;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.ValidatorNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -46,13 +46,13 @@ final class TrueStatusTest {
 
   @AutoClose private ChainNetwork network;
   @AutoClose private final Chains opened = new Chains(Access.COMMAND);
-  private List<Node> nodes;
+  private List<ValidatorNode> nodes;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
     network = new ChainNetwork(folder);
     nodes = network.deployConnected(A, B);
-    for (Node node : nodes) {
+    for (ValidatorNode node : nodes) {
       node.start();
     }
   }
@@ -60,7 +60,7 @@ final class TrueStatusTest {
   @Test
   void aMessageThatTheGatewayStoresHasFailedUntilItsRetry() throws IOException {
     String id = sendThroughTheGateway();
-    for (Node node : nodes) {
+    for (ValidatorNode node : nodes) {
       node.await("a result", () -> !status(node, id).matches("pending|unknown"));
       JsonNode stored = message(node, id);
       assertEquals("failed", stored.path("status").asString());
@@ -79,8 +79,8 @@ final class TrueStatusTest {
 
   @Test
   void aForgedEntrysOutcomeIsNotThatOfTheGenuineMessage() throws Exception {
-    Node destination = nodes.getFirst();
-    Node source = nodes.getLast();
+    ValidatorNode destination = nodes.getFirst();
+    ValidatorNode source = nodes.getLast();
     awaitFinalDelivery(network.transfer(A, B, 1));
     source.stop();
     BridgeKey key =
@@ -107,7 +107,7 @@ final class TrueStatusTest {
           source.start();
           assertNeverSucceeds(source, id);
         });
-    for (Node node : nodes) {
+    for (ValidatorNode node : nodes) {
       node.await(
           "the verdict",
           () -> message(node, id).at("/unknown/reason").asString("").equals("diverged"));
@@ -115,7 +115,7 @@ final class TrueStatusTest {
   }
 
   /** Asserts that a node reaches the conclusion that a message's stream may be forged. */
-  static void assertNeverSucceeds(Node node, String id) throws IOException {
+  static void assertNeverSucceeds(ValidatorNode node, String id) throws IOException {
     node.await(
         "a conclusion",
         () -> {
@@ -132,7 +132,7 @@ final class TrueStatusTest {
   }
 
   private void awaitFinalDelivery(String id) throws IOException {
-    for (Node node : nodes) {
+    for (ValidatorNode node : nodes) {
       node.await(id + " to be final", () -> message(node, id).path("isFinal").asBoolean());
       assertEquals("delivered", status(node, id));
     }
@@ -159,11 +159,11 @@ final class TrueStatusTest {
     return id;
   }
 
-  private static String status(Node node, String id) throws IOException {
+  private static String status(ValidatorNode node, String id) throws IOException {
     return message(node, id).path("status").asString();
   }
 
-  private static JsonNode message(Node node, String id) throws IOException {
+  private static JsonNode message(ValidatorNode node, String id) throws IOException {
     return node.get("/v1/messages/" + id);
   }
 

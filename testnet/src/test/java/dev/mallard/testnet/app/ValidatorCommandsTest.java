@@ -4,20 +4,17 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -27,7 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,17 +43,14 @@ final class ValidatorCommandsTest {
 
   @TempDir private Path folder = Path.of("");
   @AutoClose private StubNodeApi api;
-  private AnvilChain chain;
-  private ChainClient client;
+  @AutoClose private DevChain chain;
   private ChainFile contracts;
   private String owner = "";
 
   @BeforeEach
   void deploy() throws IOException {
     api = new StubNodeApi();
-    int port = FreePorts.pick(1).getFirst();
-    chain = AnvilChain.start(CHAIN, port, 1, 6, folder);
-    client = ChainClient.connect(chain.rpcUrl());
+    chain = DevChain.start(folder, CHAIN.value(), 1, 6);
     String file = folder.resolve("a.toml").toString();
     String admin = Accounts.keystore(folder, "admin", 0);
     String rpc = chain.rpcUrl().toString();
@@ -65,12 +58,6 @@ final class ValidatorCommandsTest {
         .succeeds();
     contracts = ChainFile.read(Path.of(file));
     owner = Accounts.keystore(folder, "owner", 1);
-  }
-
-  @AfterEach
-  void stop() {
-    client.close();
-    chain.close();
   }
 
   @Test
@@ -93,13 +80,13 @@ final class ValidatorCommandsTest {
             "25 %");
     run(first.getFirst(), "leave").prints("Keep it running");
     sendHeartbeat(late);
-    advanceTime(Duration.ofHours(7));
+    chain.advanceTime(Duration.ofHours(7));
     status().prints("It can end now", "leaves");
-    call(Wallet.open(client, 0), "endEpoch");
+    call(Wallet.open(chain.client, 0), "endEpoch");
     api.hold(keyOf(first.getFirst()), 0);
     ownStatus(first.getFirst()).prints("epoch 2", "may be stopped; its bond");
     runFailing(first.getFirst(), "withdraw").prints("the unbonding period ends at");
-    advanceTime(Duration.ofDays(7));
+    chain.advanceTime(Duration.ofDays(7));
     status().prints("its bond of 25 native tokens can be withdrawn");
     run(first.getFirst(), "withdraw").prints("is not a validator");
     status().omits("has left");
@@ -108,7 +95,7 @@ final class ValidatorCommandsTest {
 
   @Test
   void aBondIsWithdrawnThoughNoBlockFollowedTheUnbondingPeriod() throws IOException {
-    EvmNode anvil = new EvmNode(chain.rpcUrl());
+    EvmNode anvil = chain.rpc;
     anvil.order("evm_setIntervalMining", 0);
     anvil.order("evm_setAutomine", true);
     anvil.order("evm_setTime", Instant.now().minus(Duration.ofDays(60)).getEpochSecond());
@@ -119,7 +106,7 @@ final class ValidatorCommandsTest {
     anvil.order("evm_setTime", Instant.now().getEpochSecond());
 
     run(node, "withdraw").prints("produce a block");
-    assertEquals(BigInteger.ZERO, client.balance(contracts.registry().toHex()));
+    assertEquals(BigInteger.ZERO, chain.client.balance(contracts.registry().toHex()));
   }
 
   /**
@@ -156,7 +143,7 @@ final class ValidatorCommandsTest {
     run(node, "join", "--bond", "25");
     activate(1);
     run(node, "leave");
-    advanceTime(Duration.ofDays(8));
+    chain.advanceTime(Duration.ofDays(8));
     status().prints("the next validator set would be empty");
   }
 
@@ -175,8 +162,8 @@ final class ValidatorCommandsTest {
     ownStatus(next).prints("in the place of another key");
     run(old, "rotate-key", "--new-key", key).prints("in its place");
     runFailing(old, "join").prints("another key has replaced");
-    advanceTime(Duration.ofHours(7));
-    call(Wallet.open(client, 0), "endEpoch");
+    chain.advanceTime(Duration.ofHours(7));
+    call(Wallet.open(chain.client, 0), "endEpoch");
     api.hold(keyOf(old), 0);
     ownStatus(old).prints("is not a validator, and may be stopped");
     ownStatus(next).prints(" validates.");
@@ -189,8 +176,8 @@ final class ValidatorCommandsTest {
     activate(1);
     Path next = node(1);
     run(old, "rotate-key", "--new-key", next.resolve("bridge-key.json").toString(), "--fund", "1");
-    advanceTime(Duration.ofHours(7));
-    call(Wallet.open(client, 0), "endEpoch");
+    chain.advanceTime(Duration.ofHours(7));
+    call(Wallet.open(chain.client, 0), "endEpoch");
 
     assertMayStop(false, old);
     api.startUp(keyOf(old));
@@ -256,14 +243,14 @@ final class ValidatorCommandsTest {
             "--chain",
             local,
             "--remote",
-            remote.toString(),
+            remote,
             Choices.rpc(Path.of(local)),
             "--endpoint",
             "127.0.0.1:" + (700 + number),
             "--api-port",
             String.valueOf(api.port()),
             "--dir",
-            home.toString())
+            home)
         .succeeds();
     return home;
   }
@@ -281,13 +268,11 @@ final class ValidatorCommandsTest {
   }
 
   private Result run(Path home, String subcommand, String... more) {
-    return mallard(validatorCommand(home, subcommand, more).toArray(String[]::new)).succeeds();
+    return mallard(validatorCommand(home, subcommand, more).toArray()).succeeds();
   }
 
   private Result runFailing(Path home, String subcommand) {
-    String[] arguments = validatorCommand(home, subcommand).toArray(String[]::new);
-    mallard(arguments).fails();
-    return mallard(arguments);
+    return mallard(validatorCommand(home, subcommand).toArray()).fails();
   }
 
   private Result status() {
@@ -299,9 +284,9 @@ final class ValidatorCommandsTest {
   }
 
   private void activate(int validators) throws IOException {
-    Wallet admin = Wallet.open(client, 0);
+    Wallet admin = Wallet.open(chain.client, 0);
     BigInteger stakes = BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(25L * validators));
-    client.transact(
+    chain.client.transact(
         admin,
         contracts.registry().toHex(),
         BigInteger.ZERO,
@@ -322,9 +307,8 @@ final class ValidatorCommandsTest {
               home.resolve("bridge-key.json"),
               home.resolve("bridge-key.password"),
               SignatureSchemes.fastest());
-      new EvmNode(chain.rpcUrl())
-          .order("anvil_setBalance", key.address().toHex(), "0xde0b6b3a7640000");
-      call(Wallet.open(client, new UnrecordedKey(key)), "awake");
+      chain.setBalance(key.address().toHex(), Accounts.tokens(1));
+      call(chain.wallet(key), "awake");
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
@@ -332,12 +316,6 @@ final class ValidatorCommandsTest {
 
   private void call(Wallet from, String function) throws IOException {
     String data = FunctionEncoder.encode(new Function(function, List.of(), List.of()));
-    client.transact(from, contracts.registry().toHex(), BigInteger.ZERO, data);
-  }
-
-  private void advanceTime(Duration time) throws IOException {
-    EvmNode node = new EvmNode(chain.rpcUrl());
-    node.order("evm_increaseTime", time.toSeconds());
-    node.order("anvil_mine", 1);
+    chain.client.transact(from, contracts.registry().toHex(), BigInteger.ZERO, data);
   }
 }

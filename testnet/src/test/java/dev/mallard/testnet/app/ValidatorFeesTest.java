@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.harness.Accounts.COIN;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
@@ -9,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.stake.BridgeAddress;
@@ -22,8 +22,8 @@ import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -35,8 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,8 +50,7 @@ final class ValidatorFeesTest {
   private static final BigInteger LOCAL_ID = BigInteger.valueOf(LOCAL.value());
 
   @TempDir private static Path folder = Path.of("");
-  private static AnvilChain chain;
-  private static ChainClient client;
+  @AutoClose private static DevChain chain;
   private static String payer = "";
 
   private BareDeployment remote;
@@ -61,16 +59,8 @@ final class ValidatorFeesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    int port = FreePorts.pick(1).getFirst();
-    chain = AnvilChain.start(REMOTE, port, 1, 2, folder);
-    client = ChainClient.connect(chain.rpcUrl());
+    chain = DevChain.start(folder, REMOTE.value(), 1, 2);
     payer = Accounts.keystore(folder, "payer", 1);
-  }
-
-  @AfterAll
-  static void stop() {
-    client.close();
-    chain.close();
   }
 
   /**
@@ -80,19 +70,20 @@ final class ValidatorFeesTest {
    */
   private void connect(int contractsVersion) throws IOException {
     version = contractsVersion;
-    remote = new BareDeployment(chain, client, version);
+    remote = new BareDeployment(chain, version);
     node = Home.create(folder);
     useRemoteRpc(chain.rpcUrl());
-    remote.send(
+    chain.send(
         remote.inbox, remote.inbox.addSource(LOCAL_ID, encodeValidatorSet(1, 1, 2, node.key())));
     BigInteger gas = BigInteger.valueOf(990_000);
-    remote.send(remote.outbox, remote.outbox.setPrice(LOCAL_ID, BigInteger.TEN.pow(14), gas));
+    chain.send(remote.outbox, remote.outbox.setPrice(LOCAL_ID, BigInteger.TEN.pow(14), gas));
     BigInteger none = BigInteger.ZERO;
     BigInteger limit = BigInteger.valueOf(10_000);
-    remote.send(
+    chain.send(
+        0,
         remote.outbox,
-        coins(100),
-        remote.outbox.send(LOCAL_ID, node.key(), limit, none, none, new byte[0], coins(100)));
+        tokens(100),
+        remote.outbox.send(LOCAL_ID, node.key(), limit, none, none, new byte[0], tokens(100)));
   }
 
   private void useRemoteRpc(URI rpc) throws IOException {
@@ -121,7 +112,7 @@ final class ValidatorFeesTest {
     keys.forEach(
         hex -> rows.add(new Validator(rows.size(), BridgeAddress.fromHex(hex), Stake.of(10))));
     FaultModel faults = FaultModel.bft(Stake.of(10L * rows.size()));
-    long now = client.timeOf(client.latestBlock());
+    long now = chain.client.timeOf(chain.client.latestBlock());
     return TableUpdate.write(new StakeTable(LOCAL, new Epoch(epoch), rows, faults), now + 3_600)
         .toArray();
   }
@@ -129,10 +120,10 @@ final class ValidatorFeesTest {
   private void installValidatorSet(long epoch, int before, int after, String key)
       throws IOException {
     if (version == 2) {
-      remote.send(remote.outbox, remote.outbox.announceReplacement(LOCAL_ID));
+      chain.send(remote.outbox, remote.outbox.announceReplacement(LOCAL_ID));
     }
-    remote.advanceTime(Duration.ofDays(31));
-    remote.send(
+    chain.advanceTime(Duration.ofDays(31));
+    chain.send(
         remote.inbox,
         remote.inbox.renewTable(LOCAL_ID, encodeValidatorSet(epoch, before, after, key)));
   }
@@ -143,14 +134,10 @@ final class ValidatorFeesTest {
    * delivery.
    */
   private void credit(long epoch, BigInteger wei) throws IOException {
-    remote.sendAs(
+    chain.sendAs(
         remote.inbox.getContractAddress(),
         remote.outbox,
         remote.outbox.creditFees(LOCAL_ID, BigInteger.valueOf(epoch), wei));
-  }
-
-  private static BigInteger coins(long count) {
-    return COIN.multiply(BigInteger.valueOf(count));
   }
 
   private String[] fees(String... more) {
@@ -158,8 +145,7 @@ final class ValidatorFeesTest {
   }
 
   private Result claim(String... more) {
-    Stream<String> claim = Stream.of("--claim", "--key", payer, "--yes");
-    return mallard(fees(Stream.concat(claim, Stream.of(more)).toArray(String[]::new))).succeeds();
+    return mallard(fees(words("--claim --key", payer, "--yes", List.of(more)))).succeeds();
   }
 
   private static void assertRow(String output, String row) {
@@ -171,34 +157,34 @@ final class ValidatorFeesTest {
   void showsAndClaimsTheShareByStakeAndTheDeliveries() throws IOException {
     connect(2);
     mallard(fees()).succeeds("as a validator of chain 31422, epoch 1: nothing earned");
-    credit(1, coins(4));
-    remote.sendAs(
+    credit(1, tokens(4));
+    chain.sendAs(
         remote.inbox.getContractAddress(),
         remote.outbox,
-        remote.outbox.creditDelivery(LOCAL_ID, BigInteger.ONE, coins(64), node.key()));
+        remote.outbox.creditDelivery(LOCAL_ID, BigInteger.ONE, tokens(64), node.key()));
     assertRow(mallard(fees()).succeeds().text(), "1 2 60 0 62");
 
     claim("--dry-run").prints("claim the fees of epoch 1");
-    assertEquals(BigInteger.ZERO, client.balance(node.key()));
+    assertEquals(BigInteger.ZERO, chain.client.balance(node.key()));
     claim().prints("Claimed 62 native tokens");
-    assertEquals(coins(62), client.balance(node.key()));
+    assertEquals(tokens(62), chain.client.balance(node.key()));
 
-    BigInteger nonce = client.nonce(Wallet.open(client, 1).address());
+    BigInteger nonce = chain.client.nonce(Wallet.open(chain.client, 1).address());
     assertRow(claim().text(), "1 2 60 62 0");
-    assertEquals(nonce, client.nonce(Wallet.open(client, 1).address()));
-    credit(1, coins(4));
+    assertEquals(nonce, chain.client.nonce(Wallet.open(chain.client, 1).address()));
+    credit(1, tokens(4));
     assertRow(mallard(fees()).succeeds().text(), "1 3 60 62 1");
     mallard(fees(), "--json")
         .succeeds()
         .has(
-            "/accounts/0/epochs/0/byStake='" + coins(3) + "'",
+            "/accounts/0/epochs/0/byStake='" + tokens(3) + "'",
             "/accounts/0/due='" + COIN + "'",
             "/accounts/0/claimed='0'");
     mallard(fees("--key", payer)).succeeds("--key has no effect without --claim");
     mallard(fees("--claim", "--key", payer, "--yes"), "--json")
         .succeeds()
         .has("/accounts/0/claimed='" + COIN + "'");
-    assertEquals(coins(63), client.balance(node.key()));
+    assertEquals(tokens(63), chain.client.balance(node.key()));
   }
 
   @Test
@@ -207,33 +193,33 @@ final class ValidatorFeesTest {
     node.configure(
         AlgorandSetupCommandsTest.algorand(LOCAL.value(), closedPort()),
         remote.file(REMOTE, chain.rpcUrl()));
-    credit(1, coins(4));
+    credit(1, tokens(4));
 
     claim().prints("Claimed 1 native token for");
-    assertEquals(COIN, client.balance(node.key()));
+    assertEquals(COIN, chain.client.balance(node.key()));
   }
 
   @Test
   void claimsOnVersion1AndSkipsFeesNotWorthTheGas() throws IOException {
     connect(1);
-    credit(1, coins(4));
+    credit(1, tokens(4));
     installValidatorSet(2, 7, 2, node.key());
     credit(2, BigInteger.valueOf(1_000));
 
     String output = claim().text();
     assertRow(output, "1 1 0 0 1");
     assertContains(output, "Skipping 1 epoch", "--include-small");
-    assertEquals(COIN, client.balance(node.key()));
+    assertEquals(COIN, chain.client.balance(node.key()));
     claim("--include-small");
-    assertEquals(COIN.add(BigInteger.valueOf(100)), client.balance(node.key()));
+    assertEquals(COIN.add(BigInteger.valueOf(100)), chain.client.balance(node.key()));
   }
 
   @Test
   void aFormerKeyIsPaidWithoutANode() throws IOException {
     connect(2);
-    credit(1, coins(4));
+    credit(1, tokens(4));
     installValidatorSet(2, 0, 1, Home.create(folder).key());
-    credit(2, coins(4));
+    credit(2, tokens(4));
     String file = Files.writeString(folder.resolve("b.toml"), remote.file().toToml()).toString();
 
     String output =
@@ -251,15 +237,15 @@ final class ValidatorFeesTest {
             .text();
     assertRow(output, "total 1 0 0 1");
     assertContains(output, "Fees held on chain 31422 are not shown");
-    assertEquals(COIN, client.balance(node.key()));
+    assertEquals(COIN, chain.client.balance(node.key()));
   }
 
   @Test
   void oneRunReadsAThousandEpochs() throws IOException {
     connect(1);
-    credit(1, coins(4));
+    credit(1, tokens(4));
     installValidatorSet(1_005, 9, 0, node.key());
-    credit(1_005, coins(20));
+    credit(1_005, tokens(20));
     AtomicInteger calls = new AtomicInteger();
     try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
       proxy.setRules(
@@ -279,7 +265,7 @@ final class ValidatorFeesTest {
   @Test
   void reportsMissingOrInvalidInput() throws IOException {
     connect(2);
-    credit(1, coins(4));
+    credit(1, tokens(4));
     mallard(fees("--claim")).fails("--key");
     mallard(fees("--bridge-key", "0x12")).expect(2);
     String wrongChecksum = "0xF39Fd6e51aad88F6F4ce6aB8827279cffFb92267";

@@ -1,21 +1,18 @@
 package dev.mallard.testnet.app;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.RegistryPlanner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -54,8 +51,6 @@ final class ValidatorHomes {
       owner.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
       owner.planFunding(key.address(), hundred).remaining().run(_ -> {});
     }
-    return assertInstanceOf(
-            ConfigResult.Valid.class, ConfigFile.read(folder.config(), Map.of(), Map.of()))
-        .config();
+    return ValidatorNode.readConfig(folder.config(), Map.of());
   }
 }

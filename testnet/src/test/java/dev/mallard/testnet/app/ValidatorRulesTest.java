@@ -1,21 +1,20 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.testnet.app.BareDeployment.COIN;
+import static dev.mallard.testnet.harness.Accounts.COIN;
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.BareDeployment.Home;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
-import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -24,8 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,34 +43,24 @@ final class ValidatorRulesTest {
   private static final String REUSED = "has been registered in another StakeRegistry";
 
   @TempDir private static Path folder = Path.of("");
-  private static StubNodeApi api;
-  private static AnvilChain chain;
-  private static ChainClient client;
+  @AutoClose private static StubNodeApi api;
+  @AutoClose private static DevChain chain;
   private static String owner = "";
   private static String account = "";
 
   @BeforeAll
   static void start() throws Exception {
     api = new StubNodeApi();
-    int port = FreePorts.pick(1).getFirst();
-    chain = AnvilChain.start(CHAIN, port, 1, 2, folder);
-    client = ChainClient.connect(chain.rpcUrl());
+    chain = DevChain.start(folder, CHAIN.value(), 1, 2);
     owner = Accounts.keystore(folder, "owner", 1);
-    account = Wallet.open(client, 1).address();
+    account = Wallet.open(chain.client, 1).address();
     // Commands use the later of chain time and wall-clock time. Advancing the chain's clock by a
     // day makes the tests independent of the wall clock.
-    new EvmNode(chain.rpcUrl()).order("evm_increaseTime", Duration.ofDays(1).toSeconds());
-  }
-
-  @AfterAll
-  static void stop() {
-    api.close();
-    client.close();
-    chain.close();
+    chain.rpc.order("evm_increaseTime", Duration.ofDays(1).toSeconds());
   }
 
   private static BareDeployment deploy(int version) throws IOException {
-    return new BareDeployment(chain, client, version);
+    return new BareDeployment(chain, version);
   }
 
   private static Home configure(BareDeployment contracts, Home node, URI rpc) throws IOException {
@@ -88,10 +76,15 @@ final class ValidatorRulesTest {
   }
 
   private static String[] arguments(Home node, String subcommand, String... options) {
-    return Stream.concat(
-            Stream.of("validator", subcommand, "--config", node.config(), "--key", owner, "--yes"),
-            Stream.concat(Stream.of(options), Stream.of(apiOption())))
-        .toArray(String[]::new);
+    return words(
+        "validator " + subcommand,
+        "--config",
+        node.config(),
+        "--key",
+        owner,
+        "--yes",
+        options,
+        apiOption());
   }
 
   private static Result run(Home node, String subcommand, String... options) {
@@ -104,9 +97,9 @@ final class ValidatorRulesTest {
    */
   private static Result refused(Home node, String subcommand, String... options)
       throws IOException {
-    BigInteger nonce = client.nonce(account);
+    BigInteger nonce = chain.client.nonce(account);
     Result output = mallard(arguments(node, subcommand, options)).fails();
-    assertEquals(nonce, client.nonce(account), output::toString);
+    assertEquals(nonce, chain.client.nonce(account), output::toString);
     return output;
   }
 
@@ -125,15 +118,11 @@ final class ValidatorRulesTest {
     for (int bond : bonds) {
       nodes.add(node(contracts));
       run(nodes.getLast(), "join", "--bond", String.valueOf(bond));
-      total = total.add(toWei(bond));
+      total = total.add(tokens(bond));
     }
-    contracts.send(
+    chain.send(
         contracts.registry, contracts.registry.activate(BigInteger.valueOf(bonds.length), total));
     return nodes;
-  }
-
-  private static BigInteger toWei(long count) {
-    return COIN.multiply(BigInteger.valueOf(count));
   }
 
   private static BigInteger bond(BareDeployment contracts, Home node) throws Exception {
@@ -141,11 +130,11 @@ final class ValidatorRulesTest {
   }
 
   private static void sendHeartbeat(BareDeployment contracts, Home node) throws IOException {
-    contracts.sendAs(node.key(), contracts.registry, contracts.registry.awake());
+    chain.sendAs(node.key(), contracts.registry, contracts.registry.awake());
   }
 
   private static void open(BareDeployment contracts, RsmId to, String outbox) throws IOException {
-    contracts.send(
+    chain.send(
         contracts.outbox,
         contracts.outbox.open(BigInteger.valueOf(to.value()), outbox, DUMMY_ADDRESS));
   }
@@ -160,14 +149,14 @@ final class ValidatorRulesTest {
     Home late = node(contracts);
     run(late, "join", "--bond", "15")
         .prints("brings the bond to 10 native tokens, of the 15", "Repeat the command");
-    assertEquals(toWei(10), bond(contracts, late));
+    assertEquals(tokens(10), bond(contracts, late));
     run(late, "join", "--bond", "15").prints("The bond stays at 10");
     refused(node(contracts), "join")
         .prints("Joining requires at least 1 native token", "not before");
 
-    contracts.advanceTime(Duration.ofDays(4));
+    chain.advanceTime(Duration.ofDays(4));
     run(late, "join", "--bond", "15").omits("Repeat");
-    assertEquals(toWei(15), bond(contracts, late));
+    assertEquals(tokens(15), bond(contracts, late));
   }
 
   @Test
@@ -182,11 +171,11 @@ final class ValidatorRulesTest {
   @Test
   void joinWithoutAdmissionNamesTheCallToRequest() throws Exception {
     BareDeployment contracts = deploy(2);
-    contracts.send(
+    chain.send(
         contracts.registry, contracts.registry.setRules(BigInteger.ZERO, BigInteger.ZERO, true));
     Home first = activate(contracts, 10).getFirst();
     status(first).prints("admits each new owner", "New stake is not capped");
-    contracts.send(contracts.registry, contracts.registry.admit(account, false));
+    chain.send(contracts.registry, contracts.registry.admit(account, false));
     run(first, "leave");
     run(first, "join");
     refused(first, "join", "--bond", "11")
@@ -194,14 +183,15 @@ final class ValidatorRulesTest {
 
     Home late = node(contracts);
     refused(late, "join", "--fund", "1").prints("StakeRegistry.admit " + account + " true");
-    contracts.send(contracts.registry, contracts.registry.admit(account, true));
+    chain.send(contracts.registry, contracts.registry.admit(account, true));
     run(late, "join", "--bond", "50");
-    assertEquals(toWei(50), bond(contracts, late));
+    assertEquals(tokens(50), bond(contracts, late));
 
-    contracts.send(contracts.registry, contracts.registry.admit(account, false));
+    chain.send(contracts.registry, contracts.registry.admit(account, false));
     Address registry = new Address(contracts.registry.getContractAddress());
-    String council = client.deploy(Wallet.open(client, 0), Council.BINARY, List.of(registry));
-    contracts.send(contracts.outbox, contracts.outbox.setAdmin(council));
+    String council =
+        chain.client.deploy(Wallet.open(chain.client, 0), Council.BINARY, List.of(registry));
+    chain.send(contracts.outbox, contracts.outbox.setAdmin(council));
     refused(late, "join", "--bond", "60").prints("`mallard council propose StakeRegistry.admit");
   }
 
@@ -213,13 +203,13 @@ final class ValidatorRulesTest {
     run(nodes.get(1), "leave", "--dry-run")
         .prints("40 native tokens remain, below the stake floor of 50");
     run(nodes.get(1), "leave");
-    contracts.advanceTime(Duration.ofDays(8));
+    chain.advanceTime(Duration.ofDays(8));
     sendHeartbeat(contracts, nodes.get(2));
     status(nodes.get(2)).prints("It can't end now", "Only 40 native tokens remain");
 
     run(nodes.get(1), "join");
     sendHeartbeat(contracts, nodes.get(1));
-    contracts.send(contracts.registry, contracts.registry.endEpoch());
+    chain.send(contracts.registry, contracts.registry.endEpoch());
     refused(nodes.get(0), "join").prints("withdraw it after the unbonding period");
   }
 
@@ -231,12 +221,12 @@ final class ValidatorRulesTest {
       long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
       Instant latest = Instant.ofEpochSecond(began).plus(Duration.ofDays(7));
       run(nodes.get(1), "leave");
-      contracts.advanceTime(Duration.ofHours(7));
+      chain.advanceTime(Duration.ofHours(7));
       status(nodes.get(1)).prints("have sent no heartbeat", "after that time too");
       sendHeartbeat(contracts, nodes.get(0));
       status(nodes.get(1)).prints("too much stake is leaving, and until " + latest);
 
-      contracts.advanceTime(Duration.ofDays(7));
+      chain.advanceTime(Duration.ofDays(7));
       status(nodes.get(1)).prints("It can't end now: too few validators have sent a heartbeat");
       sendHeartbeat(contracts, nodes.get(0));
       status(nodes.get(1)).prints("It can end now");
@@ -249,14 +239,14 @@ final class ValidatorRulesTest {
     Home stays = activate(contracts, 60, 40).getFirst();
     long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
     Instant silent = Instant.ofEpochSecond(began).plus(Duration.ofDays(30));
-    contracts.advanceTime(Duration.ofDays(29));
+    chain.advanceTime(Duration.ofDays(29));
     sendHeartbeat(contracts, stays);
     status(stays)
         .prints(
             "It can't end now",
             "end the epoch without it, but not before " + silent,
             "excluded if still offline after " + silent);
-    contracts.advanceTime(Duration.ofDays(2));
+    chain.advanceTime(Duration.ofDays(2));
     sendHeartbeat(contracts, stays);
     status(stays).prints("It can end now", "is excluded: no heartbeat for 30 days");
   }
@@ -269,13 +259,13 @@ final class ValidatorRulesTest {
     run(old, "rotate-key", "--new-key", next.keystore(), "--fund", "1")
         .prints(liability(contracts, old) + ", or, if that is sooner, until 7 days after");
 
-    contracts.advanceTime(Duration.ofHours(7));
-    contracts.send(contracts.registry, contracts.registry.endEpoch());
-    contracts.advanceTime(Duration.ofDays(6));
+    chain.advanceTime(Duration.ofHours(7));
+    chain.send(contracts.registry, contracts.registry.endEpoch());
+    chain.advanceTime(Duration.ofDays(6));
     api.hold(old.key(), 0);
     status(old).prints("may be stopped", liability(contracts, old) + ": keep it secret");
     status(next).prints(liability(contracts, old));
-    contracts.advanceTime(Duration.ofDays(2));
+    chain.advanceTime(Duration.ofDays(2));
     status(next).omits(old.key());
   }
 
@@ -336,10 +326,14 @@ final class ValidatorRulesTest {
     String code =
         "0x73" + node.key().substring(2) + "5f7f" + topic + "5f5fa373" + outbox + "5f5260205ff3";
     String lookAlike = "0x" + "88".repeat(20);
-    new EvmNode(chain.rpcUrl()).order("anvil_setCode", lookAlike, code);
+    chain.rpc.order("anvil_setCode", lookAlike, code);
     assertEquals(
         1,
-        client.transact(Wallet.open(client, 0), lookAlike, BigInteger.ZERO, "0x").getLogs().size());
+        chain
+            .client
+            .transact(Wallet.open(chain.client, 0), lookAlike, BigInteger.ZERO, "0x")
+            .getLogs()
+            .size());
     run(node, "join");
     assertEquals(COIN, bond(contracts, node));
   }
@@ -348,7 +342,7 @@ final class ValidatorRulesTest {
   void keyReuseSearchRespectsRpcRangesAndReportsGaps() throws Exception {
     Home used = node(deploy(1));
     run(used, "join");
-    new EvmNode(chain.rpcUrl()).order("anvil_mine", 60);
+    chain.mine(60);
     BareDeployment contracts = deploy(1);
     try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
       URI rpc = URI.create(proxy.url());

@@ -3,6 +3,7 @@ package dev.mallard.testnet.app;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.app.StakeStubs.installSonic;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -154,7 +155,7 @@ final class ValidatorSetupTest {
         setup.awaitOutput("ending transaction");
       } finally {
         alpha.rpc.order("evm_setAutomine", true);
-        alpha.rpc.order("anvil_mine", 1);
+        alpha.mine(1);
       }
       assertContains(setup.awaitEnd().succeeds().out(), "waiting for a pending transaction");
     }
@@ -274,13 +275,14 @@ final class ValidatorSetupTest {
         mallard(first.setup()).succeeds("pending node, start");
         mallard(
                 Choices.complete(
-                    "connect",
-                    one.path.toString(),
-                    other.path.toString(),
-                    "--coin-value=1",
-                    "--key",
-                    one.key,
-                    "--yes"))
+                    words(
+                        "connect",
+                        one.path,
+                        other.path,
+                        "--coin-value=1",
+                        "--key",
+                        one.key,
+                        "--yes")))
             .succeeds();
         mallard(
                 "transfer",
@@ -312,7 +314,7 @@ final class ValidatorSetupTest {
               StakeStubs.VALIDATORS.getFirst().getPrivateKey(), 64);
       mallard(
               "validator authorize",
-              sonic.path.toString(),
+              sonic.path,
               "--owner=" + sonic.admin().address(),
               "--key=" + Files.writeString(own.resolve("nodekey"), hex),
               "--out=" + file)

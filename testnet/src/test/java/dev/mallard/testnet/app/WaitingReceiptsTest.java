@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.rest.follow.MessageFollower;
 import dev.mallard.testnet.harness.ChainNetwork;
-import dev.mallard.testnet.harness.ChainNetwork.Node;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,8 +34,8 @@ final class WaitingReceiptsTest {
   private static final int VALIDATORS = Integer.getInteger("mallard.validators", 1);
 
   @AutoClose private ChainNetwork network;
-  private final List<Node> onA = new ArrayList<>();
-  private final List<Node> onB = new ArrayList<>();
+  private final List<ValidatorNode> onA = new ArrayList<>();
+  private final List<ValidatorNode> onB = new ArrayList<>();
 
   @BeforeEach
   void create(@TempDir Path folder) throws IOException {
@@ -53,7 +53,7 @@ final class WaitingReceiptsTest {
     network.connect(A, B);
   }
 
-  private static void startWaiting(Node node) throws Exception {
+  private static void startWaiting(ValidatorNode node) throws Exception {
     Files.writeString(
         node.config(), "[delivery]\nreceipt-wait-seconds = 3600\n", StandardOpenOption.APPEND);
     node.start();
@@ -66,8 +66,8 @@ final class WaitingReceiptsTest {
       startWaiting(onA.get(i));
       onB.get(i).start();
     }
-    Node a = onA.getFirst();
-    Node b = onB.getFirst();
+    ValidatorNode a = onA.getFirst();
+    ValidatorNode b = onB.getFirst();
     // Any other entry ends a wait. This also pays for the first writes to the contracts' storage.
     String first = network.transfer(A, B, 1);
     b.awaitStatus(first, "delivered");
@@ -81,7 +81,7 @@ final class WaitingReceiptsTest {
       last = network.transfer(A, B, 1);
       b.awaitStatus(last, "delivered");
     }
-    for (Node node : List.of(a, b)) {
+    for (ValidatorNode node : List.of(a, b)) {
       var paid =
           MessageFollower.of(List.of("http://127.0.0.1:" + node.apiPort)).outcome(last, _ -> {});
       assertEquals("delivered", paid.getStatus().getValue());
@@ -98,7 +98,7 @@ final class WaitingReceiptsTest {
         () -> a.view().waits().stream().allMatch(wait -> wait.oldestMillis() == 0));
 
     // A restart ends a wait too, and adds no entry.
-    for (Node node : onA) {
+    for (ValidatorNode node : onA) {
       node.stop();
       node.start();
     }
@@ -123,7 +123,7 @@ final class WaitingReceiptsTest {
     assertEquals(0, onA.getFirst().view().status().destinations().getFirst().submitted());
   }
 
-  private static void awaitReceipt(Node node, String message) {
+  private static void awaitReceipt(ValidatorNode node, String message) {
     node.await(
         "the receipt of " + message,
         () -> node.get("/v1/messages/" + message).path("state").asString().equals("receipt"));

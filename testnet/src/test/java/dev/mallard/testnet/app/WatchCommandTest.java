@@ -99,7 +99,7 @@ final class WatchCommandTest {
 
   @BeforeEach
   void reset(@TempDir Path temp) throws IOException {
-    bridge.reset();
+    bridge.restore();
     folder = temp;
     openWatcher();
   }
@@ -443,7 +443,7 @@ final class WatchCommandTest {
     bridge.transfer(a, 1, HOLDER);
     bridge.deliver(a, List.of(forge(Forgery.PAYOUT)));
     String guardian = guardianKey().evmAddress().toHex();
-    b.rpc.order("anvil_setBalance", guardian, "0x0");
+    b.setBalance(guardian, BigInteger.ZERO);
     for (int attempt = 0; attempt < 2; attempt++) {
       pollAfter(Duration.ofMinutes(1));
     }
@@ -451,7 +451,7 @@ final class WatchCommandTest {
     try (Stream<Path> files = Files.walk(folder)) {
       assertEquals(1, files.filter(file -> file.getParent().endsWith("open")).count());
     }
-    b.rpc.order("anvil_setBalance", guardian, "0xde0b6b3a7640000");
+    b.setBalance(guardian, Accounts.tokens(1));
     pollAfter(Duration.ofMinutes(1));
     assertTrue(isPaused());
   }
@@ -501,8 +501,8 @@ final class WatchCommandTest {
         assertTrue(first.api().isReady());
         mallard(
                 "watch",
-                a.path.toString(),
-                b.path.toString(),
+                a.path,
+                b.path,
                 "--rpc=" + a.id + "=" + a.file().rpc(),
                 "--rpc=" + b.id + "=" + b.file().rpc(),
                 "--data-dir=" + folder.resolve("data"))

@@ -58,13 +58,13 @@ final class WatchEvidenceTest {
 
   @BeforeEach
   void deliverEarly(@TempDir Path temp) throws Exception {
-    bridge.reset();
+    bridge.restore();
     folder = temp;
     watcher = WatchCommandTest.guard(bridge, chains, folder, WatchCommandTest.guardianKey());
-    String snapshot = a.rpc.ask("evm_snapshot");
+    String snapshot = a.snapshot();
     bridge.sendInOneBlock(1);
     bridge.relay(a);
-    a.rpc.order("evm_revert", snapshot);
+    a.revert(snapshot);
     poll();
     assertTrue(b.bridge().isPaused(a.id).send());
     bridge.sendInOneBlock(1);

@@ -3,7 +3,7 @@ package dev.mallard.testnet.clients;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 
 import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ final class AlgorandAnvilBridge implements AutoCloseable {
   final BridgeNodes evmNodes;
 
   /** Deploys both sides on running chains. It starts no bridge node. */
-  AlgorandAnvilBridge(AlgorandNetwork network, AnvilChain anvil, ChainClient client, Path folder)
+  AlgorandAnvilBridge(AlgorandNetwork network, DevChain anvil, ChainClient client, Path folder)
       throws IOException {
     algorand = new AlgorandSide(network, AnvilSide.CHAIN);
     evm = new AnvilSide(anvil, client, AlgorandSide.CHAIN);

@@ -19,8 +19,8 @@ import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.Correspondent.Received;
 import dev.mallard.testnet.clients.Correspondent.Reported;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.chain.AlgodChain;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -64,12 +64,12 @@ final class AlgorandAnvilTest {
   void everyMessageHasOneOutcomeDespiteFailuresNewValidatorsAndCrashes() throws IOException {
     try (AlgorandNetwork network =
             new AlgorandNetwork(AlgorandSide.CHAIN, temp.resolve("algorand"));
-        AnvilChain anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 1, 1, temp);
-        ChainClient client = anvil.client()) {
+        DevChain anvil = DevChain.start(temp, AnvilSide.CHAIN.value(), 1, 1);
+        ChainClient client = anvil.client) {
       network.start();
       try (AlgorandAnvilBridge bridge = new AlgorandAnvilBridge(network, anvil, client, temp)) {
         bridge.connect();
-        anvil.startClock();
+        anvil.localChain().startClock();
         bridge.startFounders();
         bridge.awaitReady();
         Scenario scenario = new Scenario(network, bridge);

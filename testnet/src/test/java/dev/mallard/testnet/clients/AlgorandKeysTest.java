@@ -16,7 +16,6 @@ import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.AlgorandMnemonic;
-import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.testnet.harness.Accounts;
@@ -24,8 +23,6 @@ import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
@@ -52,10 +49,7 @@ final class AlgorandKeysTest extends ManualBridgeTestBase {
 
   @BeforeEach
   void writeKeystore() throws IOException {
-    Path password = Files.writeString(temp.resolve("own.password"), "open sesame");
-    Files.writeString(
-        temp.resolve("own.json"),
-        BridgeKeystore.encrypt(KEY, password, 1 << 4, new SecureRandom()));
+    Accounts.keystore(temp, "own", KEY);
     algod.fund(OWN, 100 * ALGO);
   }
 

@@ -131,6 +131,6 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
   }
 
   private JsonNode json(String command) {
-    return JsonMapper.shared().readTree(cli.run(command + " --json").succeeds().text());
+    return cli.run(command + " --json").succeeds().json();
   }
 }

@@ -14,7 +14,7 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
@@ -50,8 +50,8 @@ public final class AlgorandStory {
   public static void tell(Path folder, Interrupter interrupter, Story.Commands commands)
       throws Exception {
     try (DevAlgod algod = DevAlgod.start(Files.createDirectory(folder.resolve("algod")));
-        AnvilChain anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 0, 2, folder);
-        ChainClient client = anvil.client()) {
+        DevChain anvil = DevChain.start(folder, AnvilSide.CHAIN.value(), 0, 2);
+        ChainClient client = anvil.client) {
       interrupter.observe(new ObservedChain.Algorand(algod));
       AlgorandStory story =
           new AlgorandStory(new ManualBridge(algod, anvil, client, folder), commands);
@@ -62,7 +62,7 @@ public final class AlgorandStory {
     }
   }
 
-  private void setUp(Path folder, DevAlgod algod, AnvilChain anvil) throws Exception {
+  private void setUp(Path folder, DevAlgod algod, DevChain anvil) throws Exception {
     String key = bridge.asAdmin;
     Path own = Files.createDirectory(folder.resolve("new"));
     SecretFile.write(own.resolve("token"), algod.token());

@@ -14,7 +14,6 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.fixture.StubHttpServer;
-import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.AlgodForwarding;
@@ -24,7 +23,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -211,13 +209,7 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   @Test
   void theDefaultRecipientIsAnAccountThatTheKeyControls() throws IOException {
     Ed25519Key imported = new Ed25519Key(Bytes32.repeat((byte) 9).toArray());
-    Files.writeString(
-        temp.resolve("ed.json"),
-        BridgeKeystore.encrypt(
-            imported,
-            Files.writeString(temp.resolve("ed.password"), "open sesame"),
-            1 << 4,
-            new SecureRandom()));
+    Accounts.keystore(temp, "ed", imported);
     Address account = bridge.algorand.wallet(imported).address();
     algod.fund(account, 5_000_000);
     String options = "--amount 1 --yes --key ./ed.json";

@@ -16,7 +16,7 @@ import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.watch.SteppedWatcher;
 import dev.mallard.watch.WatchedEndpoints;
@@ -229,7 +229,7 @@ class AlgorandWatchTest extends AlgorandAuditTestBase {
   @Test
   void aWrongRpcAtTheFirstStartCausesNoPause() throws IOException {
     Path otherFolder = Files.createDirectory(temp.resolve("other"));
-    try (AnvilChain other = AnvilChain.start(new RsmId(7), 0, 1, 2, otherFolder)) {
+    try (DevChain other = DevChain.start(otherFolder, 7, 1, 2)) {
       ChainDescriptor wrong = evmFile().withRpc(other.rpcUrl());
       for (ChainDescriptor source : List.of(wrong, evmFile(), wrong)) {
         assertFalse(isPaused(proxied(), ManualBridge.EVM));

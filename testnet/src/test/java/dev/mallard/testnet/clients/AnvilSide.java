@@ -23,8 +23,8 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class AnvilSide {
           Duration.ofDays(30),
           Duration.ofSeconds(10));
 
-  private final AnvilChain anvil;
+  private final DevChain anvil;
   private final BigInteger remote;
   private final WritableChain chain;
 
@@ -68,11 +68,11 @@ final class AnvilSide {
   record Executed(long index, Outcome outcome) {}
 
   /** Deploys the contracts on a running chain. */
-  AnvilSide(AnvilChain anvil, ChainClient client, RsmId remote) throws IOException {
+  AnvilSide(DevChain anvil, ChainClient client, RsmId remote) throws IOException {
     this(anvil, client, remote, ContractsVersion.CURRENT);
   }
 
-  AnvilSide(AnvilChain anvil, ChainClient client, RsmId remote, ContractsVersion version)
+  AnvilSide(DevChain anvil, ChainClient client, RsmId remote, ContractsVersion version)
       throws IOException {
     this.anvil = anvil;
     this.remote = BigInteger.valueOf(remote.value());
@@ -92,7 +92,7 @@ final class AnvilSide {
 
   /** Bonds whole native tokens for a key, and funds the account from which its node pays. */
   void register(BridgeKey key, Endpoint endpoint, long stake) throws IOException {
-    anvil.fund(List.of(key.address().toHex()));
+    anvil.localChain().fund(List.of(key.address().toHex()));
     execute(
         new Registration(chain.file().registry(), chain.wallet(), key.address())
             .planJoin(key, endpoint, ClientNetwork.TOKEN.multiply(BigInteger.valueOf(stake))));
@@ -108,7 +108,7 @@ final class AnvilSide {
     send(chain.outbox(), chain.outbox().open(remote, outbox.toHex(), inbox.toHex()));
     send(chain.inbox(), chain.inbox().addSource(remote, validatorSet.toArray()));
     send(chain.outbox(), chain.outbox().setPrice(remote, WEI_PER_GAS, MESSAGE_GAS));
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
   }
 
   /** Returns a node's {@code [chain]} settings. */

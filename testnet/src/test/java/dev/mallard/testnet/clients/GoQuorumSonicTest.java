@@ -7,6 +7,7 @@ import static dev.mallard.testnet.clients.BridgeSide.ADMIN;
 import static dev.mallard.testnet.clients.BridgeSide.USER;
 import static dev.mallard.testnet.clients.ClientNetwork.TOKEN;
 import static dev.mallard.testnet.clients.ClientNetwork.VALIDATORS;
+import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -94,9 +95,7 @@ final class GoQuorumSonicTest {
     Parallel.forEach(sides, side -> side.joinAll((side == quorum ? sonic : quorum).file()));
     assertContains(
         quorum.runAs(
-            ADMIN,
-            (Object[])
-                Choices.complete("connect", quorum.file().toString(), sonic.file().toString())),
+            ADMIN, (Object[]) Choices.complete(words("connect", quorum.file(), sonic.file()))),
         "Chain 1337: the bridge's validators have 100",
         "Chain 4003: the bridge's validators have 100");
     quorum.acceptShortTrustingPeriod();

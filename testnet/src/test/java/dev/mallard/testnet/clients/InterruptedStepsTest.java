@@ -7,8 +7,8 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.config.SecretFile;
 import dev.mallard.testnet.harness.Choices;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import dev.mallard.testnet.repeat.ObservedChain;
@@ -32,7 +32,7 @@ final class InterruptedStepsTest {
 
   @TempDir private Path folder;
   @AutoClose private DevAlgod algod;
-  @AutoClose private AnvilChain anvil;
+  @AutoClose private DevChain anvil;
   @AutoClose private ChainClient client;
   @AutoClose private Interrupter interrupter;
   private ObservedChain.Algorand chain;
@@ -41,8 +41,8 @@ final class InterruptedStepsTest {
   @BeforeEach
   void start() throws Exception {
     algod = DevAlgod.start(Files.createDirectory(folder.resolve("algod")));
-    anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 0, 2, folder);
-    client = anvil.client();
+    anvil = DevChain.start(folder, AnvilSide.CHAIN.value(), 0, 2);
+    client = anvil.client;
     interrupter = new Interrupter(folder);
     chain = new ObservedChain.Algorand(algod);
     interrupter.observe(chain);

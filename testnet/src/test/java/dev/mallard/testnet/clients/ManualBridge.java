@@ -43,7 +43,7 @@ import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -75,17 +75,16 @@ final class ManualBridge {
   final Signer admin;
 
   private final DevAlgod algod;
-  private final AnvilChain anvil;
+  private final DevChain anvil;
 
   /** Deploys both sides with a notice of one day, and connects them. */
-  ManualBridge(DevAlgod algod, AnvilChain anvil, ChainClient client, Path folder)
-      throws IOException {
+  ManualBridge(DevAlgod algod, DevChain anvil, ChainClient client, Path folder) throws IOException {
     this(algod, anvil, client, folder, ContractsVersion.CURRENT, Generation.CURRENT);
   }
 
   ManualBridge(
       DevAlgod algod,
-      AnvilChain anvil,
+      DevChain anvil,
       ChainClient client,
       Path folder,
       ContractsVersion version,
@@ -98,7 +97,7 @@ final class ManualBridge {
     evm = new AnvilSide(anvil, client, ALGORAND, version);
     evm.register(KEY, new Endpoint("127.0.0.1", 1), 10);
     evm.activate();
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
     evm.chain().file().write(folder.resolve("evm.toml"));
 
     Bytes32 genesis = algod.client().genesisHash();
@@ -159,12 +158,12 @@ final class ManualBridge {
   void advanceTime(Duration time) throws IOException {
     algod.advanceTime(time);
     new EvmNode(anvil.rpcUrl()).order("evm_increaseTime", time.toSeconds());
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
   }
 
   /** Finalizes the EVM chain's blocks, which anvil does not do by itself. */
   void makeFinal() throws IOException {
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
   }
 
   void passRounds(int rounds) throws IOException {
@@ -188,7 +187,7 @@ final class ManualBridge {
     WritableChain chain = evmChain();
     chain.transaction(chain.registry(), chain.registry().awake()).execute();
     chain.transaction(chain.registry(), chain.registry().endEpoch()).execute();
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
   }
 
   /**

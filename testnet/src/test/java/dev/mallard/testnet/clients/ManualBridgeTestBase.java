@@ -4,7 +4,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +23,14 @@ abstract class ManualBridgeTestBase {
   ManualBridge bridge;
   FolderCli cli;
 
-  @AutoClose private AnvilChain anvil;
+  @AutoClose private DevChain anvil;
   @AutoClose private ChainClient client;
 
   @BeforeEach
   void connect() throws IOException {
     algod = DevAlgod.start(Files.createDirectory(temp.resolve("algod")));
-    anvil = AnvilChain.start(AnvilSide.CHAIN, 0, 1, 2, temp);
-    client = anvil.client();
+    anvil = DevChain.start(temp, AnvilSide.CHAIN.value(), 1, 2);
+    client = anvil.client;
     bridge = new ManualBridge(algod, anvil, client, temp, version(), generation());
     cli = bridge.cli;
   }

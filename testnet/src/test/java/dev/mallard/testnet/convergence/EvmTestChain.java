@@ -16,7 +16,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.app.DialectProxy;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.chain.FullBlocks;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -42,7 +42,7 @@ final class EvmTestChain implements TestChain {
 
   private final StreamId outgoing;
   private final BigInteger remote;
-  private final AnvilChain anvil;
+  private final DevChain anvil;
   private final ChainClient client;
   private final Map<BigInteger, Facts.Payout> delayed = new HashMap<>();
   private DeployedChain contracts;
@@ -53,8 +53,8 @@ final class EvmTestChain implements TestChain {
   EvmTestChain(StreamId outgoing, Path folder) throws IOException {
     this.outgoing = outgoing;
     this.remote = BigInteger.valueOf(outgoing.destination().value());
-    this.anvil = AnvilChain.start(outgoing.source(), 0, 1, 2, folder);
-    this.client = anvil.client();
+    this.anvil = DevChain.start(folder, outgoing.source().value(), 1, 2);
+    this.client = anvil.client;
     // Different nonces give the two chains' contracts different addresses.
     client.node().order("anvil_setNonce", user(), "0x" + remote.shiftLeft(8).toString(16));
   }
@@ -157,7 +157,7 @@ final class EvmTestChain implements TestChain {
         outbox
             .send(remote, recipient.toHex(), gas, bits, BigInteger.ZERO, new byte[1], fee)
             .encodeFunctionCall();
-    anvil.fund(List.of(sender.toHex()));
+    anvil.localChain().fund(List.of(sender.toHex()));
     client.node().order("anvil_impersonateAccount", sender.toHex());
     return sentIn(
         client.awaitReceipt(

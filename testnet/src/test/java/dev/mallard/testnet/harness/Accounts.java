@@ -13,6 +13,9 @@ import java.security.SecureRandom;
 
 /** The accounts of the public test mnemonic, by their index, and their keystores. */
 public final class Accounts {
+  /** One native token, in wei. */
+  public static final BigInteger COIN = BigInteger.TEN.pow(18);
+
   /** A low scrypt cost saves seconds in each command that opens a keystore. */
   private static final int SCRYPT_COST = 1 << 4;
 
@@ -28,7 +31,7 @@ public final class Accounts {
 
   /** Returns an amount of a token with 18 decimals in its smallest unit. */
   public static BigInteger tokens(long whole) {
-    return BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(whole));
+    return COIN.multiply(BigInteger.valueOf(whole));
   }
 
   public static String keystore(Path folder, String name, int account) throws IOException {

@@ -1,52 +1,29 @@
 package dev.mallard.testnet.harness;
 
-import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import dev.mallard.app.cli.node.NodeCommand;
-import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.http.HttpEndpoint;
-import dev.mallard.keys.BridgeKey;
-import dev.mallard.node.MallardNode;
-import dev.mallard.node.NodeEnvironment;
-import dev.mallard.node.status.NodeStatus;
-import dev.mallard.node.status.NodeView;
-import dev.mallard.picsou.internal.sign.SignatureSchemes;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.app.DialectProxy;
-import dev.mallard.testnet.localnet.chain.AnvilProcess;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.upgrade.ReleasedProgram;
-import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -57,9 +34,9 @@ public final class ChainNetwork implements AutoCloseable {
 
   private final Path folder;
   private final String key;
-  private final Map<Long, AnvilProcess> chains = new ConcurrentHashMap<>();
+  private final Map<Long, DevChain> chains = new ConcurrentHashMap<>();
   private final Map<Long, Long> baseFees = new ConcurrentHashMap<>();
-  private final List<Node> nodes = new ArrayList<>();
+  private final List<ValidatorNode> nodes = new ArrayList<>();
   private final List<DialectProxy> proxies = new ArrayList<>();
   private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
 
@@ -83,12 +60,9 @@ public final class ChainNetwork implements AutoCloseable {
   private synchronized void mine(long id) throws IOException {
     Long baseFee = baseFees.get(id);
     if (baseFee != null) {
-      chains
-          .get(id)
-          .rpc()
-          .order("anvil_setNextBlockBaseFeePerGas", "0x" + Long.toHexString(baseFee));
+      chains.get(id).rpc.order("anvil_setNextBlockBaseFeePerGas", "0x" + Long.toHexString(baseFee));
     }
-    chains.get(id).rpc().order("anvil_mine", 1, 0);
+    chains.get(id).rpc.order("anvil_mine", 1, 0);
   }
 
   /** Sets the base fee of a chain's empty blocks. */
@@ -98,15 +72,15 @@ public final class ChainNetwork implements AutoCloseable {
 
   /** Replaces a chain's newest blocks, although they are finalized. */
   public synchronized void reorganize(long chain, int depth) throws IOException {
-    chains.get(chain).rpc().order("evm_increaseTime", 5);
-    chains.get(chain).rpc().order("anvil_reorg", depth, List.of());
+    chains.get(chain).rpc.order("evm_increaseTime", 5);
+    chains.get(chain).rpc.order("anvil_reorg", depth, List.of());
   }
 
   /** Saves the state of every chain between two blocks, and returns the snapshots' IDs by chain. */
   public synchronized Map<Long, String> snapshot() throws IOException {
     Map<Long, String> snapshots = new HashMap<>();
     for (long id : chains.keySet()) {
-      snapshots.put(id, rpc(id).ask("evm_snapshot"));
+      snapshots.put(id, chains.get(id).snapshot());
     }
     return snapshots;
   }
@@ -114,12 +88,12 @@ public final class ChainNetwork implements AutoCloseable {
   /** Restores the chains' snapshots while no block is being mined. */
   public synchronized void revert(Map<Long, String> snapshots) throws IOException {
     for (Map.Entry<Long, String> snapshot : snapshots.entrySet()) {
-      rpc(snapshot.getKey()).order("evm_revert", snapshot.getValue());
+      chains.get(snapshot.getKey()).revert(snapshot.getValue());
     }
   }
 
   public long height(long chain) throws IOException {
-    return Long.decode(rpc(chain).ask("eth_blockNumber"));
+    return rpc(chain).blockNumber();
   }
 
   public void awaitBlocks(long chain, int blocks) throws IOException {
@@ -129,7 +103,7 @@ public final class ChainNetwork implements AutoCloseable {
 
   public synchronized void advanceTime(Duration time) throws IOException {
     for (long id : chains.keySet()) {
-      chains.get(id).rpc().order("evm_increaseTime", time.toSeconds());
+      chains.get(id).rpc.order("evm_increaseTime", time.toSeconds());
       mine(id);
     }
   }
@@ -140,7 +114,7 @@ public final class ChainNetwork implements AutoCloseable {
    */
   public void skipNearMidnight(long chain) throws IOException {
     long day = Duration.ofDays(1).toSeconds();
-    try (ChainClient client = ChainClient.connect(chains.get(chain).url())) {
+    try (ChainClient client = ChainClient.connect(chains.get(chain).rpcUrl())) {
       Duration left = Duration.ofSeconds(day - client.blocks().latest().timestampSeconds() % day);
       if (left.toMinutes() < 10) {
         advanceTime(left.plusSeconds(1));
@@ -150,9 +124,9 @@ public final class ChainNetwork implements AutoCloseable {
 
   public void deploy(long... ids) throws IOException {
     for (long id : ids) {
-      AnvilProcess chain = AnvilProcess.start(folder, id, List.of());
+      DevChain chain = DevChain.startPlain(folder, id, List.of());
       chains.put(id, chain);
-      asAdmin("deploy", "--rpc", chain.url(), "--out", file(id));
+      asAdmin("deploy", "--rpc", chain.rpcUrl(), "--out", file(id));
     }
   }
 
@@ -162,10 +136,10 @@ public final class ChainNetwork implements AutoCloseable {
    * @return the stopped nodes in the chains' order; the first serves the second chain, and the
    *     others serve the first
    */
-  public List<Node> deployConnected(long first, long... others) throws IOException {
+  public List<ValidatorNode> deployConnected(long first, long... others) throws IOException {
     deploy(first);
     deploy(others);
-    List<Node> joined = new ArrayList<>(List.of(join(first, others[0])));
+    List<ValidatorNode> joined = new ArrayList<>(List.of(join(first, others[0])));
     for (long other : others) {
       joined.add(join(other, first));
       connect(first, other);
@@ -182,16 +156,16 @@ public final class ChainNetwork implements AutoCloseable {
   }
 
   public URI url(long chain) {
-    return chains.get(chain).url();
+    return chains.get(chain).rpcUrl();
   }
 
   public EvmNode rpc(long chain) {
-    return chains.get(chain).rpc();
+    return chains.get(chain).rpc;
   }
 
   /** Returns a further RPC of a chain. */
   public DialectProxy newRpc(long chain) throws IOException {
-    proxies.add(new DialectProxy(chains.get(chain).url()));
+    proxies.add(new DialectProxy(chains.get(chain).rpcUrl()));
     return proxies.getLast();
   }
 
@@ -212,7 +186,7 @@ public final class ChainNetwork implements AutoCloseable {
 
   /** Returns the gas that all transactions to a chain's Inbox with a log have used. */
   public long deliveryGas(long chain) throws IOException {
-    HttpEndpoint rpc = new HttpEndpoint(chains.get(chain).url(), TIMEOUT, 1 << 22);
+    HttpEndpoint rpc = new HttpEndpoint(chains.get(chain).rpcUrl(), TIMEOUT, 1 << 22);
     Map<String, String> filter =
         Map.of("fromBlock", "0x0", "address", ChainFile.read(file(chain)).inbox().toHex());
     long gas = 0;
@@ -231,152 +205,31 @@ public final class ChainNetwork implements AutoCloseable {
   }
 
   /** Sets up a validator whose node serves one remote chain. */
-  public Node join(long chain, long remote, String rpc) throws IOException {
+  public ValidatorNode join(long chain, long remote, String rpc) throws IOException {
     return join(init(chain, remote, rpc));
   }
 
   /** Writes a node's folder. Its validator has not joined yet. */
-  public Node init(long chain, long remote, String rpc) throws IOException {
-    List<Integer> ports = FreePorts.pick(2);
-    Node node = new Node(folder.resolve("node" + nodes.size()), ports.getLast());
-    nodes.add(node);
-    BridgeKey _ =
-        new NodeFolder(node.home, new SecureRandom()).makeKey(SignatureSchemes.fastest(), 1 << 4);
-    mallard(
-            "init",
-            "--dir=" + node.home,
-            "--chain=" + file(chain),
-            "--remote=" + file(remote),
-            "--rpc=" + rpc,
-            "--endpoint=127.0.0.1:" + ports.getFirst(),
-            "--listen-host=127.0.0.1",
-            "--api-port=" + node.apiPort)
-        .succeeds();
-    return node;
+  public ValidatorNode init(long chain, long remote, String rpc) throws IOException {
+    nodes.add(
+        ValidatorNode.init(folder.resolve("node" + nodes.size()), file(chain), file(remote), rpc));
+    return nodes.getLast();
   }
 
-  public Node join(Node node) {
+  public ValidatorNode join(ValidatorNode node) {
     asAdmin("validator", "join", "--config", node.config(), "--bond=40", "--fund=100");
     return node;
   }
 
-  public Node join(long chain, long remote) throws IOException {
-    return join(chain, remote, chains.get(chain).url().toString());
+  public ValidatorNode join(long chain, long remote) throws IOException {
+    return join(chain, remote, chains.get(chain).rpcUrl().toString());
   }
 
   @Override
   public void close() {
     miner.shutdownNow();
-    nodes.forEach(Node::stop);
-    chains.values().forEach(AnvilProcess::close);
+    nodes.forEach(ValidatorNode::stop);
+    chains.values().forEach(DevChain::close);
     proxies.forEach(DialectProxy::close);
-  }
-
-  /** A validator's folder, and its {@code mallard run} in this JVM. */
-  public static final class Node implements NodeEnvironment {
-    public final Path home;
-    public final int apiPort;
-    public final List<Channel> peerSockets = new CopyOnWriteArrayList<>();
-    private volatile MallardNode running;
-    private Thread stopper;
-    private ChildProcess process;
-
-    private Node(Path home, int apiPort) {
-      this.home = home;
-      this.apiPort = apiPort;
-    }
-
-    @Override
-    public void onPeerSocket(Channel socket) {
-      peerSockets.add(socket);
-    }
-
-    public Path config() {
-      return home.resolve("node.toml");
-    }
-
-    public BridgeAddress bridgeKey() throws IOException {
-      return new NodeFolder(home, new SecureRandom())
-          .makeKey(SignatureSchemes.fastest(), 1 << 4)
-          .address();
-    }
-
-    /** Replaces each match of a pattern in the configuration, and returns the previous text. */
-    public String edit(String pattern, String replacement) throws IOException {
-      String before = Files.readString(config());
-      String after = before.replaceAll(pattern, replacement);
-      assertNotEquals(before, after);
-      Files.writeString(config(), after);
-      return before;
-    }
-
-    public String[] command(Object... arguments) {
-      return words(arguments, "--config", config());
-    }
-
-    public void start() throws Exception {
-      CompletableFuture<Thread> hook = new CompletableFuture<>();
-      NodeCommand run =
-          new NodeCommand(config -> running = MallardNode.start(config, this), hook::complete);
-      Thread.ofPlatform()
-          .daemon()
-          .start(() -> {
-            int code = new CommandLine(run).execute(command("--set", "chain.poll-millis=200"));
-            hook.completeExceptionally(new AssertionError("the node exited with " + code));
-          });
-      stopper = hook.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-    }
-
-    /** Starts a release as a process, without the keys that it does not know. */
-    public void startReleased(ReleasedProgram release) throws Exception {
-      release.removeNewKeys(config());
-      process =
-          ChildProcess.start(
-              "released", release.command(command("run")), home, home.resolve("node.log"));
-    }
-
-    public void stop() {
-      if (process != null) {
-        process.close();
-      }
-      if (stopper != null) {
-        stopper.start();
-        waitForProcess("the node to stop", TIMEOUT, () -> !stopper.isAlive());
-        stopper = null;
-      }
-    }
-
-    public NodeView view() {
-      return running.view();
-    }
-
-    public Optional<NodeStatus.Health> health(String code) {
-      return running.view().status().health().stream()
-          .filter(check -> check.code().equals(code))
-          .findFirst();
-    }
-
-    public HttpEndpoint api() {
-      return new HttpEndpoint(URI.create("http://127.0.0.1:" + apiPort), TIMEOUT, 1 << 20)
-          .withHeader("accept", "application/json");
-    }
-
-    public JsonNode get(String path) throws IOException {
-      return JsonMapper.shared().readTree(api().throttled(Duration.ofSeconds(4)).getOrThrow(path));
-    }
-
-    public void awaitStatus(String message, String status) {
-      await(
-          message + " to be " + status,
-          () -> get("/v1/messages/" + message).path("status").asString().equals(status));
-    }
-
-    public void await(String description, Callable<Boolean> condition) {
-      waitForProcess(
-          () -> description + " at " + home.getFileName() + ": " + running.view().status().health(),
-          TIMEOUT,
-          EXPENSIVE_POLL_INTERVAL,
-          condition);
-    }
   }
 }

@@ -17,8 +17,10 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.web3j.crypto.Hash;
+import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
@@ -33,8 +35,8 @@ public final class Forger {
   private static final int SUBMITTER = 1;
   private static final int WORD = 32;
 
-  private final RecoveryChain source;
-  private final RecoveryChain destination;
+  private final BridgedChain source;
+  private final BridgedChain destination;
   private final List<BridgeKey> keys;
 
   private Step last = new Step(Hash32.ZERO, Hash32.ZERO);
@@ -42,31 +44,15 @@ public final class Forger {
   /** One step of the accumulator: its value before an entry, and that entry's hash. */
   public record Step(Hash32 accBefore, Hash32 hash) {}
 
-  public Forger(RecoveryChain source, RecoveryChain destination, List<BridgeKey> keys) {
+  public Forger(BridgedChain source, BridgedChain destination, List<BridgeKey> keys) {
     this.source = source;
     this.destination = destination;
     this.keys = List.copyOf(keys);
   }
 
-  /**
-   * Returns the entries that the source has sent and the destination's Inbox has not yet accepted.
-   */
+  /** Returns the entries that the source has sent and the destination has not accepted. */
   public List<Inbox.Entry> pending() throws Exception {
-    BigInteger count = destination.inbox.stream(source.id).send().component1();
-    return source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0).stream()
-        .map(Outbox::getSentEventFromLog)
-        .filter(sent -> sent.destination.equals(destination.id) && sent.index.compareTo(count) > 0)
-        .map(sent ->
-            new Inbox.Entry(
-                sent.index,
-                sent.sender,
-                sent.recipient,
-                sent.gasLimit,
-                sent.flags,
-                sent.deadline,
-                sent.fee,
-                sent.payload))
-        .toList();
+    return source.sent(destination).stream().skip(destination.delivered(source)).toList();
   }
 
   /** Builds a forged transfer that pays out the destination's native token to {@link #ACCOUNT}. */
@@ -74,7 +60,7 @@ public final class Forger {
     byte[] account = BridgeAddress.fromHex(ACCOUNT).toBytes();
     ByteBuffer payload = ByteBuffer.allocate(100).putLong(destination.id.longValueExact());
     payload.put(BridgeAddress.ZERO.toBytes()).put(word(wei)).put(account).put(account);
-    return entry(index, destination.bridge.getContractAddress(), 600_000, payload.array());
+    return entry(index, destination.bridge().getContractAddress(), 600_000, payload.array());
   }
 
   /** Builds a forged message that has no effect. */
@@ -102,7 +88,7 @@ public final class Forger {
   private Inbox.Entry entry(long index, String recipient, long gas, byte[] payload) {
     return new Inbox.Entry(
         BigInteger.valueOf(index),
-        source.bridge.getContractAddress(),
+        source.bridge().getContractAddress(),
         recipient,
         BigInteger.valueOf(gas),
         BigInteger.ZERO,
@@ -133,7 +119,24 @@ public final class Forger {
    */
   public String deliver(List<Inbox.Entry> entries, long sequence, UnaryOperator<String> rewrite)
       throws Exception {
-    Inbox inbox = destination.inbox;
+    String data = rewrite.apply(certify(entries, sequence, Optional.empty()).encodeFunctionCall());
+    Wallet submitter = Wallet.open(destination.client, SUBMITTER);
+    String inbox = destination.inbox().getContractAddress();
+    return destination
+        .client
+        .transact(submitter, inbox, BigInteger.ZERO, data)
+        .getTransactionHash();
+  }
+
+  /** Returns the call that delivers the entries as the next bundle, with the given header hash. */
+  RemoteFunctionCall<?> certifyNext(List<Inbox.Entry> entries, Hash32 header) throws Exception {
+    long sequence = destination.inbox().stream(source.id).send().component2().longValueExact();
+    return certify(entries, sequence + 1, Optional.of(header));
+  }
+
+  private RemoteFunctionCall<?> certify(
+      List<Inbox.Entry> entries, long sequence, Optional<Hash32> given) throws Exception {
+    Inbox inbox = destination.inbox();
     var state = inbox.stream(source.id).send();
     Hash32 acc = Hash32.of(state.component4());
     for (Inbox.Entry entry : entries) {
@@ -142,7 +145,8 @@ public final class Forger {
     }
     BigInteger epoch = state.component3();
     BigInteger number = BigInteger.valueOf(sequence);
-    byte[] header = header(entries.getLast(), epoch, sequence, acc);
+    byte[] header =
+        given.isPresent() ? given.get().toBytes() : header(entries.getLast(), epoch, sequence, acc);
     byte[] digest =
         inbox
             .attestationDigest(
@@ -160,13 +164,7 @@ public final class Forger {
     }
     Inbox.Certificate certificate =
         new Inbox.Certificate(epoch, number, header, codes, signatures.array());
-    String data =
-        rewrite.apply(inbox.deliver(source.id, entries, certificate).encodeFunctionCall());
-    Wallet submitter = Wallet.open(destination.client, SUBMITTER);
-    return destination
-        .client
-        .transact(submitter, inbox.getContractAddress(), BigInteger.ZERO, data)
-        .getTransactionHash();
+    return inbox.deliver(source.id, entries, certificate);
   }
 
   /**
@@ -176,7 +174,7 @@ public final class Forger {
    */
   private byte[] header(Inbox.Entry entry, BigInteger epoch, long sequence, Hash32 acc)
       throws Exception {
-    for (Log log : source.client.logs(source.outbox.getContractAddress(), Outbox.SENT_EVENT, 0)) {
+    for (Log log : source.client.logs(source.outbox().getContractAddress(), Outbox.SENT_EVENT, 0)) {
       if (sequence > 0 && Arrays.equals(Outbox.getSentEventFromLog(log).acc, acc.toBytes())) {
         long index = entry.index.longValueExact();
         StreamId stream =
@@ -222,7 +220,7 @@ public final class Forger {
     return new BigInteger(1, bytes, at, WORD).intValueExact();
   }
 
-  private Hash32 hash(Inbox.Entry entry) {
+  Hash32 hash(Inbox.Entry entry) {
     ByteBuffer words = ByteBuffer.allocate(10 * WORD);
     List.of(
             source.id,

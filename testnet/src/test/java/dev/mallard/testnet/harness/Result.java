@@ -2,6 +2,7 @@ package dev.mallard.testnet.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.app.cli.ExitCode;
@@ -32,6 +33,12 @@ public record Result(String command, int code, String out, String err, String te
 
   public Result fails(String... parts) {
     return expect(ExitCode.FAILED, parts);
+  }
+
+  /** Asserts any exit code but 0. */
+  public Result isRefused() {
+    assertNotEquals(0, code, this::toString);
+    return this;
   }
 
   /** Asserts that another account must still act. */

@@ -2,30 +2,20 @@ package dev.mallard.testnet.harness;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.evm.deploy.ContractDeployment;
 import dev.mallard.bridge.evm.deploy.RegistryRules;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.Outbox;
-import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
-import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -34,65 +24,41 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
-import org.web3j.tx.Contract;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
- * An anvil chain with instant finality, its administrator account, and one deployment at a time.
+ * A chain on which an administrator deploys with {@code mallard deploy}, one deployment at a time,
+ * and on which one validator signs. The contracts are those that the chain file names at present.
  */
-public final class SetupChain implements AutoCloseable {
-  private final URI url;
-  private final Runnable stop;
-  private final int account;
+public final class SetupChain extends BridgedChain {
   public final BridgeKey validator =
       BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
-  public final BigInteger id;
-  public final ChainClient client;
-  public final EvmNode rpc;
-  public final Path path;
+
+  /** The administrator's keystore. */
   public final String key;
 
+  /** Starts anvil with instant finality. The test account is the administrator. */
   public SetupChain(Path folder, long id, int account) throws IOException {
-    this(
-        folder,
-        id,
-        account,
-        AnvilChain.start(new RsmId(id), FreePorts.pick(1).getFirst(), 0, 2, folder));
+    this(DevChain.start(folder, id, 0, 2), folder.resolve(id + ".toml"), account);
   }
 
-  private SetupChain(Path folder, long id, int account, AnvilChain anvil) throws IOException {
-    this(folder, id, account, anvil.rpcUrl(), anvil::close);
-  }
-
-  /** Uses a running chain, which the caller stops. Only anvil supports {@link #advanceTime}. */
+  /** Uses a running chain, which the caller stops. */
   public SetupChain(Path folder, long id, int account, URI url) throws IOException {
-    this(folder, id, account, url, () -> {});
+    this(connect(id, url, () -> {}), folder.resolve(id + ".toml"), account);
   }
 
-  private SetupChain(Path folder, long id, int account, URI url, Runnable stop) throws IOException {
-    this.id = BigInteger.valueOf(id);
-    this.account = account;
-    this.path = folder.resolve(id + ".toml");
-    this.key = Accounts.keystore(folder, "admin" + id, account);
-    this.url = url;
-    this.stop = stop;
-    this.rpc = new EvmNode(url);
-    this.client = ChainClient.connect(url);
-  }
-
-  public URI rpcUrl() {
-    return url;
+  private SetupChain(DevChain chain, Path path, int account) throws IOException {
+    super(chain, account, path, () -> assertDoesNotThrow(() -> ChainFile.read(path)), chain::close);
+    this.key = Accounts.keystore(path.getParent(), "admin" + id, account);
   }
 
   /** Deletes the chain file, so that the next deployment starts from scratch. */
-  public void reset() throws IOException {
+  public void forgetDeployment() throws IOException {
     Files.deleteIfExists(path);
   }
 
   public String[] deployCommand(String... options) {
-    return words("deploy", "--rpc=" + url, "--key", key, "--out=" + path, "--yes", options);
+    return words("deploy", "--rpc=" + rpcUrl(), "--key", key, "--out=" + path, "--yes", options);
   }
 
   /** Deploys contracts of a major version, and registers one validator. */
@@ -107,10 +73,7 @@ public final class SetupChain implements AutoCloseable {
       ReleasedContracts.deploy(version, plan(), client, admin(), rules, 4);
     }
     mallard(deployCommand(options)).succeeds();
-    new Registration(file().registry(), admin(), validator.address())
-        .planJoin(validator, endpoint(), BigInteger.TEN.pow(18))
-        .remaining()
-        .execute();
+    join(admin(), validator, endpoint().port(), Accounts.tokens(1));
   }
 
   /**
@@ -118,7 +81,7 @@ public final class SetupChain implements AutoCloseable {
    * with them.
    */
   public ChainFile plan() throws IOException {
-    ChainFile file = ContractDeployment.predictChainFile(client, url, admin(), List.of());
+    ChainFile file = ContractDeployment.predictChainFile(client, rpcUrl(), admin(), List.of());
     Files.writeString(path, file.toToml());
     return file;
   }
@@ -144,15 +107,7 @@ public final class SetupChain implements AutoCloseable {
 
   /** Returns the validator's endpoint: anvil's own port, where a probe finds no bridge node. */
   public Endpoint endpoint() {
-    return new Endpoint("127.0.0.1", url.getPort());
-  }
-
-  public ChainFile file() throws IOException {
-    return ChainFile.read(path);
-  }
-
-  public Wallet admin() throws IOException {
-    return Wallet.open(client, account);
+    return new Endpoint("127.0.0.1", rpcUrl().getPort());
   }
 
   public DeployedChain deployed() throws IOException {
@@ -163,25 +118,10 @@ public final class SetupChain implements AutoCloseable {
     return new WritableChain(file(), client, admin());
   }
 
-  /** Sends a transaction as the administrator. */
-  public void send(Contract to, RemoteFunctionCall<?> call) throws IOException {
-    client.transact(admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
-  }
-
-  public void advanceTime(Duration time) throws IOException {
-    rpc.order("evm_increaseTime", time.toSeconds());
-    rpc.order("anvil_mine", 1);
-  }
-
   public void endEpoch() throws IOException {
     advanceTime(Duration.ofDays(7).plusMinutes(1));
-    rpc.order("anvil_setBalance", validator.address().toHex(), "0xde0b6b3a7640000");
-    String awake = registry().awake().encodeFunctionCall();
-    client.transact(
-        Wallet.open(client, new UnrecordedKey(validator)),
-        file().registry().toHex(),
-        BigInteger.ZERO,
-        awake);
+    setBalance(validator.address().toHex(), Accounts.tokens(1));
+    send(validator, registry(), registry().awake());
     send(registry(), registry().endEpoch());
   }
 
@@ -190,77 +130,20 @@ public final class SetupChain implements AutoCloseable {
    * signed by this chain's single validator.
    */
   public void deliverFirst(SetupChain to) throws Exception {
-    deliver(to, sent().subList(0, 1));
+    deliver(to, sent(to).subList(0, 1));
   }
 
   /** Delivers all waiting entries in one bundle. There must be at least one. */
   public TransactionReceipt deliverAll(SetupChain to) throws Exception {
-    int delivered = to.inbox().stream(id).send().component1().intValueExact();
-    return deliver(to, sent().stream().skip(delivered).toList());
+    return deliver(to, forger(to).pending());
   }
 
-  private List<Outbox.SentEventResponse> sent() throws IOException {
-    return client.logs(file().outbox().toHex(), Outbox.SENT_EVENT, 0).stream()
-        .map(Outbox::getSentEventFromLog)
-        .toList();
+  /** Returns the signer of this chain's stream to another. */
+  public Forger forger(SetupChain to) {
+    return new Forger(this, to, List.of(validator));
   }
 
-  private TransactionReceipt deliver(SetupChain to, List<Outbox.SentEventResponse> bundle)
-      throws Exception {
-    BigInteger one = BigInteger.ONE;
-    BigInteger sequence = to.inbox().stream(id).send().component2().add(one);
-    byte[] header = new byte[Hash32.HASH_BYTES];
-    var last = bundle.getLast();
-    byte[] digest =
-        to.inbox().attestationDigest(id, one, sequence, last.index, last.acc, header).send();
-    byte[] signature = validator.sign(Hash32.of(digest)).compact().toArray();
-    byte[] signers = {(byte) (signature[32] < 0 ? 0xc0 : 0x80)};
-    signature[32] = (byte) (signature[32] & 0x7f);
-    List<Inbox.Entry> entries =
-        bundle.stream()
-            .map(sent ->
-                new Inbox.Entry(
-                    sent.index,
-                    sent.sender,
-                    sent.recipient,
-                    sent.gasLimit,
-                    sent.flags,
-                    sent.deadline,
-                    sent.fee,
-                    sent.payload))
-            .toList();
-    Inbox.Certificate certificate =
-        new Inbox.Certificate(one, sequence, header, signers, signature);
-    return to.client.transact(
-        to.admin(),
-        to.file().inbox().toHex(),
-        BigInteger.ZERO,
-        to.inbox().deliver(id, entries, certificate).encodeFunctionCall());
-  }
-
-  public Outbox outbox() throws IOException {
-    return Outbox.load(
-        file().outbox().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
-  }
-
-  public Inbox inbox() throws IOException {
-    return Inbox.load(
-        file().inbox().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
-  }
-
-  public StakeRegistry registry() throws IOException {
-    return StakeRegistry.load(
-        file().registry().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
-  }
-
-  public TokenBridge bridge() throws IOException {
-    return TokenBridge.load(
-        file().bridge().toHex(), client.web3j(), client.reader(), new DefaultGasProvider());
-  }
-
-  @Override
-  public void close() {
-    client.close();
-    stop.run();
+  private TransactionReceipt deliver(SetupChain to, List<Inbox.Entry> bundle) throws Exception {
+    return to.send(to.inbox(), forger(to).certifyNext(bundle, Hash32.ZERO));
   }
 }

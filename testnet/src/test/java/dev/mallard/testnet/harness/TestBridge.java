@@ -1,18 +1,17 @@
 package dev.mallard.testnet.harness;
 
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -21,20 +20,17 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
-import org.web3j.utils.Numeric;
 
 /**
  * A test fixture of two connected chains with one validator each. No nodes run: the fixture signs
  * certificates and submits deliveries itself.
  */
 public final class TestBridge implements AutoCloseable {
-  public static final String NATIVE = BridgeAddress.ZERO.toHex();
 
   /** The account that holds the wrapped tokens on chain B. It is also chain B's administrator. */
   public static final String HOLDER = Accounts.address(1);
@@ -44,8 +40,6 @@ public final class TestBridge implements AutoCloseable {
 
   public final SetupChain a;
   public final SetupChain b;
-  private boolean isSubmittedByValidators;
-  private List<Snapshot> snapshots = List.of();
 
   public TestBridge(Path folder, int version, String... deployOptions) throws Exception {
     this(folder, version, List.of(), deployOptions);
@@ -93,39 +87,15 @@ public final class TestBridge implements AutoCloseable {
 
   private void connect(List<String> options) {
     for (SetupChain chain : List.of(a, b, a, b)) {
-      List<String> connect = new ArrayList<>(List.of("connect", "--key", chain.key, "--yes"));
-      connect.addAll(List.of(a.path.toString(), b.path.toString()));
-      connect.addAll(options);
-      mallard(Choices.complete(connect.toArray(String[]::new))).endsTurn();
+      mallard(Choices.complete(words("connect --yes --key", chain.key, a.path, b.path, options)))
+          .endsTurn();
     }
   }
 
-  /**
-   * Restores both chains to their state just after they were connected. The first call only takes
-   * the snapshots.
-   */
-  public void reset() throws IOException {
-    for (Snapshot snapshot : snapshots) {
-      snapshot.restore();
-    }
-    snapshots = List.of(Snapshot.take(a.rpc), Snapshot.take(b.rpc));
-  }
-
-  /**
-   * An Anvil snapshot of a chain. It also records the next block's base fee, because reverting to a
-   * snapshot does not restore that fee.
-   */
-  private record Snapshot(EvmNode rpc, String id, BigInteger baseFee) {
-    static Snapshot take(EvmNode rpc) throws IOException {
-      BigInteger gasPrice = Numeric.decodeQuantity(rpc.ask("eth_gasPrice"));
-      BigInteger tip = Numeric.decodeQuantity(rpc.ask("eth_maxPriorityFeePerGas"));
-      return new Snapshot(rpc, rpc.ask("evm_snapshot"), gasPrice.subtract(tip));
-    }
-
-    void restore() throws IOException {
-      rpc.order("evm_revert", id);
-      rpc.order("anvil_setNextBlockBaseFeePerGas", Numeric.encodeQuantity(baseFee));
-    }
+  /** Returns both chains to their state at the first call. */
+  public void restore() throws IOException {
+    a.restore();
+    b.restore();
   }
 
   public SetupChain other(SetupChain chain) {
@@ -169,19 +139,24 @@ public final class TestBridge implements AutoCloseable {
 
   /** Returns all entries that the given chain has sent. */
   public List<Inbox.Entry> sent(SetupChain from) throws IOException {
-    return from.client.logs(from.file().outbox().toHex(), Outbox.SENT_EVENT, 0).stream()
-        .map(Outbox::getSentEventFromLog)
-        .map(e ->
-            new Inbox.Entry(
-                e.index, e.sender, e.recipient, e.gasLimit, e.flags, e.deadline, e.fee, e.payload))
-        .toList();
+    return from.sent(other(from));
   }
 
   /** Delivers all of a chain's entries that the other chain has not executed yet. */
   public void relay(SetupChain from) throws Exception {
-    List<Inbox.Entry> all = sent(from);
-    int executed = other(from).inbox().stream(from.id).send().component1().intValueExact();
-    deliver(from, all.subList(executed, all.size()));
+    deliver(from, forger(from).pending());
+  }
+
+  /** Like {@link #relay}, but from the account of the destination's validator. */
+  public void relayByValidator(SetupChain from) throws Exception {
+    SetupChain to = other(from);
+    var call = forger(from).certifyNext(forger(from).pending(), Hash32.ZERO);
+    to.rpc.order("anvil_setBalance", to.validator.address().toHex(), "0xffffffffffffffffffff");
+    to.wallet(to.validator).send(to.inbox(), BigInteger.ZERO, call);
+  }
+
+  private Forger forger(SetupChain from) {
+    return from.forger(other(from));
   }
 
   /**
@@ -222,7 +197,7 @@ public final class TestBridge implements AutoCloseable {
             Hash32.of(Outbox.getSentEventFromLog(logs.getLast()).acc));
     List<Inbox.Entry> undelivered =
         sent(from).subList(state.component1().intValueExact(), logs.size());
-    deliver(from, undelivered, BundleHeaderHash.of(header).toBytes());
+    deliver(from, undelivered, BundleHeaderHash.of(header));
   }
 
   /** Sends the given number of empty messages from chain A, all in one block. */
@@ -268,55 +243,15 @@ public final class TestBridge implements AutoCloseable {
    * sent them.
    */
   public void deliver(SetupChain from, List<Inbox.Entry> entries) throws Exception {
-    deliver(from, entries, Hash32.ZERO.toBytes());
+    deliver(from, entries, Hash32.ZERO);
   }
 
-  private void deliver(SetupChain from, List<Inbox.Entry> entries, byte[] header) throws Exception {
-    SetupChain to = other(from);
-    var state = to.inbox().stream(from.id).send();
-    Hash32 acc = Hash32.of(state.component4());
-    for (byte[] hash : hashes(from, entries)) {
-      acc = KeccakAccumulator.extend(acc, Hash32.of(hash));
-    }
-    BigInteger sequence = state.component2().add(BigInteger.ONE);
-    BigInteger epoch = state.component3();
-    byte[] digest =
-        to.inbox()
-            .attestationDigest(
-                from.id, epoch, sequence, entries.getLast().index, acc.toBytes(), header)
-            .send();
-    byte[] signature = from.validator.sign(Hash32.of(digest)).compact().toArray();
-    byte[] signers = {(byte) (signature[32] < 0 ? 0xc0 : 0x80)};
-    signature[32] = (byte) (signature[32] & 0x7f);
-    Inbox.Certificate certificate =
-        new Inbox.Certificate(epoch, sequence, header, signers, signature);
-    var call = to.inbox().deliver(from.id, entries, certificate);
-    if (isSubmittedByValidators) {
-      to.rpc.order("anvil_setBalance", to.validator.address().toHex(), "0xffffffffffffffffffff");
-      Wallet.open(to.client, new UnrecordedKey(to.validator))
-          .send(to.inbox(), BigInteger.ZERO, call);
-    } else {
-      sendWithGas(to, to.inbox(), call);
-    }
+  private void deliver(SetupChain from, List<Inbox.Entry> entries, Hash32 header) throws Exception {
+    sendWithGas(other(from), other(from).inbox(), forger(from).certifyNext(entries, header));
   }
 
-  public List<byte[]> hashes(SetupChain from, List<Inbox.Entry> entries) throws IOException {
-    StreamId stream = new StreamId(from.file().id(), other(from).file().id());
-    List<byte[]> hashes = new ArrayList<>();
-    for (Inbox.Entry e : entries) {
-      OutboxEntry entry =
-          new OutboxEntry(
-              e.index.longValueExact(),
-              Bytes.fromHexString(e.sender),
-              Bytes.fromHexString(e.recipient),
-              e.gasLimit.longValueExact(),
-              e.flags.intValueExact(),
-              e.deadline.longValueExact(),
-              e.fee,
-              Bytes.wrap(e.payload));
-      hashes.add(new KeccakAccumulator().entryHash(stream, entry).toBytes());
-    }
-    return hashes;
+  public List<byte[]> hashes(SetupChain from, List<Inbox.Entry> entries) {
+    return entries.stream().map(forger(from)::hash).map(Hash32::toBytes).toList();
   }
 
   /**
@@ -353,9 +288,7 @@ public final class TestBridge implements AutoCloseable {
   }
 
   public String[] auditCommand(String... options) {
-    List<String> all = new ArrayList<>(List.of("audit", a.path.toString(), b.path.toString()));
-    all.addAll(List.of(options));
-    return all.toArray(String[]::new);
+    return words("audit", a.path, b.path, options);
   }
 
   /** Runs {@code mallard audit --json} and returns the report, whatever the exit code. */
@@ -367,18 +300,5 @@ public final class TestBridge implements AutoCloseable {
   public void close() {
     a.close();
     b.close();
-  }
-
-  /**
-   * Delivers a chain's pending entries like {@link #relay}, but from the account of the
-   * destination's validator.
-   */
-  public void relayByValidator(SetupChain from) throws Exception {
-    isSubmittedByValidators = true;
-    try {
-      relay(from);
-    } finally {
-      isSubmittedByValidators = false;
-    }
   }
 }

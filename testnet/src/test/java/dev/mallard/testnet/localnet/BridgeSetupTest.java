@@ -4,14 +4,12 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Asset;
 import dev.mallard.testnet.demo.evidence.SupplyEvidence;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -59,9 +57,9 @@ final class BridgeSetupTest {
 
   @Test
   void blockTimestampsFollowTheSystemClock() throws IOException {
-    try (AnvilChain chain = chain(73, FreePorts.pick(1).getFirst());
+    try (DevChain chain = chain(73);
         ChainClient client = ChainClient.open(73, chain.rpcUrl().toString())) {
-      chain.startClock();
+      chain.localChain().startClock();
       long before = client.latestBlock();
       waitForProcess("two new blocks", Duration.ofSeconds(10), () -> newest(client) > before + 1);
       long timestamp = client.timeOf(client.latestBlock());
@@ -86,7 +84,7 @@ final class BridgeSetupTest {
     return client.awaitIndex(request.route().from(), client.send(request));
   }
 
-  private AnvilChain chain(long id, int port) throws IOException {
-    return AnvilChain.start(new RsmId(id), port, 1, 6, temp);
+  private DevChain chain(long id) throws IOException {
+    return DevChain.start(temp, id, 1, 6);
   }
 }

@@ -29,12 +29,10 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -56,7 +54,7 @@ final class ChainConnectionTest {
   @Test
   void aLateRegistrationDelaysTheFirstEpochOnlyOnce() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
-    try (AnvilChain chain = chain(74, FreePorts.pick(1).getFirst());
+    try (DevChain chain = chain(74);
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
       WritableChain end = deploy(chain, client);
       register(end, keys.get(0));
@@ -76,7 +74,7 @@ final class ChainConnectionTest {
   void firstEpochOmitsExcludedValidators() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(3, new SecureRandom());
     BridgeAddress excluded = keys.get(1).bridge().address();
-    try (AnvilChain chain = chain(77, FreePorts.pick(1).getFirst());
+    try (DevChain chain = chain(77);
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
       WritableChain end = deploy(chain, client);
       register(end, keys.get(0));
@@ -86,10 +84,10 @@ final class ChainConnectionTest {
           List.of(false, true),
           epoch.candidates().all().stream().map(Candidates.Candidate::isExcluded).toList());
       execute(epoch.plan());
-      chain.makeFinal();
+      chain.localChain().makeFinal();
       assertEquals(
           List.of(keys.get(0).bridge().address()),
-          new RegistryReader(chain.id(), end.file().registry(), List.of(chain.rpcUrl()))
+          new RegistryReader(end.file().id(), end.file().registry(), List.of(chain.rpcUrl()))
               .read().table().validators().stream().map(validator -> validator.key()).toList());
       execute(FirstEpoch.read(end, Set.of(excluded)).plan()); // A second run has no effect.
       FirstEpochs.checkExcluded(List.of(new EvmDeployment(end)), Set.of(excluded));
@@ -110,7 +108,7 @@ final class ChainConnectionTest {
   void anExcludedKeyMustHaveRegistered() throws IOException {
     List<ValidatorKeys> keys = ValidatorKeys.generate(2, new SecureRandom());
     BridgeAddress unregistered = keys.get(1).bridge().address();
-    try (AnvilChain chain = chain(78, FreePorts.pick(1).getFirst());
+    try (DevChain chain = chain(78);
         ChainClient client = ChainClient.connect(chain.rpcUrl())) {
       WritableChain end = deploy(chain, client);
       IOException empty = assertThrows(IOException.class, () -> FirstEpoch.read(end, Set.of()));
@@ -132,9 +130,8 @@ final class ChainConnectionTest {
    */
   @Test
   void aSetIsRegisteredOnlyOnceItsStreamIsOpenInAFinalBlock() throws IOException {
-    List<Integer> ports = FreePorts.pick(2);
-    try (AnvilChain a = chain(79, ports.get(0));
-        AnvilChain b = chain(80, ports.get(1));
+    try (DevChain a = chain(79);
+        DevChain b = chain(80);
         ChainClient clientA = ChainClient.connect(a.rpcUrl());
         ChainClient clientB = ChainClient.connect(b.rpcUrl())) {
       WritableChain local = deploy(a, clientA);
@@ -150,7 +147,7 @@ final class ChainConnectionTest {
       assertTrue(Stages.waitsForFinality(new EvmDeployment(local), new EvmDeployment(remote)));
       assertEquals(List.of(), Stages.planNext(here, there, BigInteger.ONE).steps());
 
-      b.makeFinal();
+      b.localChain().makeFinal();
       assertEquals(
           "register the only validator of chain 80",
           Stages.planNext(here, there, BigInteger.ONE).steps().getFirst().description());
@@ -159,9 +156,8 @@ final class ChainConnectionTest {
 
   @Test
   void messagesPayTheGasPriceOfTheMoreExpensiveChain() throws IOException {
-    List<Integer> ports = FreePorts.pick(2);
-    try (AnvilChain expensive = chain(75, ports.get(0));
-        AnvilChain cheap = chain(76, ports.get(1));
+    try (DevChain expensive = chain(75);
+        DevChain cheap = chain(76);
         ChainClient expensiveClient = ChainClient.connect(expensive.rpcUrl());
         ChainClient cheapClient = ChainClient.connect(cheap.rpcUrl())) {
       EvmNode node = new EvmNode(expensive.rpcUrl());
@@ -185,7 +181,7 @@ final class ChainConnectionTest {
   @Test
   void aChainStaysOpenDuringAWaitAndItsNonceIsReadAgain() throws IOException {
     BridgeKey admin = Accounts.key(0);
-    try (AnvilChain chain = chain(81, FreePorts.pick(1).getFirst());
+    try (DevChain chain = chain(81);
         ChainClient client = ChainClient.connect(chain.rpcUrl());
         Chains chains = new Chains(Access.COMMAND)) {
       WritableChain otherProgram = deploy(chain, client);
@@ -200,11 +196,11 @@ final class ChainConnectionTest {
     }
   }
 
-  private AnvilChain chain(long id, int port) throws IOException {
-    return AnvilChain.start(new RsmId(id), port, 1, 1, temp);
+  private DevChain chain(long id) throws IOException {
+    return DevChain.start(temp, id, 1, 1);
   }
 
-  private static WritableChain deploy(AnvilChain chain, ChainClient client) throws IOException {
+  private static WritableChain deploy(DevChain chain, ChainClient client) throws IOException {
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.predictChainFile(client, chain.rpcUrl(), admin, List.of());
     RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);

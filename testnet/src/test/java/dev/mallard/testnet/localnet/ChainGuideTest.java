@@ -30,9 +30,8 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -46,7 +45,6 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /** Tests, on two real chains, the quotes and contract information that a node serves to dapps. */
 final class ChainGuideTest {
@@ -65,17 +63,17 @@ final class ChainGuideTest {
     return BridgeAddress.fromHex(Accounts.address(index));
   }
 
-  private AnvilChain chain(RsmId id, int port) throws IOException {
-    return AnvilChain.start(id, port, 1, 8, temp);
+  private DevChain chain(RsmId id) throws IOException {
+    return DevChain.start(temp, id.value(), 1, 8);
   }
 
-  private static Deployment deploymentOn(AnvilChain chain, ChainClient client) throws IOException {
+  private static Deployment deploymentOn(DevChain chain, ChainClient client) throws IOException {
     Deployment.Member validator =
         new Deployment.Member(
             ValidatorKeys.generate(1, new SecureRandom()).getFirst(),
             BigInteger.TEN,
             new Endpoint("127.0.0.1", 700));
-    return new Deployment(chain, client, List.of(validator));
+    return new Deployment(chain.localChain(), client, List.of(validator));
   }
 
   private static ChainFile file(RsmId id, URI rpc, NetworkState.Contracts contracts) {
@@ -117,10 +115,9 @@ final class ChainGuideTest {
 
   @Test
   void quotesMatchTheContractsBehaviour() throws IOException {
-    List<Integer> ports = FreePorts.pick(2);
     List<ChainFile> files = new ArrayList<>();
-    try (AnvilChain a = chain(A, ports.get(0));
-        AnvilChain b = chain(B, ports.get(1));
+    try (DevChain a = chain(A);
+        DevChain b = chain(B);
         ChainClient source = ChainClient.connect(a.rpcUrl());
         ChainClient destination = ChainClient.connect(b.rpcUrl())) {
       List<NetworkState.Contracts> contracts =
@@ -244,7 +241,8 @@ final class ChainGuideTest {
   private static void checkPause(List<ChainFile> files, ChainClient source) throws IOException {
     String bridge = files.getFirst().bridge().toHex();
     String pause =
-        TokenBridge.load(bridge, source.web3j(), source.reader(), new DefaultGasProvider())
+        source
+            .load(TokenBridge::load, bridge)
             .setPaused(BigInteger.valueOf(B.value()), true)
             .encodeFunctionCall();
     source.transact(Wallet.open(source, 0), bridge, BigInteger.ZERO, pause);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.NonceTakenException;
-import dev.mallard.testnet.localnet.chain.AnvilProcess;
+import dev.mallard.testnet.harness.DevChain;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,8 +22,8 @@ final class SharedAccountTest {
 
   @Test
   void aCallMovesToAFreeNonceAndADeploymentDoesNot(@TempDir Path folder) throws Exception {
-    try (AnvilProcess anvil = AnvilProcess.start(folder, 7_001, List.of());
-        ChainClient chain = ChainClient.connect(anvil.url())) {
+    try (DevChain anvil = DevChain.startPlain(folder, 7_001, List.of());
+        ChainClient chain = ChainClient.connect(anvil.rpcUrl())) {
       Wallet command = Wallet.open(chain, 0);
       Wallet deployer = Wallet.open(chain, 0);
       Wallet node = Wallet.open(chain, 0);

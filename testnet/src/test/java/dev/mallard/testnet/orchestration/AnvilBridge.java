@@ -1,11 +1,12 @@
 package dev.mallard.testnet.orchestration;
 
-import static dev.mallard.testnet.mirror.Operator.mallard;
+import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Cli.words;
 
 import dev.mallard.config.SecretFile;
 import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.localnet.chain.AnvilProcess;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.localnet.node.ValidatorKeys;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
@@ -22,7 +23,7 @@ import java.util.List;
  */
 final class AnvilBridge implements AutoCloseable {
   private final SecureRandom random = new SecureRandom();
-  private final List<AnvilProcess> chains = new ArrayList<>();
+  private final List<DevChain> chains = new ArrayList<>();
   private final Path folder;
   private final List<Integer> ports;
 
@@ -35,28 +36,29 @@ final class AnvilBridge implements AutoCloseable {
     saveAdministrator(folder);
     for (int side = 1; side <= 2; side++) {
       chains.add(
-          AnvilProcess.start(folder, 1000L + side, List.of("--block-time=1", "--mixed-mining")));
-      mallard("deploy", rpc(side), "--out=" + file(side), key(), "--yes");
+          DevChain.startPlain(folder, 1000L + side, List.of("--block-time=1", "--mixed-mining")));
+      mallard("deploy", rpc(side), "--out=" + file(side), key(), "--yes").succeeds();
     }
     for (int side = 1; side <= 2; side++) {
       ValidatorKeys.generate(random).save(Files.createDirectory(node(side)), random);
       mallard(
-          "validator",
-          "setup",
-          "--chain=" + file(side),
-          "--remote=" + file(3 - side),
-          rpc(side),
-          "--endpoint=127.0.0.1:" + peerPort(side),
-          "--listen-host=127.0.0.1",
-          "--api-port=" + ports.get(side + 1),
-          "--dir=" + node(side),
-          "--bond=40",
-          "--fund=10",
-          key(),
-          "--yes");
+              "validator",
+              "setup",
+              "--chain=" + file(side),
+              "--remote=" + file(3 - side),
+              rpc(side),
+              "--endpoint=127.0.0.1:" + peerPort(side),
+              "--listen-host=127.0.0.1",
+              "--api-port=" + ports.get(side + 1),
+              "--dir=" + node(side),
+              "--bond=40",
+              "--fund=10",
+              key(),
+              "--yes")
+          .succeeds();
       SecretFile.writePassword(node(side).resolve("api.token"), random);
     }
-    mallard(Choices.complete("connect", file(1).toString(), file(2).toString(), key(), "--yes"));
+    mallard(Choices.complete(words("connect", file(1), file(2), key(), "--yes"))).succeeds();
   }
 
   Path node(int side) {
@@ -88,18 +90,19 @@ final class AnvilBridge implements AutoCloseable {
   /** Sends a transfer, and waits until it has arrived. */
   void transfer() throws IOException {
     mallard(
-        "transfer",
-        "--chain=" + file(1),
-        "--chain=" + file(2),
-        "--amount=0.1",
-        "--wait",
-        key(),
-        "--yes");
+            "transfer",
+            "--chain=" + file(1),
+            "--chain=" + file(2),
+            "--amount=0.1",
+            "--wait",
+            key(),
+            "--yes")
+        .succeeds();
   }
 
   @Override
   public void close() {
-    chains.forEach(AnvilProcess::close);
+    chains.forEach(DevChain::close);
   }
 
   private void saveAdministrator(Path into) throws IOException {
@@ -112,7 +115,7 @@ final class AnvilBridge implements AutoCloseable {
   }
 
   private String rpc(int side) {
-    return "--rpc=" + chains.get(side - 1).url();
+    return "--rpc=" + chains.get(side - 1).rpcUrl();
   }
 
   private String key() {

@@ -19,9 +19,8 @@ import dev.mallard.chain.evm.ProfileKey;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -56,7 +55,7 @@ final class EvmRunnerTest {
   private static final long PLANNED_GAS = 26_250;
 
   @TempDir private Path folder;
-  @AutoClose private AnvilChain anvil;
+  @AutoClose private DevChain anvil;
   @AutoClose private ChainClient chain;
   @AutoClose private StubHttpServer proxy;
   private volatile UnaryOperator<String> requests = UnaryOperator.identity();
@@ -153,8 +152,8 @@ final class EvmRunnerTest {
 
   @BeforeEach
   void start() throws IOException {
-    anvil = AnvilChain.start(new RsmId(71), 0, 1, 1, folder);
-    chain = anvil.client();
+    anvil = DevChain.start(folder, 71, 1, 1);
+    chain = anvil.client;
     ObservedChain node = new ObservedChain.Evm(anvil.rpcUrl(), chain);
     proxy =
         StubHttpServer.start(
@@ -168,7 +167,7 @@ final class EvmRunnerTest {
                 if (isStalled && body.contains("eth_sendRawTransaction")) {
                   isStalled = false;
                   node.includePending();
-                  anvil.makeFinal();
+                  anvil.localChain().makeFinal();
                 }
                 exchange.getResponseHeaders().add("Connection", "close");
                 exchange.sendResponseHeaders(200, response.length);
@@ -206,7 +205,7 @@ final class EvmRunnerTest {
 
   private void takeNonce(String to) throws IOException {
     chain.awaitReceipt(sendElsewhere(to, 30_000));
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
   }
 
   private void assertPaid(int times) throws IOException {
@@ -242,7 +241,7 @@ final class EvmRunnerTest {
     Step.Task rival =
         () -> {
           payment("b").run();
-          anvil.makeFinal();
+          anvil.localChain().makeFinal();
         };
     if (isAboutToSend) {
       first.beforeSending = rival;
@@ -321,7 +320,7 @@ final class EvmRunnerTest {
     unrelated("pause").run();
     assertEquals(BigInteger.ONE, chain.balance(OTHER));
     assertPaid(0);
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
     payment("a").run();
     assertPaid(1);
   }
@@ -369,7 +368,7 @@ final class EvmRunnerTest {
     sendElsewhere(PAYEE, 30_000);
     isStalled = true;
     assertThrows(IOException.class, guarded()::run);
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
     assertPaid(1);
   }
 
@@ -395,7 +394,7 @@ final class EvmRunnerTest {
   void aGuardedStepThatLosesToItsOriginalStops() throws IOException {
     guarded().strand();
     Command repeat = guarded();
-    repeat.beforeSending = anvil::makeFinal;
+    repeat.beforeSending = anvil.localChain()::makeFinal;
     assertThrows(IOException.class, repeat::run);
     assertPaid(1);
   }
@@ -404,7 +403,7 @@ final class EvmRunnerTest {
   void aPauseThatLosesToTheStuckTransactionLeavesNoGap() throws IOException {
     payment("a").strand();
     Command pause = unrelated("pause");
-    pause.beforeSending = anvil::makeFinal;
+    pause.beforeSending = anvil.localChain()::makeFinal;
     pause.run();
     assertEquals(BigInteger.ONE, chain.balance(OTHER));
   }
@@ -508,7 +507,7 @@ final class EvmRunnerTest {
       chain.node().order("evm_revert", snapshot);
       chain.awaitReceipt(sendElsewhere(PAYEE, PLANNED_GAS));
     }
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
     pay.run();
     assertPaid(1);
   }
@@ -520,7 +519,7 @@ final class EvmRunnerTest {
     unrelated("other").run();
     chain.node().order("evm_revert", snapshot);
     chain.awaitReceipt(sendElsewhere(PAYEE, PLANNED_GAS));
-    anvil.makeFinal();
+    anvil.localChain().makeFinal();
     payment("a").run();
     assertPaid(1);
   }
@@ -556,7 +555,7 @@ final class EvmRunnerTest {
     pay.check = () -> {};
     if (hasChanged) {
       chain.node().order("anvil_setNextBlockBaseFeePerGas", "0x174876e800");
-      anvil.makeFinal();
+      anvil.localChain().makeFinal();
     }
     pay.run();
     assertPaid(1);

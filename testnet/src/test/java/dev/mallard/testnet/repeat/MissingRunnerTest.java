@@ -17,7 +17,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.AnvilProcess;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ final class MissingRunnerTest {
   private static final BridgeKey KEY = Accounts.key(0);
 
   @TempDir private Path folder;
-  @AutoClose private AnvilProcess anvil;
+  @AutoClose private DevChain anvil;
   @AutoClose private ChainClient chain;
 
   private record Silent() implements Invocation.User {
@@ -112,8 +112,8 @@ final class MissingRunnerTest {
   }
 
   private Wallet startAnvil() throws Exception {
-    anvil = AnvilProcess.start(folder, 7_001, List.of());
-    chain = ChainClient.connect(anvil.url());
+    anvil = DevChain.startPlain(folder, 7_001, List.of());
+    chain = ChainClient.connect(anvil.rpcUrl());
     return Wallet.open(chain, KEY);
   }
 

@@ -10,11 +10,10 @@ import dev.mallard.app.SendingCommand;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.fixture.Seeds;
-import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,8 +112,8 @@ final class RepeatedCommandsTest {
   void aTransactionIsReplacedAlthoughAnvilsTipHasFallen() throws Exception {
     Story transfers =
         (folder, interrupter, commands) -> {
-          try (AnvilChain anvil = AnvilChain.start(new RsmId(71), 0, 1, 1, folder);
-              ChainClient client = anvil.client()) {
+          try (DevChain anvil = DevChain.start(folder, 71, 1, 1);
+              ChainClient client = anvil.client) {
             interrupter.observe(new ObservedChain.Evm(anvil.rpcUrl(), client));
             commands.run(
                 ("key send 0x"

@@ -3,13 +3,12 @@ package dev.mallard.testnet.signer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.repeat.Interrupter;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,24 +18,17 @@ abstract class OneChain {
   static final String RECIPIENT = "0x00000000000000000000000000000000000000ee";
 
   @TempDir Path folder;
-  AnvilChain anvil;
-  ChainClient chain;
-  Interrupter cli;
+  @AutoClose DevChain anvil;
+  @AutoClose ChainClient chain;
+  @AutoClose Interrupter cli;
   String pay;
 
   @BeforeEach
   void start() throws IOException {
-    anvil = AnvilChain.start(new RsmId(CHAIN), 0, 0, 6, folder);
-    chain = anvil.client();
+    anvil = DevChain.start(folder, CHAIN, 0, 6);
+    chain = anvil.client;
     cli = new Interrupter(folder);
     pay = "key send " + RECIPIENT + " --amount 1 --yes --rpc " + anvil.rpcUrl();
-  }
-
-  @AfterEach
-  void stop() {
-    cli.close();
-    chain.close();
-    anvil.close();
   }
 
   String expect(int code, String line, String part) throws Exception {

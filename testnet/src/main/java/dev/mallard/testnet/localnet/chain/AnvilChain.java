@@ -66,27 +66,6 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
     this.isPruned = isPruned;
   }
 
-  /**
-   * Starts a chain that is not part of a local network, and waits until it responds. Its log is
-   * written under {@code parent}.
-   */
-  public static AnvilChain start(RsmId id, int port, int slotsInAnEpoch, int accounts, Path parent)
-      throws IOException {
-    NetworkFolder folder = new NetworkFolder(parent.resolve("anvil"));
-    folder.create();
-    AnvilChain chain =
-        new AnvilChain(
-            id, port, slotsInAnEpoch, accounts, /* isPruned= */ false, folder, process -> {});
-    chain.launch();
-    try {
-      chain.awaitUp();
-      return chain;
-    } catch (IOException failure) {
-      chain.close();
-      throw failure;
-    }
-  }
-
   /** Starts the single anvil process, which keeps its blocks in memory. */
   @Override
   public void launch() throws IOException {
@@ -156,7 +135,7 @@ public final class AnvilChain extends ContractChain implements AutoCloseable {
    * Returns the path of the anvil binary that npm installed for the contracts. It is under {@code
    * contracts-abi/node_modules} in the repository.
    */
-  static Path binary() throws StartFailedException {
+  public static Path binary() throws StartFailedException {
     boolean isMac = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).contains("mac");
     boolean isArm = System.getProperty("os.arch", "").contains("aarch64");
     String platform = (isMac ? "darwin" : "linux") + (isArm ? "-arm64" : "-amd64");

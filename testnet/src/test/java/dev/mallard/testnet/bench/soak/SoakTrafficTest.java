@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ final class SoakTrafficTest {
     for (int message : "abc".chars().toArray()) {
       expected = SoakTraffic.next(expected, payload(message).toArray());
     }
-    try (AnvilChain anvil = AnvilChain.start(new RsmId(31_337), 0, 1, 1, folder);
+    try (DevChain anvil = DevChain.start(folder, 31_337, 1, 1);
         ChainClient chain = ChainClient.connect(anvil.rpcUrl())) {
       Wallet wallet = Wallet.open(chain, 0);
       String recipient = "0x" + "50".repeat(20);

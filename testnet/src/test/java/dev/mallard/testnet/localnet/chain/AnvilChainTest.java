@@ -2,8 +2,7 @@ package dev.mallard.testnet.localnet.chain;
 
 import static dev.mallard.fixture.Waiter.waitFor;
 
-import dev.mallard.chain.evm.EvmNode;
-import dev.mallard.stake.RsmId;
+import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class AnvilChainTest {
   @Test
   void oldStatesGoToTheNetworksFolder(@TempDir Path temp) throws IOException {
-    try (AnvilChain chain = AnvilChain.start(new RsmId(71), 0, 1, 1, temp)) {
-      EvmNode node = new EvmNode(chain.rpcUrl());
+    try (DevChain chain = DevChain.start(temp, 71, 1, 1)) {
+
       // Anvil keeps 500 states in memory.
       for (int blocks = 0; blocks < 550; blocks += 50) {
-        node.order("anvil_mine", 50);
+        chain.mine(50);
       }
       waitFor("states on disk", () -> Files.isDirectory(temp.resolve("anvil/chains/states-71")));
     }

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.localnet.chain;
 
 import static dev.mallard.fixture.Waiter.waitIgnoringExceptions;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.evm.admin.FirstEpoch;
@@ -25,8 +24,6 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.RpcLimits;
-import dev.mallard.config.ConfigFile;
-import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -34,12 +31,12 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
+import dev.mallard.testnet.harness.DevChain;
+import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.localnet.ReleasedContracts;
-import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -50,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import org.web3j.tx.gas.DefaultGasProvider;
 
 /**
  * An anvil chain with a given hard fork and block gas limit, with the contracts deployed and one
@@ -58,11 +54,10 @@ import org.web3j.tx.gas.DefaultGasProvider;
  */
 public final class HardforkChain implements AutoCloseable {
   private final Path folder;
-  private final List<Integer> ports = FreePorts.pick(3);
-  private final URI url = URI.create("http://127.0.0.1:" + ports.getFirst());
-  private final Endpoint endpoint = new Endpoint("127.0.0.1", ports.get(1));
-  private final ChildProcess process;
-  public final EvmNode rpc = new EvmNode(url);
+  private final List<Integer> ports = FreePorts.pick(2);
+  private final Endpoint endpoint = new Endpoint("127.0.0.1", ports.getFirst());
+  private final DevChain anvil;
+  public final EvmNode rpc;
   public final BigInteger id;
   public WritableChain writable;
 
@@ -70,34 +65,22 @@ public final class HardforkChain implements AutoCloseable {
       throws Exception {
     this.id = BigInteger.valueOf(id);
     this.folder = Files.createDirectories(temp.resolve("chain-" + id));
-    this.process =
-        ChildProcess.start(
-            "chain-" + id,
-            List.of(
-                AnvilChain.binary().toString(),
-                "--host=127.0.0.1",
-                "--port=" + url.getPort(),
-                "--chain-id=" + id,
-                "--hardfork=" + hardfork,
-                "--gas-limit=" + blockGas,
-                "--slots-in-an-epoch=0",
-                "--accounts=1",
-                "--quiet"),
-            folder,
-            folder.resolve("anvil.log"));
+    this.anvil =
+        DevChain.startPlain(
+            folder, id, List.of("--hardfork=" + hardfork, "--gas-limit=" + blockGas));
+    this.rpc = anvil.rpc;
     try {
-      await("anvil starts", () -> rpc.chainId() == id);
       this.writable = deploy(validatorsMax, false);
     } catch (Exception | AssertionError failure) {
-      process.close();
+      anvil.close();
       throw failure;
     }
   }
 
   private WritableChain deploy(int validatorsMax, boolean isVersion1) throws IOException {
-    ChainClient client = ChainClient.connect(url);
+    ChainClient client = ChainClient.connect(anvil.rpcUrl());
     Wallet admin = Wallet.open(client, 0);
-    ChainFile file = ContractDeployment.predictChainFile(client, url, admin, List.of());
+    ChainFile file = ContractDeployment.predictChainFile(client, anvil.rpcUrl(), admin, List.of());
     Duration day = Duration.ofDays(1);
     RegistryRules rules =
         new RegistryRules(
@@ -160,7 +143,7 @@ public final class HardforkChain implements AutoCloseable {
     return new EvmConnector(
         new EvmOptions(
             file.id(),
-            List.of(url),
+            List.of(anvil.rpcUrl()),
             Optional.empty(),
             file.outbox(),
             file.inbox(),
@@ -187,34 +170,20 @@ public final class HardforkChain implements AutoCloseable {
             folder.resolve("data"),
             endpoint,
             "127.0.0.1",
-            ports.get(2)));
-    return assertInstanceOf(
-            ConfigResult.Valid.class, ConfigFile.read(home.config(), Map.of(), Map.of()))
-        .config();
+            ports.getLast()));
+    return ValidatorNode.readConfig(home.config(), Map.of());
   }
 
   public Outbox outbox() {
-    return Outbox.load(
-        writable.file().outbox().toHex(),
-        writable.chain().web3j(),
-        writable.chain().reader(),
-        new DefaultGasProvider());
+    return writable.chain().load(Outbox::load, writable.file().outbox().toHex());
   }
 
   public Inbox inbox() {
-    return Inbox.load(
-        writable.file().inbox().toHex(),
-        writable.chain().web3j(),
-        writable.chain().reader(),
-        new DefaultGasProvider());
+    return writable.chain().load(Inbox::load, writable.file().inbox().toHex());
   }
 
   public TokenBridge bridge() {
-    return TokenBridge.load(
-        writable.file().bridge().toHex(),
-        writable.chain().web3j(),
-        writable.chain().reader(),
-        new DefaultGasProvider());
+    return writable.chain().load(TokenBridge::load, writable.file().bridge().toHex());
   }
 
   public static void execute(Plan plan) throws IOException {
@@ -229,6 +198,6 @@ public final class HardforkChain implements AutoCloseable {
   @Override
   public void close() {
     writable.chain().close();
-    process.close();
+    anvil.close();
   }
 }
