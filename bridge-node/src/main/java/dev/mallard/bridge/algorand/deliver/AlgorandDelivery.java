@@ -6,9 +6,9 @@ import dev.mallard.bridge.algorand.client.AlgorandChain;
 import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.bridge.algorand.client.Trial;
 import dev.mallard.bridge.algorand.message.PendingEntries;
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
-import dev.mallard.bridge.family.model.deliver.BundleNodes;
 import dev.mallard.bridge.family.model.deliver.SelfDelivery;
 import dev.mallard.bridge.flow.deliver.BundleFetch;
 import dev.mallard.chain.Delivery;
@@ -20,6 +20,7 @@ import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.algorand.internal.send.Executions;
+import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -159,7 +160,7 @@ public final class AlgorandDelivery {
               .nodes()
               .ask(node ->
                   simulate(
-                      after(inbox.count(), inbox.sequence()).send(node), set.table(), outbox)));
+                      after(inbox.count(), inbox.sequence()).apply(node), set.table(), outbox)));
     } catch (IOException failure) {
       if (accepted.inbox().count() > inbox.count()) {
         return Optional.empty();
@@ -182,7 +183,7 @@ public final class AlgorandDelivery {
     return new Acceptance(delivery, trial);
   }
 
-  private BundleNodes.Request<Delivery> after(long count, long sequence) {
+  private IoFunction<BundleSource, Delivery> after(long count, long sequence) {
     return node ->
         new BundleFetch(
                 node,

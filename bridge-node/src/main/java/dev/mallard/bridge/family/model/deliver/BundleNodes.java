@@ -1,5 +1,6 @@
 package dev.mallard.bridge.family.model.deliver;
 
+import dev.mallard.bridge.family.model.IoFunction;
 import dev.mallard.chain.MessageId;
 import dev.mallard.picsou.internal.bundle.BundleSource;
 import java.io.IOException;
@@ -11,24 +12,17 @@ public final class BundleNodes {
   private final List<BundleSource> nodes;
   private final MessageId target;
 
-  /**
-   * Fetches and checks something from one node.
-   *
-   * @param <T> the result
-   */
-  @FunctionalInterface
-  public interface Request<T> {
-    /** Fails with a description of the node's behaviour, such as "does not respond". */
-    T send(BundleSource node) throws IOException;
-  }
-
   public BundleNodes(List<? extends BundleSource> nodes, MessageId target) {
     this.nodes = new ArrayList<>(nodes);
     this.target = target;
   }
 
-  /** Returns the first good response, or fails with each node's reason. */
-  public <T> T ask(Request<T> request) throws IOException {
+  /**
+   * Returns the first good response, or fails with each node's reason.
+   *
+   * @param request fails with a description of the node's behaviour, such as "does not respond"
+   */
+  public <T> T ask(IoFunction<BundleSource, T> request) throws IOException {
     StringBuilder reasons = new StringBuilder();
     for (int tried = 0; tried < nodes.size(); tried++) {
       BundleSource node = nodes.getFirst();
@@ -43,9 +37,10 @@ public final class BundleNodes {
         "no node could provide the bundles up to message " + target + ":" + reasons);
   }
 
-  private static <T> T send(Request<T> request, BundleSource node) throws IOException {
+  private static <T> T send(IoFunction<BundleSource, T> request, BundleSource node)
+      throws IOException {
     try {
-      return request.send(node);
+      return request.apply(node);
     } catch (IllegalArgumentException malformed) {
       throw new IOException("serves a malformed bundle: " + malformed.getMessage(), malformed);
     }
