@@ -1,6 +1,5 @@
 package dev.mallard.bridge.family;
 
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
@@ -10,6 +9,7 @@ import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

@@ -2,7 +2,6 @@ package dev.mallard.bridge.family;
 
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.RateLimit;
@@ -13,6 +12,7 @@ import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.TransferRecord;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

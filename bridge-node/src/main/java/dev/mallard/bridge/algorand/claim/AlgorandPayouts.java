@@ -4,7 +4,6 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.chain.MessageId;
@@ -16,6 +15,7 @@ import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -5,7 +5,6 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.family.model.Refusal;
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.message.Lookup;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
@@ -14,6 +13,7 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
-import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

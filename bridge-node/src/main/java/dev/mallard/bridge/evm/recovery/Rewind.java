@@ -11,7 +11,7 @@ import dev.mallard.bridge.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
-import dev.mallard.bridge.family.model.claim.Payout;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.mallard.bridge.flow.recover;
 
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.RecoverySide;
 import dev.mallard.bridge.family.model.recover.RecoveryStep;
 import dev.mallard.bridge.family.model.recover.RecoveryStep.Action;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.mallard.bridge.flow.recover;
 
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.KeptRefund;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.recover.RecoveryStep;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;

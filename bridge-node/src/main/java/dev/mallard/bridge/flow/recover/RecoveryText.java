@@ -2,7 +2,6 @@ package dev.mallard.bridge.flow.recover;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.KeptRefund;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.recover.RecoveryStep;
@@ -10,6 +9,7 @@ import dev.mallard.bridge.family.model.recover.RecoveryStep.Action;
 import dev.mallard.bridge.family.model.trust.ReplacementNotice;
 import dev.mallard.bridge.family.model.trust.ReplacementText;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

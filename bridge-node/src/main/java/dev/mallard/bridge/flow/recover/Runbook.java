@@ -2,13 +2,13 @@ package dev.mallard.bridge.flow.recover;
 
 import static dev.mallard.bridge.family.model.recover.RecoverySide.REACTION_TIME;
 
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.recover.RecoverySide;
 import dev.mallard.bridge.family.model.recover.RecoveryStep;
 import dev.mallard.bridge.family.model.recover.RecoveryStep.Action;
 import dev.mallard.bridge.family.model.recover.RecoveryStep.Actor;
 import dev.mallard.bridge.family.model.trust.ReplacementNotice;
+import dev.mallard.chain.model.Payout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.mallard.bridge.flow.recover;
 
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.recover.RecoverySide;
 import dev.mallard.bridge.family.model.recover.RecoveryStep;
@@ -8,6 +7,7 @@ import dev.mallard.bridge.family.model.stream.StandingProof;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
 import dev.mallard.bridge.family.model.trust.ReplacementNotice;
 import dev.mallard.bridge.family.model.trust.SetTrust;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

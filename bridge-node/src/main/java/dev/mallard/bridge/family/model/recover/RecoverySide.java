@@ -1,7 +1,7 @@
 package dev.mallard.bridge.family.model.recover;
 
-import dev.mallard.bridge.family.model.claim.Payout;
 import dev.mallard.bridge.family.model.recover.RecoveryStep.Actor;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Duration;

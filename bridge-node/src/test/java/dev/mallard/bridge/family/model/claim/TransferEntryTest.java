@@ -7,6 +7,7 @@ import dev.mallard.bridge.family.model.token.LocalToken;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

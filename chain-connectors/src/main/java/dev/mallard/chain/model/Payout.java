@@ -1,4 +1,4 @@
-package dev.mallard.bridge.family.model.claim;
+package dev.mallard.chain.model;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
