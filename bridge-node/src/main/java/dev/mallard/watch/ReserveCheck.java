@@ -70,7 +70,7 @@ final class ReserveCheck {
         .error()
         .filter(_ ->
             payable.stream()
-                .flatMap(one -> one.payout().readyAt().stream())
+                .flatMap(one -> one.payout().dueAt().stream())
                 .anyMatch(graceStart::isAfter))
         .map(why ->
             alert(

@@ -1,8 +1,8 @@
 package dev.mallard.watch;
 
 import dev.mallard.bridge.family.model.IoFunction;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.watch.route.PayoutBacklog;
 import dev.mallard.watch.route.PayoutBacklog.Task;
 import dev.mallard.watch.route.PayoutBacklog.Verdict;
@@ -34,10 +34,10 @@ final class RouteLane {
   private final WatchContext context;
   private final PayoutBacklog backlog;
   private final Round<RouteView, RouteView.Page> pages;
-  private final Round<RouteView.Source, Map<HeldPayout, SourceCheck.Outcome>> checks;
+  private final Round<RouteView.Source, Map<Payout, SourceCheck.Outcome>> checks;
 
   private Optional<Task> task = Optional.empty();
-  private Optional<List<HeldPayout>> waiting = Optional.empty();
+  private Optional<List<Payout>> waiting = Optional.empty();
   private Set<Long> ended = Set.of();
 
   RouteLane(WatchContext context, WatchedRoute route, PayoutBacklog backlog) {
@@ -119,16 +119,15 @@ final class RouteLane {
       ended = endedIn(query, read.get());
       checks.begin();
     }
-    List<HeldPayout> payouts = waiting.orElseThrow();
-    List<HeldPayout> unchecked =
-        payouts.stream().filter(one -> one.delivery().isPresent()).toList();
-    Optional<List<Map<HeldPayout, SourceCheck.Outcome>>> outcomes =
+    List<Payout> payouts = waiting.orElseThrow();
+    List<Payout> unchecked = payouts.stream().filter(one -> one.delivery().isPresent()).toList();
+    Optional<List<Map<Payout, SourceCheck.Outcome>>> outcomes =
         unchecked.isEmpty()
             ? Optional.of(List.of())
             : checks.poll(source -> source.check(unchecked), found -> isDecided(unchecked, found));
     outcomes.ifPresent(found -> {
-      Map<HeldPayout, Verdict> verdicts = new HashMap<>();
-      for (HeldPayout payout : payouts) {
+      Map<Payout, Verdict> verdicts = new HashMap<>();
+      for (Payout payout : payouts) {
         verdicts.put(payout, verdict(payout, found));
       }
       backlog.onRead(current, verdicts, ended, context.now());
@@ -136,7 +135,7 @@ final class RouteLane {
     });
   }
 
-  private List<HeldPayout> waitingIn(List<RouteView.Page> read) {
+  private List<Payout> waitingIn(List<RouteView.Page> read) {
     return context.agreed(read.stream().map(RouteView.Page::waiting).toList());
   }
 
@@ -159,8 +158,7 @@ final class RouteLane {
     return decided.containsAll(query.ids());
   }
 
-  private boolean isDecided(
-      List<HeldPayout> payouts, List<Map<HeldPayout, SourceCheck.Outcome>> found) {
+  private boolean isDecided(List<Payout> payouts, List<Map<Payout, SourceCheck.Outcome>> found) {
     return payouts.stream()
         .allMatch(payout ->
             verdict(payout, found) != Verdict.UNDECIDED
@@ -168,7 +166,7 @@ final class RouteLane {
   }
 
   /** Two quorums that contradict each other decide nothing. */
-  private Verdict verdict(HeldPayout payout, List<Map<HeldPayout, SourceCheck.Outcome>> found) {
+  private Verdict verdict(Payout payout, List<Map<Payout, SourceCheck.Outcome>> found) {
     boolean isGenuine = hasQuorum(payout, found, SourceCheck.Outcome.GENUINE::equals);
     if (isGenuine == hasQuorum(payout, found, SourceCheck.Outcome::isProof)) {
       return Verdict.UNDECIDED;
@@ -177,8 +175,8 @@ final class RouteLane {
   }
 
   private boolean hasQuorum(
-      HeldPayout payout,
-      List<Map<HeldPayout, SourceCheck.Outcome>> found,
+      Payout payout,
+      List<Map<Payout, SourceCheck.Outcome>> found,
       Predicate<SourceCheck.Outcome> test) {
     return found.stream()
             .filter(one -> test.test(one.getOrDefault(payout, SourceCheck.Outcome.UNREADABLE)))

@@ -2,8 +2,8 @@ package dev.mallard.watch;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteRoles;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -271,7 +271,7 @@ final class RouteWatch {
   /** Returns whether a payout that is not known to be genuine may be due before a time. */
   boolean mayPaySuspectBefore(Instant time) {
     return isUnknown()
-        || suspects().anyMatch(one -> one.payout().readyAt().filter(time::isAfter).isPresent());
+        || suspects().anyMatch(one -> one.payout().dueAt().filter(time::isAfter).isPresent());
   }
 
   private boolean isUnknown() {
@@ -384,7 +384,7 @@ final class RouteWatch {
       endpoint = (endpoint + 1) % route.destination().size();
     }
     int through = endpoint;
-    List<HeldPayout> payouts = batch.stream().map(Tracked::payout).toList();
+    List<Payout> payouts = batch.stream().map(Tracked::payout).toList();
     lastConfirmation = context.now();
     backlog.onSent(batch, lastConfirmation);
     List<RsmId> chains = routeChains();

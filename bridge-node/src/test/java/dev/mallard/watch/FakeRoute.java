@@ -2,7 +2,6 @@ package dev.mallard.watch;
 
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.pause.Part;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -10,6 +9,8 @@ import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.flow.audit.SourceCheck.Outcome;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -41,7 +42,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
   static final BridgeAddress OTHER = BridgeAddress.fromHex("0x" + "22".repeat(20));
   private static final RsmId SOURCE = new RsmId(1);
 
-  final Map<Long, HeldPayout> waiting = new HashMap<>();
+  final Map<Long, Payout> waiting = new HashMap<>();
   final Map<Hash32, Outcome> outcomes = new HashMap<>();
   final Set<Long> confirmed = new HashSet<>();
   boolean isPaused;
@@ -106,10 +107,26 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
     count++;
     Hash32 cause = FakeView.hash(++causes);
     MessageId transfer = new MessageId(new StreamId(SOURCE, new RsmId(2)), entry);
-    var delivery = new HeldPayout.Delivery(transfer, entry, entry, count, clock.instant());
+    var delivery = new Payout.Delivery(transfer, entry, entry, count, clock.instant());
     waiting.put(
         count,
-        new HeldPayout(count, cause, BigInteger.valueOf(amount), readyAt, Optional.of(delivery)));
+        new Payout(
+            transfer.stream().destination(),
+            BigInteger.valueOf(count),
+            Optional.empty(),
+            SOURCE.value(),
+            0,
+            BridgeAddress.ZERO,
+            BigInteger.valueOf(amount),
+            OTHER,
+            OTHER.toHex(),
+            // A route gives a confirmed payout no release time.
+            Optional.of(
+                    readyAt.orElse(Instant.ofEpochSecond(TransferDelay.AWAITS_VERIFIER_SECONDS)))
+                .filter(Instant.EPOCH::isBefore),
+            Optional.of(OTHER),
+            cause,
+            Optional.of(delivery)));
     outcomes.put(cause, outcome);
     return count;
   }
@@ -155,7 +172,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
   }
 
   @Override
-  public Map<HeldPayout, Outcome> check(List<HeldPayout> payouts) {
+  public Map<Payout, Outcome> check(List<Payout> payouts) {
     return payouts.stream().collect(Collectors.toMap(one -> one, one -> outcomes.get(one.cause())));
   }
 
@@ -169,13 +186,13 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
 
   /** A node releases each payout as soon as it is confirmed. */
   @Override
-  public boolean confirm(List<HeldPayout> genuine, int endpoint, CompletionStage<?> stop)
+  public boolean confirm(List<Payout> genuine, int endpoint, CompletionStage<?> stop)
       throws IOException {
     beforeSending.execute();
     if (stop.toCompletableFuture().isDone()) {
       throw new IOException("interrupted");
     }
-    for (HeldPayout payout : genuine) {
+    for (Payout payout : genuine) {
       if (waiting.containsKey(payout.id())
           && waiting.get(payout.id()).cause().equals(payout.cause())) {
         waiting.remove(payout.id());

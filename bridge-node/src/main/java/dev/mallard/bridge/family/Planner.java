@@ -8,8 +8,8 @@ import dev.mallard.bridge.family.model.connect.GatewayLinks;
 import dev.mallard.bridge.family.model.pause.NotGuardianException;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.role.Role;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.validator.Authorization;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -99,7 +99,7 @@ public interface Planner {
    * Plans one transaction in which a route's verifier confirms those of the payouts that still
    * await it. The caller must have found their causes on the remote chain.
    */
-  default Plan confirmPayouts(BridgeAddress route, RsmId remote, List<HeldPayout> payouts)
+  default Plan confirmPayouts(BridgeAddress route, RsmId remote, List<Payout> payouts)
       throws IOException {
     throw new IOException(deployment().label() + " has no token routes");
   }

@@ -1,6 +1,5 @@
 package dev.mallard.bridge.family;
 
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
@@ -107,9 +106,10 @@ public interface RoutePort {
   long payoutCount() throws IOException;
 
   /**
-   * Reads a payout without its delivery. Returns empty unless it waits, and that chain caused it.
+   * Reads a payout with its cause, but without its delivery. Returns empty unless it waits, and
+   * that chain caused it.
    */
-  Optional<HeldPayout> held(RsmId remote, long id) throws IOException;
+  Optional<Payout> held(RsmId remote, long id) throws IOException;
 
   /**
    * Searches the logs backwards for the deliveries that caused some payouts, and returns those that
@@ -117,6 +117,6 @@ public interface RoutePort {
    *
    * @param lastBlock where the search begins, unless the chain is shorter
    */
-  Map<Long, HeldPayout.Delivery> deliveriesOf(RsmId remote, Set<Long> ids, long lastBlock)
+  Map<Long, Payout.Delivery> deliveriesOf(RsmId remote, Set<Long> ids, long lastBlock)
       throws IOException;
 }

@@ -16,7 +16,6 @@ import dev.mallard.node.store.index.coverage.Coverage;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -269,9 +268,7 @@ final class PayoutCheck {
         .map(held ->
             TransferDelay.ofRoute(
                 TransferDelay.routeId(route.address(), held.id()),
-                held.readyAt()
-                    .map(Instant::getEpochSecond)
-                    .orElse(TransferDelay.AWAITS_VERIFIER_SECONDS),
+                held.readySeconds().longValueExact(),
                 delivered));
   }
 }

@@ -2,8 +2,8 @@ package dev.mallard.watch.key;
 
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.pause.Part;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.flow.send.StuckNonceCheck;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public record RouteKey(
   }
 
   @Override
-  public boolean confirm(List<HeldPayout> genuine, int endpoint, CompletionStage<?> stop)
+  public boolean confirm(List<Payout> genuine, int endpoint, CompletionStage<?> stop)
       throws IOException {
     return key.confirm(
         endpoint,

@@ -1,6 +1,6 @@
 package dev.mallard.watch.key;
 
-import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
@@ -22,6 +22,5 @@ public interface RouteSigner extends Guardian {
    *
    * @param stop once it completes, nothing more is sent, not even with higher fees
    */
-  boolean confirm(List<HeldPayout> genuine, int endpoint, CompletionStage<?> stop)
-      throws IOException;
+  boolean confirm(List<Payout> genuine, int endpoint, CompletionStage<?> stop) throws IOException;
 }

@@ -1,7 +1,7 @@
 package dev.mallard.watch.route;
 
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -57,7 +57,7 @@ public final class Allowance {
    */
   public record Charge(
       long id, Hash32 cause, BigInteger gathered, BigInteger amount, boolean isLast, Instant time) {
-    private boolean isOf(HeldPayout payout) {
+    private boolean isOf(Payout payout) {
       return id == payout.id() && cause.equals(payout.cause());
     }
 
@@ -185,7 +185,7 @@ public final class Allowance {
   }
 
   /** Returns whether a payout is paid for. Each further attempt to send it renews its charge. */
-  private boolean charge(HeldPayout payout, List<Charge> charges, Instant now) {
+  private boolean charge(Payout payout, List<Charge> charges, Instant now) {
     Optional<Charge> before = charges.stream().filter(one -> one.isOf(payout)).findFirst();
     Optional<Charge> current = before.filter(one -> one.counts(now));
     BigInteger gathered =

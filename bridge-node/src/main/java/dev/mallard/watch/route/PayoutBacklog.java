@@ -1,6 +1,6 @@
 package dev.mallard.watch.route;
 
-import dev.mallard.bridge.family.model.route.HeldPayout;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.Hash32;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -109,14 +109,10 @@ public final class PayoutBacklog {
    *
    * @param sentAt when the watcher last sent its confirmation
    */
-  public record Tracked(HeldPayout payout, Verdict verdict, Instant seenAt, Instant sentAt) {
+  public record Tracked(Payout payout, Verdict verdict, Instant seenAt, Instant sentAt) {
     /** Returns since when it waits. */
     public Instant since() {
-      return payout
-          .delivery()
-          .map(HeldPayout.Delivery::time)
-          .filter(seenAt::isAfter)
-          .orElse(seenAt);
+      return payout.delivery().map(Payout.Delivery::time).filter(seenAt::isAfter).orElse(seenAt);
     }
 
     private boolean isAmongFirst(long entries) {
@@ -133,7 +129,7 @@ public final class PayoutBacklog {
   }
 
   private record Key(long id, Hash32 cause) {
-    static Key of(HeldPayout payout) {
+    static Key of(Payout payout) {
       return new Key(payout.id(), payout.cause());
     }
   }
@@ -243,8 +239,8 @@ public final class PayoutBacklog {
    * @param waiting the payouts that a quorum has shown
    * @param ended the ids of which a quorum has shown that they do not wait for this link
    */
-  public void onRead(Task task, Map<HeldPayout, Verdict> waiting, Set<Long> ended, Instant now) {
-    Set<Long> shown = waiting.keySet().stream().map(HeldPayout::id).collect(Collectors.toSet());
+  public void onRead(Task task, Map<Payout, Verdict> waiting, Set<Long> ended, Instant now) {
+    Set<Long> shown = waiting.keySet().stream().map(Payout::id).collect(Collectors.toSet());
     Set<Key> keys = waiting.keySet().stream().map(Key::of).collect(Collectors.toSet());
     tracked
         .keySet()
@@ -283,14 +279,14 @@ public final class PayoutBacklog {
     onRead(task, Map.of(), Set.of(), now);
   }
 
-  private void put(HeldPayout payout, Verdict verdict, Instant now) {
+  private void put(Payout payout, Verdict verdict, Instant now) {
     Tracked before = tracked.remove(Key.of(payout));
     tracked.put(
         Key.of(payout),
         before == null
             ? new Tracked(payout, verdict, now, Instant.EPOCH)
             : new Tracked(
-                payout.with(payout.delivery().or(before.payout()::delivery)),
+                payout.withDelivery(payout.delivery().or(before.payout()::delivery)),
                 verdict == Verdict.UNDECIDED || before.verdict() == Verdict.GENUINE
                     ? before.verdict()
                     : verdict,

@@ -1,12 +1,12 @@
 package dev.mallard.watch.route;
 
 import dev.mallard.bridge.family.RoutePort;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -48,7 +48,7 @@ public interface RouteView {
   record Query(List<Long> ids, Set<Hash32> genuine, long lastBlock) {}
 
   /** Those requested payouts that wait. The endpoint knows no id above {@code count}. */
-  record Page(long count, List<HeldPayout> waiting) {}
+  record Page(long count, List<Payout> waiting) {}
 
   /**
    * A contract's token, and the contracts that it links.
@@ -83,6 +83,6 @@ public interface RouteView {
   /** One RPC endpoint of the source. */
   interface Source {
     /** Runs {@link SourceCheck#checkCauses}. */
-    Map<HeldPayout, SourceCheck.Outcome> check(List<HeldPayout> payouts) throws IOException;
+    Map<Payout, SourceCheck.Outcome> check(List<Payout> payouts) throws IOException;
   }
 }

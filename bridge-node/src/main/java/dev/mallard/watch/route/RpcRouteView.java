@@ -4,7 +4,6 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
@@ -86,21 +85,21 @@ public record RpcRouteView(
   public Page read(Query query) throws IOException {
     RoutePort route = route();
     long count = route.payoutCount();
-    List<HeldPayout> waiting = new ArrayList<>();
+    List<Payout> waiting = new ArrayList<>();
     for (long id : query.ids()) {
       route.held(source.id(), id).ifPresent(waiting::add);
     }
     Set<Long> unchecked =
         waiting.stream()
             .filter(payout -> !query.genuine().contains(payout.cause()))
-            .map(HeldPayout::id)
+            .map(Payout::id)
             .collect(Collectors.toSet());
-    Map<Long, HeldPayout.Delivery> deliveries =
+    Map<Long, Payout.Delivery> deliveries =
         route.deliveriesOf(source.id(), unchecked, query.lastBlock());
     return new Page(
         count,
         waiting.stream()
-            .map(payout -> payout.with(Optional.ofNullable(deliveries.get(payout.id()))))
+            .map(payout -> payout.withDelivery(Optional.ofNullable(deliveries.get(payout.id()))))
             .toList());
   }
 

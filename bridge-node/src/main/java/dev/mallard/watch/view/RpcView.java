@@ -5,6 +5,7 @@ import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.InboxPort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.pause.Pause;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
@@ -111,8 +112,12 @@ public final class RpcView implements ChainView {
       payoutSnapshots.reset();
       newest = payoutSnapshots.next();
     }
-    return new Payouts(
-        newest.time(), newest.streams().accepted().last(), newest.accounts().waitingFromRemote());
+    List<WaitingPayout> waiting =
+        newest.accounts().waitingFrom(remote).stream()
+            .map(payout ->
+                new WaitingPayout(payout.name(), payout.cause(), payout.dueAt().orElseThrow()))
+            .toList();
+    return new Payouts(newest.time(), newest.streams().accepted().last(), waiting);
   }
 
   @Override

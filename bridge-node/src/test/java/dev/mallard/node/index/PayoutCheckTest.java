@@ -15,7 +15,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.FakePorts;
 import dev.mallard.bridge.family.RoutePort;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
@@ -28,6 +27,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.TransferDelay.State;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.MessageStatus;
 import dev.mallard.node.store.BridgeStore;
@@ -101,13 +101,21 @@ final class PayoutCheckTest {
       return transfers.getOrDefault(transfer.id(), new Progress(RouteTransfer.State.UNKNOWN, 0));
     }
 
-    public Optional<HeldPayout> held(RsmId remote, long id) {
+    public Optional<Payout> held(RsmId remote, long id) {
       return Optional.of(
-          new HeldPayout(
-              id,
-              hash(2),
+          new Payout(
+              id(),
+              BigInteger.valueOf(id),
+              Optional.empty(),
+              remote.value(),
+              0,
+              BridgeAddress.ZERO,
               BigInteger.ONE,
+              BridgeAddress.ZERO,
+              "",
               Optional.of(Instant.ofEpochSecond(60)),
+              Optional.of(ROUTE),
+              hash(2),
               Optional.empty()));
     }
 

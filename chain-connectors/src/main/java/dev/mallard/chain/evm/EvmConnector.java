@@ -32,7 +32,6 @@ import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.UnfinalEntries;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
-import dev.mallard.chain.evm.internal.abi.RouteEvents;
 import dev.mallard.chain.evm.internal.read.BundleLimitsQuery;
 import dev.mallard.chain.evm.internal.read.ChainClock;
 import dev.mallard.chain.evm.internal.read.ConnectionReader;
@@ -43,6 +42,7 @@ import dev.mallard.chain.evm.internal.read.HeadReader;
 import dev.mallard.chain.evm.internal.read.HeadStateCache;
 import dev.mallard.chain.evm.internal.read.InboxReader;
 import dev.mallard.chain.evm.internal.read.InboxStateVerifier;
+import dev.mallard.chain.evm.internal.read.IndexedPayouts;
 import dev.mallard.chain.evm.internal.read.LogPrefetcher;
 import dev.mallard.chain.evm.internal.read.OutboxLogs;
 import dev.mallard.chain.evm.internal.read.OutboxReader;
@@ -183,8 +183,7 @@ public final class EvmConnector implements ChainConnector {
         new InboxReader(
             pool,
             options.inbox(),
-            options.tokenBridge(),
-            new RouteEvents(options.routes()),
+            new IndexedPayouts(options.tokenBridge(), options.routes()),
             stateCache,
             recent,
             inboxVerifier);

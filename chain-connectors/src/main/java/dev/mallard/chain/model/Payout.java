@@ -3,6 +3,7 @@ package dev.mallard.chain.model;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
@@ -10,17 +11,25 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An arrival or a refund that waits in a TokenBridge or in a token route.
+ * An arrival or a refund that waits in a TokenBridge or in a token route, as one RPC endpoint shows
+ * it. It may be forged.
  *
+ * <p>An EVM contract's state does not name the transfer, and the cause takes a further call. A
+ * caller that needs them reads them, and adds them with the {@code with} methods.
+ *
+ * @param chain the chain on which the payout waits
  * @param key the payout's key in its contract
  * @param transfer the transfer's ID, if users name the payout by that and not by its key
+ * @param remote the chain whose entry caused the payout
  * @param index the transfer's index in the stream from {@code remote} or, for a refund, in the
- *     stream to it
+ *     stream to it; 0 if it was not read
  * @param token the token's address on this chain; zero for the native token
  * @param amount in the token's smallest unit on this chain
  * @param owner the recipient in the chain's notation
- * @param readyAt when the rate limit's delay ends, if one applied
+ * @param readyAt when the rate limit's delay ends, if one applied. See also {@link #dueAt}
  * @param route the route that holds the payout; empty for the TokenBridge
+ * @param cause the hash of the entry that caused the payout; zero if it was not read
+ * @param delivery empty if it was not requested, or the RPC did not return its log
  */
 public record Payout(
     RsmId chain,
@@ -33,36 +42,81 @@ public record Payout(
     BridgeAddress recipient,
     String owner,
     Optional<Instant> readyAt,
-    Optional<BridgeAddress> route) {
-  /** Creates a payout of the TokenBridge. */
-  public Payout(
-      RsmId chain,
-      BigInteger key,
-      Optional<MessageId> transfer,
-      long remote,
-      long index,
-      BridgeAddress token,
-      BigInteger amount,
-      BridgeAddress recipient,
-      String owner,
-      Optional<Instant> readyAt) {
-    this(
-        chain,
-        key,
-        transfer,
-        remote,
-        index,
-        token,
-        amount,
-        recipient,
-        owner,
-        readyAt,
-        Optional.empty());
+    Optional<BridgeAddress> route,
+    Hash32 cause,
+    Optional<Delivery> delivery) {
+
+  /** The last second of the year 9999, which stands for any later release time. */
+  private static final long READY_SECONDS_MAX = 253_402_300_799L;
+
+  /**
+   * The delivery that caused a route's payout. It only says where to look on the source, and proves
+   * nothing.
+   *
+   * @param transfer the transfer that is paid or refunded
+   * @param firstEntry the lowest index that the causing entry can have
+   * @param lastEntry the highest; only a refund's entry is not known exactly
+   */
+  public record Delivery(
+      MessageId transfer, long firstEntry, long lastEntry, long block, Instant time) {
+
+    /** Exceeds the entries that a delivery's gas can execute, and bounds a search. */
+    private static final int ENTRIES_MAX = 1 << 16;
+
+    /** Rejects a range that no delivery has. */
+    public Delivery {
+      if (firstEntry < 1 || lastEntry < firstEntry || lastEntry - firstEntry >= ENTRIES_MAX) {
+        throw new IllegalArgumentException("it returned an impossible delivery");
+      }
+    }
+  }
+
+  /** Converts a contract's release time, which is zero if no rate limit applied. */
+  public static Optional<Instant> readyAtOf(long seconds) {
+    return Optional.of(Math.min(seconds, READY_SECONDS_MAX))
+        .filter(capped -> capped > 0)
+        .map(Instant::ofEpochSecond);
+  }
+
+  /** Returns a copy with the {@link #index} and {@link #transfer} that a log has shown. */
+  public Payout withTransfer(long loggedIndex, Optional<MessageId> id) {
+    return with(id, loggedIndex, cause, delivery);
+  }
+
+  public Payout withCause(Hash32 entry) {
+    return with(transfer, index, entry, delivery);
+  }
+
+  public Payout withDelivery(Optional<Delivery> found) {
+    return with(transfer, index, cause, found);
+  }
+
+  private Payout with(Optional<MessageId> id, long at, Hash32 entry, Optional<Delivery> by) {
+    return new Payout(
+        chain, key, id, remote, at, token, amount, recipient, owner, readyAt, route, entry, by);
+  }
+
+  /** Returns the key of a payout on an EVM chain, where each contract counts from 1. */
+  public long id() {
+    return key.longValueExact();
   }
 
   /** Returns whether only the confirmation of a route's verifier can make the payout due. */
   public boolean awaitsVerifier() {
     return route.isPresent() && readySeconds().longValue() == TransferDelay.AWAITS_VERIFIER_SECONDS;
+  }
+
+  /**
+   * Returns the time from which the payout can be released unless it is paused, which is the epoch
+   * if it need not wait. Returns empty while the payout awaits the verifier.
+   */
+  public Optional<Instant> dueAt() {
+    return awaitsVerifier() ? Optional.empty() : readyAt.or(() -> Optional.of(Instant.EPOCH));
+  }
+
+  /** Returns the key, followed by the transfer if the delivery is known. */
+  public String describe() {
+    return key + delivery.map(known -> " (transfer " + known.transfer() + ")").orElse("");
   }
 
   /** Returns the name by which commands take the payout. */
@@ -77,10 +131,6 @@ public record Payout(
   /** Returns {@link #readyAt} in seconds since 1970, or zero if no rate limit applied. */
   public BigInteger readySeconds() {
     return BigInteger.valueOf(readyAt.map(Instant::getEpochSecond).orElse(0L));
-  }
-
-  public String describeObstacle(String chainLabel, String obstacle) {
-    return "Payout " + name() + " on " + chainLabel + " cannot be released: " + obstacle + ".";
   }
 
   /** Restricts a search to the payouts that one remote chain, or one transfer, has caused. */

@@ -307,8 +307,8 @@ final class EndpointFaultsTest {
   @Test
   void aReleaseWithoutADeliveryIsFoundInEachPartOfASplitRange() throws Exception {
     BridgeAddress tokenBridge = BridgeAddress.fromHex("0x" + "a4".repeat(20));
-    // This code logs an event whose two topics are its call's data.
-    anvil.rpc("anvil_setCode", tokenBridge.toHex(), "0x60203560003560006000a200");
+    // This code logs an event whose first two topics are its call's data. The rest is zero.
+    anvil.rpc("anvil_setCode", tokenBridge.toHex(), "0x600060203560003560406000a300");
     String release = EventEncoder.encode(TokenBridge.DELAYEDRELEASED_EVENT) + "0".repeat(63) + "7";
     anvil.mine(60);
     anvil.transact(Map.of("to", tokenBridge.toHex(), "data", release));

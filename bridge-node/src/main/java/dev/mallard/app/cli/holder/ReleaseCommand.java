@@ -14,6 +14,7 @@ import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.account.AccountAddress;
+import dev.mallard.bridge.family.model.claim.ClaimText;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.bridge.family.model.guide.StreamWarning;
 import dev.mallard.bridge.flow.claim.ClaimChains;
@@ -277,7 +278,7 @@ public final class ReleaseCommand extends BaseCommand {
         ready.add(payout);
       } else {
         isRefused |= text != null;
-        json.printText(payout.describeObstacle(chain.label(), obstacle.get()));
+        json.printText(ClaimText.unreleasable(payout, chain.label(), obstacle.get()));
         if (text != null && payer.tokenBridge().cancelRefused(payout).isPresent()) {
           json.printText(
               "Its recipient can cancel it now, and any other account after seven days, so that"

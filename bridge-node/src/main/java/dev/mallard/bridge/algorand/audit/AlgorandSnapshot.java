@@ -13,10 +13,8 @@ import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
 import dev.mallard.bridge.family.model.audit.TokenAccounts.Escrow;
 import dev.mallard.bridge.family.model.audit.TokenAccounts.IssuerAction;
-import dev.mallard.bridge.family.model.audit.TokenAccounts.Payout;
 import dev.mallard.bridge.family.model.audit.TokenAccounts.Supply;
 import dev.mallard.bridge.family.model.audit.TokenEntry;
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.guide.StakeCoverage;
 import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.bridge.family.model.message.Lookup;
@@ -43,6 +41,7 @@ import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.token.TransferBox.State;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -134,7 +133,7 @@ public final class AlgorandSnapshot implements Snapshot {
         boxes.one(bridge.id(), 'p', Bytes.ofUnsignedLong(remote.value()), PeerBox::decode);
     TokenBoxes read = TokenBoxes.read(boxes, bridge.id());
     Map<Hash32, TransferBox> sent = new LinkedHashMap<>();
-    Stream.concat(read.transfers().stream(), read.payouts().stream())
+    Stream.concat(read.transfers().stream(), read.payouts().values().stream())
         .filter(box -> box.chain().equals(remote) && box.state() != State.DELAYED_ARRIVAL)
         .forEach(box -> sent.put(TokenAccounts.refundId(box.index(), box.payloadHash()), box));
     return new Tokens(peer, read, sent, time(), new Reserves(chain, bridge));
@@ -212,23 +211,16 @@ public final class AlgorandSnapshot implements Snapshot {
         refundsByCause.put(sent.cause(), refund.getKey());
       }
     }
-    List<Payout> delayed = new ArrayList<>();
+    Map<Payout, BigInteger> delayed = new LinkedHashMap<>();
     List<OpenItem> open = new ArrayList<>(streams.overflowed());
     read.kept().forEach(hash -> open.add(new OpenItem.KeptEntry(hash)));
-    for (TransferBox payout : read.payouts()) {
-      boolean isFromRemote = payout.chain().equals(remote);
-      WaitingPayout waiting =
-          new WaitingPayout(
-              payout.id(chain.id()).toString(),
-              payout.cause(),
-              Instant.ofEpochSecond(payout.readyAt()));
-      if (payout.state() != State.UNFUNDED_REFUND) {
-        BridgeAddress token = ShortAddresses.ofApplication(payout.asset());
-        delayed.add(
-            new Payout(
-                token, read.amountOf(payout).units(), isFromRemote, Optional.empty(), waiting));
-      } else if (isFromRemote) {
-        open.add(new OpenItem.UnfundedRefund(read.amountOf(payout), waiting));
+    for (Map.Entry<Bytes, TransferBox> named : read.payouts().entrySet()) {
+      TransferBox box = named.getValue();
+      Payout payout = box.payout(chain.id(), named.getKey().toArray());
+      if (box.state() != State.UNFUNDED_REFUND) {
+        delayed.put(payout, read.amountOf(box).units());
+      } else if (box.chain().equals(remote)) {
+        open.add(new OpenItem.UnfundedRefund(read.amountOf(box), payout));
       }
     }
     return new TokenAccounts(
@@ -241,6 +233,7 @@ public final class AlgorandSnapshot implements Snapshot {
         refundsByCause,
         PayloadHash.SHA_256,
         /* checksRefunds= */ true,
+        /* canRewind= */ false,
         /* voidUntil= */ 0);
   }
 

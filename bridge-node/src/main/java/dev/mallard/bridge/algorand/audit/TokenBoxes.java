@@ -22,21 +22,21 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param tokens the registered tokens, by the bytes of their {@link Origin}
  * @param routes by origin and the other chain
- * @param payouts the waiting payouts of all chains
+ * @param payouts the waiting payouts of all chains, by their keys
  * @param transfers the sent transfers to all chains, without those whose refund waits
  * @param kept the hashes of the entries that the Outbox keeps in boxes, of all chains
  */
 record TokenBoxes(
     Map<Bytes, TokenBox> tokens,
     Map<Bytes, RouteBox> routes,
-    List<TransferBox> payouts,
+    Map<Bytes, TransferBox> payouts,
     List<TransferBox> transfers,
     List<Hash32> kept) {
   static TokenBoxes read(RoundBoxes boxes, long bridge) throws IOException {
     return new TokenBoxes(
         byKey(boxes, bridge, 'a', TokenBox::decode),
         byKey(boxes, bridge, 'r', RouteBox::decode),
-        boxes.all(bridge, 'd', Bytes.EMPTY, (_, box) -> TransferBox.decode(box)),
+        byKey(boxes, bridge, 'd', TransferBox::decode),
         boxes.all(bridge, 't', Bytes.EMPTY, (_, box) -> TransferBox.decode(box)),
         boxes.all(
             boxes.chain().apps().outbox().id(),

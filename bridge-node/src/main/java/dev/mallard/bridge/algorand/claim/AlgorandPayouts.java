@@ -8,7 +8,6 @@ import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.bridge.flow.token.TokenText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.Tickets;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
@@ -19,7 +18,6 @@ import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,23 +140,12 @@ public record AlgorandPayouts(Claimant claimant) {
   private List<Payout> read(List<BridgeAddress> names) throws IOException {
     List<Payout> found = new ArrayList<>();
     for (BridgeAddress name : names) {
-      claimant.tokens().payout(name).ifPresent(box -> found.add(toPayout(name, box)));
+      claimant
+          .tokens()
+          .payout(name)
+          .ifPresent(box -> found.add(box.payout(claimant.chain().id(), name.toBytes())));
     }
     return found;
-  }
-
-  private Payout toPayout(BridgeAddress name, TransferBox box) {
-    return new Payout(
-        claimant.chain().id(),
-        new BigInteger(1, name.toBytes()),
-        Optional.of(claimant.idOf(box)),
-        box.chain().value(),
-        box.index(),
-        ShortAddresses.ofApplication(box.asset()),
-        box.amount(),
-        ShortAddresses.ofAccount(box.account()),
-        box.account().toString(),
-        box.readyAt() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(box.readyAt())));
   }
 
   private boolean isUnfunded(Payout payout) throws IOException {

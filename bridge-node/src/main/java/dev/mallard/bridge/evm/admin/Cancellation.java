@@ -1,13 +1,11 @@
 package dev.mallard.bridge.evm.admin;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.evm.admin.CouncilCall.Invocation;
-import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.chain.model.Payout;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -56,21 +54,20 @@ record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) 
   private static Cancellation read(
       DeployedChain chain, Optional<BigInteger> remote, BigInteger first, BigInteger last)
       throws IOException {
-    BigInteger newest = callView(chain.bridge().delayedCount());
+    BigInteger newest = BigInteger.valueOf(chain.read(chain.payouts().count()));
     BigInteger end = last.min(newest);
     List<String> effects = new ArrayList<>();
     int found = 0;
     BigInteger number = first;
     for (int read = 0; read < READ_MAX && number.compareTo(end) <= 0; read++) {
-      var payout = ContractState.delayedPayout(chain.bridge(), number);
-      BigInteger amount = payout.amount();
-      if (amount.signum() != 0 && remote.map(payout.chain()::equals).orElse(true)) {
+      Optional<Payout> payout =
+          chain
+              .read(chain.payouts().waiting(number.longValueExact()))
+              .filter(one -> remote.stream().allMatch(id -> id.longValue() == one.remote()));
+      if (payout.isPresent()) {
         found++;
         if (found <= LISTED_MAX) {
-          BridgeAddress token = BridgeAddress.fromHex(payout.token());
-          effects.add(
-              ("it cancels payout " + number + " from " + chainLabel(payout.chain()) + ": ")
-                  + (Erc20Metadata.describe(chain, token, amount) + " to " + payout.recipient()));
+          effects.add("it cancels " + describe(chain, payout.get()));
         }
       }
       number = number.add(BigInteger.ONE);
@@ -83,6 +80,17 @@ record Cancellation(List<String> effects, boolean coversFuture, boolean isRead) 
     }
     boolean coversFuture = last.compareTo(newest) > 0 && first.compareTo(last) <= 0;
     return new Cancellation(effects, coversFuture, /* isRead= */ true);
+  }
+
+  private static String describe(DeployedChain chain, Payout payout) throws IOException {
+    return ("payout "
+            + payout.key()
+            + " from "
+            + chainLabel(Long.toUnsignedString(payout.remote()))
+            + ": ")
+        + (Erc20Metadata.describe(chain, payout.token(), payout.amount())
+            + " to "
+            + payout.owner());
   }
 
   /**

@@ -1,19 +1,21 @@
 package dev.mallard.bridge.evm.audit;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.bridge.evm.route.RouteIntake.topicOf;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.family.model.audit.OpenItem;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
-import dev.mallard.bridge.family.model.audit.TokenAccounts.Payout;
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
@@ -31,8 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.web3j.abi.EventEncoder;
-import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
@@ -42,14 +42,14 @@ import org.web3j.utils.Numeric;
  * scans first, then chooses the block to audit, and scans only the few blocks added in between.
  */
 final class BridgeHistory {
-  private static final List<Event> BRIDGE_EVENTS =
+  private static final List<Hash32> BRIDGE_EVENTS =
       List.of(
-          TokenBridge.HOMEREGISTERED_EVENT,
-          TokenBridge.BRIDGEDREGISTERED_EVENT,
-          TokenBridge.DELAYEDRELEASED_EVENT,
-          TokenBridge.DELAYEDCANCELLED_EVENT);
-  private static final List<Event> OUTBOX_EVENTS =
-      List.of(Outbox.CLAIMOPENED_EVENT, Outbox.CANCELLATIONDEFERRED_EVENT);
+          topicOf(TokenBridge.HOMEREGISTERED_EVENT),
+          topicOf(TokenBridge.BRIDGEDREGISTERED_EVENT),
+          Kind.RELEASED.topic(),
+          Kind.CANCELLED.topic());
+  private static final List<Hash32> OUTBOX_EVENTS =
+      List.of(topicOf(Outbox.CLAIMOPENED_EVENT), topicOf(Outbox.CANCELLATIONDEFERRED_EVENT));
 
   /** The tokens of this chain that are registered for deposits. */
   private final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
@@ -61,7 +61,7 @@ final class BridgeHistory {
   private final Set<BridgeAddress> wrappedContracts = new LinkedHashSet<>();
 
   /** The ids of delayed payouts that have been paid or cancelled. */
-  private final Set<BigInteger> ended = new HashSet<>();
+  private final Set<Long> ended = new HashSet<>();
 
   /**
    * The entry indexes of the incoming receipts that the application on this chain failed to handle,
@@ -111,15 +111,14 @@ final class BridgeHistory {
         wrappedTokens.add(BridgeAddress.fromHex(registered.homeToken));
       }
     }
-    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.DELAYEDRELEASED_EVENT)) {
-      ended.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
-    }
-    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.DELAYEDCANCELLED_EVENT)) {
-      ended.add(TokenBridge.getDelayedCancelledEventFromLog(log).id);
+    for (PayoutEvent event : PayoutEvent.decodeAll(ofBridge, Kind.values())) {
+      if (event instanceof PayoutEvent.Ended end) {
+        ended.add(end.id());
+      }
     }
     List<Hash32> remote = List.of(Hash32.of(Numeric.toBytesPadded(other, Hash32.HASH_BYTES)));
     for (Log log :
-        logs(pinned, pinned.file().inbox(), List.of(Inbox.ANSWERRECEIVED_EVENT), remote)) {
+        logs(pinned, pinned.file().inbox(), List.of(topicOf(Inbox.ANSWERRECEIVED_EVENT)), remote)) {
       var answer = Inbox.getAnswerReceivedEventFromLog(log);
       if (answer.handled) {
         refusedAnswers.remove(answer.entry.longValue());
@@ -154,10 +153,8 @@ final class BridgeHistory {
 
   /** Reads several events in one scan. An empty {@code firstArgument} matches any. */
   private List<Log> logs(
-      PinnedChain pinned, BridgeAddress contract, List<Event> events, List<Hash32> firstArgument)
+      PinnedChain pinned, BridgeAddress contract, List<Hash32> kinds, List<Hash32> firstArgument)
       throws IOException {
-    List<Hash32> kinds =
-        events.stream().map(event -> Hash32.fromHex(EventEncoder.encode(event))).toList();
     return pinned
         .chain()
         .blocks()
@@ -183,35 +180,22 @@ final class BridgeHistory {
         Map.copyOf(claims),
         PayloadHash.KECCAK,
         pinned.version().has(CLAIMS),
+        pinned.version().has(REWIND),
         pinned.version().has(REWIND)
             ? ContractState.recoveryOf(pinned.inbox(), other).voidUntil().longValueExact()
             : 0);
   }
 
-  private List<Payout> delayedPayouts(PinnedChain pinned) throws IOException {
-    List<Payout> payouts = new ArrayList<>();
-    long count = callView(pinned.bridge().delayedCount()).longValueExact();
-    for (long next = 1; next <= count; next++) {
-      BigInteger id = BigInteger.valueOf(next);
-      if (ended.contains(id)) {
-        continue;
-      }
-      var payout = ContractState.delayedPayout(pinned.bridge(), id);
-      if (payout.amount().signum() != 0) {
-        Optional<Hash32> cause =
-            pinned.version().has(REWIND)
-                ? Optional.of(Hash32.of(callView(pinned.bridge().causeOf(id))))
-                : Optional.empty();
-        payouts.add(
-            new Payout(
-                BridgeAddress.fromHex(payout.token()),
-                payout.amount(),
-                payout.chain().equals(other),
-                cause,
-                new WaitingPayout(
-                    id.toString(),
-                    cause.orElse(Hash32.ZERO),
-                    ChainTime.instant(payout.readyAt()))));
+  private Map<Payout, BigInteger> delayedPayouts(PinnedChain pinned) throws IOException {
+    PayoutReader reader = pinned.payouts();
+    Map<Payout, BigInteger> payouts = new LinkedHashMap<>();
+    long count = pinned.read(reader.count());
+    for (long id = 1; id <= count; id++) {
+      Optional<Payout> payout =
+          ended.contains(id) ? Optional.empty() : pinned.read(reader.waiting(id));
+      if (payout.isPresent()) {
+        Hash32 cause = pinned.version().has(REWIND) ? pinned.read(reader.cause(id)) : Hash32.ZERO;
+        payouts.put(payout.get().withCause(cause), payout.get().amount());
       }
     }
     return payouts;

@@ -1,11 +1,11 @@
 package dev.mallard.bridge.evm.audit;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.evm.route.RouteIntake.topicOf;
 
 import dev.mallard.bridge.evm.audit.RouteRecords.Delay;
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
+import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.bridge.evm.client.PinnedChain;
 import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.bridge.evm.route.RouteContract;
@@ -14,7 +14,6 @@ import dev.mallard.bridge.family.model.audit.RouteAccounts;
 import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
 import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.message.Lookup;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
@@ -22,6 +21,9 @@ import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
@@ -30,14 +32,11 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import org.web3j.abi.datatypes.Event;
+import java.util.stream.Stream;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.utils.Numeric;
 
@@ -46,10 +45,18 @@ import org.web3j.utils.Numeric;
  * scanned once. It keeps the newest records of the audited connection in memory.
  */
 final class RouteHistory {
+  /** The events that this class reads, besides those that change the route's intake. */
+  private static final List<Hash32> EVENTS =
+      List.of(
+          topicOf(TokenRoute.TRANSFERREJECTED_EVENT),
+          Kind.DELAYED.topic(),
+          Kind.REFUND_DELAYED.topic(),
+          Kind.CANCELLED.topic(),
+          Kind.ALL_CANCELLED.topic());
+
   private final BridgeAddress address;
   private final RouteCustody custody;
   private final RsmId remote;
-  private final Map<Hash32, Consumer<Log>> readers = new HashMap<>();
   private final RouteRecords records;
   private final int waitingMax;
 
@@ -70,89 +77,50 @@ final class RouteHistory {
     this.records = new RouteRecords(bounds.records());
     this.waitingMax = bounds.waiting();
     this.nextBlock = file.deploymentBlock();
-    RouteIntake.topics().forEach(topic -> readers.put(topic, _ -> {}));
-    on(
-        TokenRoute.TRANSFERRELEASED_EVENT,
-        TokenRoute::getTransferReleasedEventFromLog,
-        event ->
-            onPaid(
-                Optional.of(delay(event.source, event.index, /* isRefund= */ false)),
-                event.recipient,
-                event.amount));
-    on(
-        TokenRoute.TRANSFERREFUNDED_EVENT,
-        TokenRoute::getTransferRefundedEventFromLog,
-        event ->
-            onPaid(
-                Optional.of(delay(event.destination, event.index, /* isRefund= */ true)),
-                event.refundTo,
-                event.amount));
-    on(
-        TokenRoute.TRANSFERDELAYED_EVENT,
-        TokenRoute::getTransferDelayedEventFromLog,
-        event ->
-            records.onDelayed(event.id, delay(event.source, event.index, /* isRefund= */ false)));
-    on(
-        TokenRoute.REFUNDDELAYED_EVENT,
-        TokenRoute::getRefundDelayedEventFromLog,
-        event ->
-            records.onDelayed(
-                event.id, delay(event.destination, event.index, /* isRefund= */ true)));
-    on(
-        TokenRoute.DELAYEDRELEASED_EVENT,
-        TokenRoute::getDelayedReleasedEventFromLog,
-        event -> onPaid(records.onEnded(event.id), event.recipient, event.amount));
-    on(
-        TokenRoute.DELAYEDCANCELLED_EVENT,
-        TokenRoute::getDelayedCancelledEventFromLog,
-        event -> records.onEnded(event.id));
-    on(
-        TokenRoute.ALLCANCELLED_EVENT,
-        TokenRoute::getAllCancelledEventFromLog,
-        event -> {
-          if (isRemote(event.chain)) {
-            records.onAllCancelled();
-          }
-        });
-    on(
-        TokenRoute.TRANSFERREJECTED_EVENT,
-        TokenRoute::getTransferRejectedEventFromLog,
-        event -> {
-          if (isRemote(event.source)) {
-            records.onRejected(
-                Hash32.of(event.transfer), event.index.longValue(), event.message.longValue());
-          }
-        });
   }
 
-  private <T> void on(Event event, Function<Log, T> decoder, Consumer<T> reader) {
-    readers.put(topicOf(event), log -> reader.accept(decoder.apply(log)));
+  private void onPayout(PayoutEvent event) {
+    switch (event) {
+      case PayoutEvent.Paid paid ->
+          onPaid(
+              delay(paid.remote(), paid.index(), paid.isRefund()), paid.recipient(), paid.amount());
+      case PayoutEvent.Delayed delayed ->
+          records.onDelayed(
+              delayed.id(), delay(delayed.remote(), delayed.index(), delayed.isRefund()));
+      case PayoutEvent.Ended ended ->
+          records
+              .onEnded(ended.id())
+              .filter(_ -> ended.isReleased())
+              .ifPresent(cause -> onPaid(cause, ended.recipient(), ended.amount()));
+      case PayoutEvent.AllCancelled all when all.remote() == remote.value() ->
+          records.onAllCancelled();
+      case PayoutEvent.AllCancelled _, PayoutEvent.Confirmed _ -> {}
+    }
   }
 
-  private boolean isRemote(BigInteger chain) {
-    return chain.equals(BigInteger.valueOf(remote.value()));
+  private Delay delay(long chain, long index, boolean isRefund) {
+    return new Delay(chain == remote.value(), index, isRefund);
   }
 
-  private Delay delay(BigInteger chain, BigInteger index, boolean isRefund) {
-    return new Delay(isRemote(chain), index.longValue(), isRefund);
+  private void onPaid(Delay cause, BridgeAddress recipient, BigInteger amount) {
+    if (cause.isAudited()) {
+      records.onPaid(
+          new Payment(cause.index(), cause.isRefund(), recipient, amount, Optional.empty()));
+    }
   }
 
-  private void onPaid(Optional<Delay> cause, String recipient, BigInteger amount) {
-    cause
-        .filter(Delay::isAudited)
-        .ifPresent(one -> records.onPaid(payment(one, recipient, amount, Optional.empty())));
-  }
-
-  private static Payment payment(
-      Delay cause, String recipient, BigInteger amount, Optional<HeldPayout> held) {
-    return new Payment(
-        cause.index(), cause.isRefund(), BridgeAddress.fromHex(recipient), amount, held);
+  private void onRejected(TokenRoute.TransferRejectedEventResponse event) {
+    if (event.source.longValue() == remote.value()) {
+      records.onRejected(
+          Hash32.of(event.transfer), event.index.longValue(), event.message.longValue());
+    }
   }
 
   /** Scans the logs that have not been read yet. A failed request leaves the history consistent. */
   void extend(PinnedChain pinned) throws IOException {
     var blocks = pinned.chain().blocks();
-    LogSearch ofRoute = blocks.logs(List.of(address), List.of(List.copyOf(readers.keySet())));
+    List<Hash32> topics = Stream.concat(EVENTS.stream(), RouteIntake.topics().stream()).toList();
+    LogSearch ofRoute = blocks.logs(List.of(address), List.of(topics));
     // Only the entry has a transfer's refund address.
     LogSearch ofOutbox =
         blocks.logs(
@@ -166,11 +134,14 @@ final class RouteHistory {
       long last = Math.min(pinned.block(), nextBlock + RouteIntake.WINDOW_BLOCKS - 1);
       List<Log> entries = ofOutbox.all(nextBlock, last);
       List<Log> events = ofRoute.all(nextBlock, last);
+      List<PayoutEvent> payouts = PayoutEvent.decodeAll(events, Kind.values());
+      BigInteger intake = RouteIntake.of(events);
       entries.forEach(log -> onSent(SentSearch.read(pinned.file(), log)));
-      for (Log log : events) {
-        readers.getOrDefault(Hash32.fromHex(log.getTopics().getFirst()), _ -> {}).accept(log);
+      payouts.forEach(this::onPayout);
+      for (Log log : EventLogs.of(events, address, TokenRoute.TRANSFERREJECTED_EVENT)) {
+        onRejected(TokenRoute.getTransferRejectedEventFromLog(log));
       }
-      net = net.add(RouteIntake.of(events));
+      net = net.add(intake);
       nextBlock = last + 1;
     }
   }
@@ -231,27 +202,30 @@ final class RouteHistory {
     List<Payment> payments = new ArrayList<>(records.paid());
     BigInteger waitingTotal = BigInteger.ZERO;
     RouteAccounts.Omitted omitted = records.omitted();
-    Map<BigInteger, Delay> waiting = records.waiting();
+    Map<Long, Delay> waiting = records.waiting();
     int excess = waiting.size() - waitingMax;
-    for (Map.Entry<BigInteger, Delay> delay : waiting.entrySet()) {
+    for (Map.Entry<Long, Delay> delay : waiting.entrySet()) {
       if (excess-- > 0) {
         omitted = delay.getValue().omitFrom(omitted);
         continue;
       }
-      var stored = callView(route.wrapper().delayed(delay.getKey()));
-      if (stored.component5().signum() == 0) {
+      Optional<Payout> stored = pinned.read(route.payouts().waiting(delay.getKey()));
+      if (stored.isEmpty()) {
         // It is void, which no event says after a rewind. The next audit reads an older one
         // instead.
         var _ = records.onEnded(delay.getKey());
         continue;
       }
-      waitingTotal = waitingTotal.add(stored.component5());
-      Optional<HeldPayout> held =
-          delay.getValue().isAudited()
-              ? route.held(remote, delay.getKey().longValue())
+      Payout payout = stored.get();
+      Delay of = delay.getValue();
+      waitingTotal = waitingTotal.add(payout.amount());
+      Optional<Payout> held =
+          of.isAudited() && payout.remote() == remote.value()
+              ? route.causeOf(payout).map(payout::withCause)
               : Optional.empty();
       if (held.isPresent()) {
-        payments.add(payment(delay.getValue(), stored.component3(), stored.component5(), held));
+        payments.add(
+            new Payment(of.index(), of.isRefund(), payout.recipient(), payout.amount(), held));
       }
     }
     return accounts.with(payments, waitingTotal, omitted);

@@ -4,7 +4,6 @@ import dev.mallard.bridge.family.model.audit.RouteAccounts.Omitted;
 import dev.mallard.bridge.family.model.audit.RouteAccounts.Payment;
 import dev.mallard.bridge.family.model.audit.RouteAccounts.Sent;
 import dev.mallard.stake.Hash32;
-import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -20,7 +19,7 @@ final class RouteRecords {
   private final SequencedMap<Long, Sent> sent = new LinkedHashMap<>();
   private final Deque<Payment> paid = new ArrayDeque<>();
   private final SequencedMap<Hash32, Rejection> rejections = new LinkedHashMap<>();
-  private final SequencedMap<BigInteger, Delay> waiting = new LinkedHashMap<>();
+  private final SequencedMap<Long, Delay> waiting = new LinkedHashMap<>();
   private Omitted omitted = Omitted.NONE;
 
   /**
@@ -63,7 +62,7 @@ final class RouteRecords {
     }
   }
 
-  void onDelayed(BigInteger id, Delay delay) {
+  void onDelayed(long id, Delay delay) {
     waiting.put(id, delay);
     if (waiting.size() > capacity) {
       omitted = waiting.pollFirstEntry().getValue().omitFrom(omitted);
@@ -71,7 +70,7 @@ final class RouteRecords {
   }
 
   /** Removes a waiting payout, and returns its record unless that was dropped. */
-  Optional<Delay> onEnded(BigInteger id) {
+  Optional<Delay> onEnded(long id) {
     return Optional.ofNullable(waiting.remove(id));
   }
 
@@ -95,7 +94,7 @@ final class RouteRecords {
   }
 
   /** Returns the payouts that wait, from any chain, by their ids and oldest first. */
-  Map<BigInteger, Delay> waiting() {
+  Map<Long, Delay> waiting() {
     return new LinkedHashMap<>(waiting);
   }
 

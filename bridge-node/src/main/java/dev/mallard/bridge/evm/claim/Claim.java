@@ -14,7 +14,8 @@ import dev.mallard.bridge.family.model.claim.Claimable;
 import dev.mallard.bridge.family.model.claim.TransferEntry;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.contracts.TokenBridge;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -110,16 +111,18 @@ final class Claim {
   }
 
   /** Says whether a transaction has paid or delayed the refund of a transfer. */
-  static List<String> describeRefund(MessageId id, TransactionReceipt receipt) {
+  static List<String> describeRefund(MessageId id, TransactionReceipt receipt) throws IOException {
     List<String> lines = new ArrayList<>();
-    TokenBridge.getTransferRefundedEvents(receipt)
-        .forEach(refund -> lines.add(ClaimText.refunded(id, refund.refundTo)));
-    TokenBridge.getTransferDelayedEvents(receipt)
-        .forEach(_ -> lines.add(ClaimText.refundWaits(id)));
+    for (var event : PayoutEvent.decodeAll(receipt.getLogs(), Kind.REFUNDED, Kind.DELAYED)) {
+      lines.add(
+          event instanceof PayoutEvent.Paid refund
+              ? ClaimText.refunded(id, refund.recipient().toHex())
+              : ClaimText.refundWaits(id));
+    }
     return lines;
   }
 
-  private List<String> nextSteps(TransactionReceipt receipt) {
+  private List<String> nextSteps(TransactionReceipt receipt) throws IOException {
     List<String> lines = new ArrayList<>(describeRefund(sent.id(), receipt));
     RsmId other = sent.stream().destination();
     for (Sent followUp : SentSearch.in(receipt.getLogs(), deployment.file(), remote)) {

@@ -143,21 +143,6 @@ public final class ContractState {
         values.component1(), values.component2(), values.component3(), values.component4());
   }
 
-  /** A payout, whose amount is zero once it is released or cancelled. */
-  public record DelayedPayout(
-      String token, BigInteger readyAt, String recipient, BigInteger chain, BigInteger amount) {}
-
-  public static DelayedPayout delayedPayout(TokenBridge contract, BigInteger number)
-      throws IOException {
-    var values = callView(contract.delayed(number));
-    return new DelayedPayout(
-        values.component1(),
-        values.component2(),
-        values.component3(),
-        values.component4(),
-        values.component5());
-  }
-
   /** A token's origin. */
   public record Origin(BigInteger chain, String token) {}
 

@@ -14,9 +14,13 @@ import dev.mallard.bridge.family.model.stream.StreamPosition;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.Printable;
+import dev.mallard.chain.TypedData;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.Council;
@@ -25,21 +29,26 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.tx.Contract;
+import org.web3j.utils.Numeric;
 
 /**
  * Mallard's contracts on one chain, as a chain file names them, with a client for that chain. It
@@ -119,6 +128,25 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   public TokenBridge bridge() {
     return bridge;
+  }
+
+  /** Returns the reader of the TokenBridge's payouts. */
+  public PayoutReader payouts() {
+    return PayoutReader.ofBridge(id(), file.bridge());
+  }
+
+  /**
+   * Calls a view at the block that this instance reads.
+   *
+   * @throws RefusedException if the call reverts
+   */
+  public <T> T read(View<T> view) throws IOException {
+    String result = chain.reader().sendCall(view.contract().toHex(), view.data(), viewBlock);
+    try {
+      return view.decode(Numeric.hexStringToByteArray(Objects.requireNonNullElse(result, "0x")));
+    } catch (IOException malformed) {
+      throw new IOException(rpcLabel() + ": " + malformed.getMessage(), malformed);
+    }
   }
 
   /**
@@ -363,6 +391,15 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return chain
         .events(contract.getContractAddress(), event, List.of(topics))
         .since(file.deploymentBlock());
+  }
+
+  /** Like {@link #events(Contract, Event, BigInteger...)}, for some kinds of payout events. */
+  public EventQuery events(PayoutReader payouts, List<PayoutEvent.Kind> kinds, long... topics) {
+    List<List<Hash32>> filter = new ArrayList<>();
+    filter.add(kinds.stream().map(PayoutEvent.Kind::topic).toList());
+    LongStream.of(topics).forEach(topic -> filter.add(List.of(Hash32.of(TypedData.word(topic)))));
+    return new EventQuery(
+        chain, chain.blocks().logs(List.of(payouts.contract()), filter), file.deploymentBlock());
   }
 
   /** Returns whether the contract has been deployed. */

@@ -80,12 +80,13 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
    * lastBlock}. The ranges grow from that one block, because the widest range of a frequent event
    * holds megabytes of logs.
    */
-  public Optional<Log> newestNear(long lastBlock, Predicate<Log> filter) throws IOException {
+  public Optional<Log> newestNear(long lastBlock, IoFunction<Log, Boolean> filter)
+      throws IOException {
     TimedWait wait = startWait();
     Optional<Log> found = Optional.empty();
     long last = lastBlock;
     for (long span = 1; found.isEmpty() && last >= fromBlock; span *= SPAN_GROWTH) {
-      found = search.newest(Math.max(fromBlock, last - span + 1), last, filter, wait);
+      found = newest(Math.max(fromBlock, last - span + 1), last, filter, wait);
       last -= span;
     }
     return found;
@@ -99,14 +100,21 @@ public record EventQuery(ChainClient chain, LogSearch search, long fromBlock) {
    * Like {@link #newest(Predicate)}, with a test that sends requests. Its failure ends the search.
    */
   public Optional<Log> readBackUntil(IoFunction<Log, Boolean> isLast) throws IOException {
+    return newest(fromBlock, chain.latestBlock(), isLast, startWait());
+  }
+
+  private Optional<Log> newest(long from, long to, IoFunction<Log, Boolean> filter, TimedWait wait)
+      throws IOException {
+    Predicate<Log> unchecked =
+        log -> {
+          try {
+            return filter.apply(log);
+          } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+          }
+        };
     try {
-      return newest(log -> {
-        try {
-          return isLast.apply(log);
-        } catch (IOException failure) {
-          throw new UncheckedIOException(failure);
-        }
-      });
+      return search.newest(from, to, unchecked, wait);
     } catch (UncheckedIOException failure) {
       throw failure.getCause();
     }

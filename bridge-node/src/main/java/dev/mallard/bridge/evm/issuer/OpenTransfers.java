@@ -11,6 +11,7 @@ import dev.mallard.bridge.family.model.audit.RouteBounds;
 import dev.mallard.bridge.family.model.audit.RouteVerdict;
 import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.bridge.flow.audit.SnapshotSeries;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.stream.Stream;
 
 /**
  * A route's unfinished transfers, according to the audits of all its connections.
@@ -35,13 +35,11 @@ public record OpenTransfers(
     SequencedSet<String> notFinal) {
   /** The events that close a link, or end a transfer. */
   private static final List<Hash32> ENDINGS =
-      Stream.of(
-              TokenRoute.OPENSET_EVENT,
-              TokenRoute.TRANSFERRELEASED_EVENT,
-              TokenRoute.TRANSFERREFUNDED_EVENT,
-              TokenRoute.DELAYEDRELEASED_EVENT)
-          .map(RouteIntake::topicOf)
-          .toList();
+      List.of(
+          RouteIntake.topicOf(TokenRoute.OPENSET_EVENT),
+          Kind.PAID.topic(),
+          Kind.REFUNDED.topic(),
+          Kind.RELEASED.topic());
 
   /** Audits the route, whether or not it is listed. */
   public static OpenTransfers of(Chains chains, LinkedRoute route, RouteBounds bounds)

@@ -22,8 +22,8 @@ import dev.mallard.bridge.family.model.connect.Candidates;
 import dev.mallard.bridge.family.model.connect.GatewayLinks;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.role.Role;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.validator.Authorization;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -121,7 +121,7 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   }
 
   @Override
-  public Plan confirmPayouts(BridgeAddress route, RsmId remote, List<HeldPayout> payouts)
+  public Plan confirmPayouts(BridgeAddress route, RsmId remote, List<Payout> payouts)
       throws IOException {
     return new RouteGuard(chain, route, remote).planConfirmation(payouts);
   }

@@ -6,11 +6,10 @@ import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.recovery.AcceptedHistory.AcceptedEntry;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.model.Payout;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -42,7 +41,7 @@ public final class ForgedPayouts {
             since.getAsLong(),
             event ->
                 hasCauses
-                    ? hasForgedCause(divergence, hashes, event.id)
+                    ? hasForgedCause(divergence, hashes, event.id())
                     : matchesForgedEntry(forged, event));
   }
 
@@ -51,13 +50,13 @@ public final class ForgedPayouts {
    * hash is in {@code forged}, or if a rewind made it void and the source never sent it. A void
    * entry that the source did send becomes valid when it is delivered again.
    */
-  private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, BigInteger id)
+  private static boolean hasForgedCause(Divergence divergence, Set<Hash32> forged, long id)
       throws IOException {
     DeployedChain destination = divergence.destination();
-    byte[] cause = callView(destination.bridge().causeOf(id));
-    return forged.contains(Hash32.of(cause))
-        || (callView(destination.inbox().isVoid(divergence.source().number(), cause))
-            && !divergence.sent().contains(Hash32.of(cause)));
+    Hash32 cause = destination.read(destination.payouts().cause(id));
+    return forged.contains(cause)
+        || (callView(destination.inbox().isVoid(divergence.source().number(), cause.toBytes()))
+            && !divergence.sent().contains(cause));
   }
 
   /**
@@ -65,11 +64,10 @@ public final class ForgedPayouts {
    * entry. Version 1 contracts need this comparison, because they do not record which entry caused
    * a payout.
    */
-  private static boolean matchesForgedEntry(
-      List<AcceptedEntry> forged, TokenBridge.TransferDelayedEventResponse event) {
+  private static boolean matchesForgedEntry(List<AcceptedEntry> forged, PayoutEvent.Delayed event) {
     return forged.stream()
         .anyMatch(held ->
-            held.delivery().transaction().equals(event.log.getTransactionHash())
-                && held.entry().subject() == event.index.longValue());
+            held.delivery().transaction().equals(event.transaction().toHex())
+                && held.entry().subject() == event.index());
   }
 }

@@ -1,6 +1,5 @@
 package dev.mallard.bridge.evm.recovery;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 
 import dev.mallard.bridge.evm.client.DeployedChain;
@@ -18,7 +17,6 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -63,14 +61,14 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
     if (source.version().has(CLAIMS)) {
       isProvoked =
           event ->
-              answered.contains(event.index.longValue())
-                  && answers.containsKey(Hash32.of(callView(source.bridge().causeOf(event.id))));
+              answered.contains(event.index())
+                  && answers.containsKey(source.read(source.payouts().cause(event.id())));
     } else {
       Set<LogPosition> positions = positionsOnVersion1(divergence, answers.values());
       isProvoked =
           event ->
-              answered.contains(event.index.longValue())
-                  && positions.contains(LogPosition.of(event.log));
+              answered.contains(event.index())
+                  && positions.contains(new LogPosition(event.transaction(), event.logIndex()));
     }
     List<Payout> waiting =
         new DelayedPayouts(source)
@@ -120,17 +118,14 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
         .stream()
         .map(Inbox::getAnswerReceivedEventFromLog)
         .filter(event -> event.handled && indices.contains(event.entry.longValue()))
-        .map(event -> LogPosition.of(event.log).previous())
+        .map(event -> LogPosition.before(event.log))
         .collect(Collectors.toSet());
   }
 
-  private record LogPosition(String transaction, BigInteger index) {
-    static LogPosition of(Log log) {
-      return new LogPosition(log.getTransactionHash(), log.getLogIndex());
-    }
-
-    LogPosition previous() {
-      return new LogPosition(transaction, index.subtract(BigInteger.ONE));
+  private record LogPosition(Hash32 transaction, long index) {
+    static LogPosition before(Log log) {
+      return new LogPosition(
+          Hash32.fromHex(log.getTransactionHash()), log.getLogIndex().longValueExact() - 1);
     }
   }
 

@@ -11,7 +11,6 @@ import dev.mallard.bridge.evm.code.DeployedCode;
 import dev.mallard.bridge.evm.transfer.DelayedPayouts;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.RoutePort;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.ReserveTopUp;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
@@ -21,6 +20,7 @@ import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
@@ -93,6 +93,10 @@ public final class RouteContract implements RoutePort {
 
   public TokenRoute wrapper() {
     return contract;
+  }
+
+  public PayoutReader payouts() {
+    return PayoutReader.ofRoute(chain.id(), address);
   }
 
   CachedReads reads() {
@@ -226,10 +230,8 @@ public final class RouteContract implements RoutePort {
 
   /** Returns whether a payout still waits, and is not void. A route of 0.5.0 lists void ones. */
   private boolean canPay(Payout payout) throws IOException {
-    Optional<HeldPayout> held =
-        payout.remote() > 0
-            ? held(new RsmId(payout.remote()), payout.key().longValue())
-            : Optional.empty();
+    Optional<Payout> held =
+        payout.remote() > 0 ? held(new RsmId(payout.remote()), payout.id()) : Optional.empty();
     return held.isPresent()
         && !callView(
             chain
@@ -309,7 +311,7 @@ public final class RouteContract implements RoutePort {
 
   @Override
   public Optional<Hash32> causeOf(Payout payout) throws IOException {
-    return Optional.of(Hash32.of(callView(contract.causeOf(payout.key()))))
+    return Optional.of(chain.read(payouts().cause(payout.id())))
         .filter(cause -> !cause.equals(Hash32.ZERO));
   }
 
@@ -360,18 +362,21 @@ public final class RouteContract implements RoutePort {
 
   @Override
   public long payoutCount() throws IOException {
-    return callView(contract.delayedCount()).longValueExact();
+    return chain.read(payouts().count());
   }
 
   @Override
-  public Optional<HeldPayout> held(RsmId remote, long id) throws IOException {
-    return new HeldPayouts(chain, contract, remote).read(id);
+  public Optional<Payout> held(RsmId remote, long id) throws IOException {
+    Optional<Payout> payout = chain.read(payouts().waiting(id));
+    return payout.isPresent() && payout.get().remote() == remote.value()
+        ? causeOf(payout.get()).map(payout.get()::withCause)
+        : Optional.empty();
   }
 
   @Override
-  public Map<Long, HeldPayout.Delivery> deliveriesOf(RsmId remote, Set<Long> ids, long lastBlock)
+  public Map<Long, Payout.Delivery> deliveriesOf(RsmId remote, Set<Long> ids, long lastBlock)
       throws IOException {
-    return new HeldPayouts(chain, contract, remote).deliveriesOf(ids, lastBlock);
+    return new PayoutDeliveries(chain, payouts(), remote).find(ids, lastBlock);
   }
 
   /** Returns the value of {@code TokenRoute.transferId}. */

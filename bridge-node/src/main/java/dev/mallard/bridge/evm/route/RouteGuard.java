@@ -6,8 +6,8 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import dev.mallard.bridge.evm.client.WritableChain;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.chain.evm.Contention;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -41,22 +41,24 @@ public final class RouteGuard {
   }
 
   /** Plans the confirmation of those payouts that await it; no step if there is none. */
-  public Plan planConfirmation(List<HeldPayout> genuine) throws IOException {
-    List<HeldPayout> open = unconfirmed(genuine);
+  public Plan planConfirmation(List<Payout> genuine) throws IOException {
+    List<Payout> open = unconfirmed(genuine);
     return plan(
-        ("confirm payouts " + open.stream().map(HeldPayout::id).toList())
+        ("confirm payouts " + open.stream().map(Payout::id).toList())
             + (" of route " + route.getContractAddress()),
         route.confirm(
-            open.stream().map(payout -> BigInteger.valueOf(payout.id())).toList(),
+            open.stream().map(Payout::key).toList(),
             open.stream().map(payout -> payout.cause().toBytes()).toList()),
         () -> unconfirmed(open).isEmpty());
   }
 
-  private List<HeldPayout> unconfirmed(List<HeldPayout> payouts) throws IOException {
-    HeldPayouts held = new HeldPayouts(chain, route, remote);
-    List<HeldPayout> open = new ArrayList<>();
-    for (HeldPayout payout : payouts) {
-      if (held.read(payout.id())
+  private List<Payout> unconfirmed(List<Payout> payouts) throws IOException {
+    RouteContract contract =
+        new RouteContract(chain, BridgeAddress.fromHex(route.getContractAddress()));
+    List<Payout> open = new ArrayList<>();
+    for (Payout payout : payouts) {
+      if (contract
+          .held(remote, payout.id())
           .filter(now -> now.awaitsVerifier() && now.cause().equals(payout.cause()))
           .isPresent()) {
         open.add(payout);

@@ -3,6 +3,8 @@ package dev.mallard.bridge.evm.route;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.chain.evm.EvmReader;
 import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -10,8 +12,8 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
@@ -25,6 +27,7 @@ public final class RouteIntake {
   /** The number of blocks whose logs are in memory at once. */
   public static final long WINDOW_BLOCKS = 10_000;
 
+  /** The effect of each event that changes the intake and is no payout. */
   private static final Map<Hash32, Function<Log, BigInteger>> CHANGES =
       Map.of(
           topicOf(TokenRoute.TRANSFERSENT_EVENT),
@@ -34,13 +37,7 @@ public final class RouteIntake {
           topicOf(TokenRoute.INHERITED_EVENT),
           log -> TokenRoute.getInheritedEventFromLog(log).amount,
           topicOf(TokenRoute.HANDEDOVER_EVENT),
-          log -> TokenRoute.getHandedOverEventFromLog(log).amount.negate(),
-          topicOf(TokenRoute.TRANSFERRELEASED_EVENT),
-          log -> TokenRoute.getTransferReleasedEventFromLog(log).amount.negate(),
-          topicOf(TokenRoute.TRANSFERREFUNDED_EVENT),
-          log -> TokenRoute.getTransferRefundedEventFromLog(log).amount.negate(),
-          topicOf(TokenRoute.DELAYEDRELEASED_EVENT),
-          log -> TokenRoute.getDelayedReleasedEventFromLog(log).amount.negate());
+          log -> TokenRoute.getHandedOverEventFromLog(log).amount.negate());
 
   private final DeployedChain chain;
   private final BridgeAddress address;
@@ -59,24 +56,34 @@ public final class RouteIntake {
   }
 
   /** Returns the first topics of the logs that change the intake. */
-  public static Set<Hash32> topics() {
-    return CHANGES.keySet();
+  public static List<Hash32> topics() {
+    return Stream.concat(
+            CHANGES.keySet().stream(),
+            Kind.topics(Kind.PAID, Kind.REFUNDED, Kind.RELEASED).stream())
+        .toList();
   }
 
   /** Returns by how much some logs of a route change its intake. */
-  public static BigInteger of(List<Log> logs) {
-    return logs.stream()
-        .map(log ->
-            CHANGES
-                .getOrDefault(Hash32.fromHex(log.getTopics().getFirst()), _ -> BigInteger.ZERO)
-                .apply(log))
-        .reduce(BigInteger.ZERO, BigInteger::add);
+  public static BigInteger of(List<Log> logs) throws IOException {
+    BigInteger sum = BigInteger.ZERO;
+    for (Log log : logs) {
+      Hash32 topic = Hash32.fromHex(log.getTopics().getFirst());
+      sum = sum.add(CHANGES.getOrDefault(topic, _ -> BigInteger.ZERO).apply(log));
+    }
+    for (PayoutEvent event : PayoutEvent.decodeAll(logs, Kind.values())) {
+      if (event instanceof PayoutEvent.Paid paid) {
+        sum = sum.subtract(paid.amount());
+      } else if (event instanceof PayoutEvent.Ended ended && ended.isReleased()) {
+        sum = sum.subtract(ended.amount());
+      }
+    }
+    return sum;
   }
 
   /** Returns the intake at the newest block. A call after a failure goes on where that stopped. */
   synchronized BigInteger read() throws IOException {
     EvmReader blocks = chain.chain().blocks();
-    LogSearch search = blocks.logs(List.of(address), List.of(List.copyOf(CHANGES.keySet())));
+    LogSearch search = blocks.logs(List.of(address), List.of(topics()));
     long lastFinal = blocks.header("finalized").map(head -> head.ref().number()).orElse(-1L);
     while (nextBlock <= lastFinal) {
       long last = Math.min(lastFinal, nextBlock + WINDOW_BLOCKS - 1);

@@ -12,6 +12,7 @@ import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.claim.RefusedPayout;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
@@ -123,12 +124,12 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
   private BigInteger cancellableAt(RouteContract contract, Payout payout) throws IOException {
     TokenRoute wrapper = contract.wrapper();
     if (!contract.isOf050()) {
-      return callView(wrapper.cancellableAt(payout.key()));
+      return chain.read(contract.payouts().cancellableAt(payout.id()));
     }
     long due = payout.readySeconds().longValueExact();
     for (EventQuery events :
         List.of(
-            chain.events(wrapper, TokenRoute.PAYOUTCONFIRMED_EVENT, payout.key()),
+            chain.events(contract.payouts(), List.of(Kind.CONFIRMED), payout.id()),
             chain.events(wrapper, TokenRoute.PAUSED_EVENT, BigInteger.valueOf(payout.remote())))) {
       Optional<Log> last = events.newest();
       if (last.isPresent()) {

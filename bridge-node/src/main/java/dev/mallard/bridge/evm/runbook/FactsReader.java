@@ -203,18 +203,15 @@ public record FactsReader(
     if (forged.isEmpty()) {
       return RecoverySide.Forged.NONE;
     }
-    Set<BigInteger> numbers = forged.stream().map(Payout::key).collect(Collectors.toSet());
-    BigInteger first = forged.getFirst().key();
-    BigInteger last = forged.getLast().key();
+    Set<Long> ids = forged.stream().map(Payout::id).collect(Collectors.toSet());
+    long first = forged.getFirst().id();
+    long last = forged.getLast().id();
     List<Payout> others =
         new DelayedPayouts(payer)
             .waiting(
                 remote.id(),
                 payer.file().deploymentBlock(),
-                event ->
-                    event.id.compareTo(first) > 0
-                        && event.id.compareTo(last) < 0
-                        && !numbers.contains(event.id));
+                event -> event.id() > first && event.id() < last && !ids.contains(event.id()));
     return new RecoverySide.Forged(
         forged,
         others.stream().map(Payout::key).collect(Collectors.toSet()),

@@ -1,11 +1,8 @@
 package dev.mallard.bridge.evm.transfer;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.evm.client.ContractViews.isSame;
 
 import dev.mallard.bridge.evm.client.ChainTime;
-import dev.mallard.bridge.evm.client.ContractState;
-import dev.mallard.bridge.evm.client.ContractViews;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.Erc20Metadata;
 import dev.mallard.bridge.evm.client.EventQuery;
@@ -16,16 +13,17 @@ import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.Plan;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Delayed;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,8 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.web3j.abi.EventEncoder;
-import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
@@ -59,75 +55,63 @@ public final class DelayedPayouts {
   /** How many payouts are read without logs. Each takes a request, and any sender can add one. */
   private static final int RECENT_MAX = 32;
 
-  private static final String REFUND_DELAYED = EventEncoder.encode(TokenRoute.REFUNDDELAYED_EVENT);
-
   private final DeployedChain deployment;
-  private final Optional<BridgeAddress> route;
+  private final PayoutReader reader;
 
-  /** A route has the same functions and events for payouts, so this wrapper serves for both. */
+  /** A route has the same functions for payouts, so this wrapper encodes the calls of both. */
   private final TokenBridge bridge;
 
-  /** A predicate that selects payouts by their {@code TransferDelayed} event. */
-  public interface Filter extends IoFunction<TokenBridge.TransferDelayedEventResponse, Boolean> {}
+  /** A predicate that selects payouts by the event of their delay. */
+  public interface Filter extends IoFunction<Delayed, Boolean> {}
 
   public DelayedPayouts(DeployedChain deployment) {
     this(deployment, Optional.empty());
   }
 
-  /** Creates the reader of a route's payouts, or without a route, of the TokenBridge's. */
+  /** Works on a route's payouts, or without a route, on the TokenBridge's. */
   public DelayedPayouts(DeployedChain deployment, Optional<BridgeAddress> route) {
     this.deployment = deployment;
-    this.route = route;
-    this.bridge =
+    this.reader =
         route
-            .map(address -> deployment.load(TokenBridge::load, address))
-            .orElse(deployment.bridge());
+            .map(address -> PayoutReader.ofRoute(deployment.id(), address))
+            .orElse(deployment.payouts());
+    this.bridge = deployment.load(TokenBridge::load, reader.contract());
   }
 
   /** Returns the pending payouts of a selection, oldest first. */
   public List<Payout> waiting(Payout.Selection selection) throws IOException {
-    List<BigInteger> topics = new ArrayList<>();
-    selection.remote().ifPresent(remote -> topics.add(BigInteger.valueOf(remote.value())));
-    List<Log> delays = new ArrayList<>();
-    for (Event kind : kindsOf(selection)) {
-      delays.addAll(deployment.events(bridge, kind, topics.toArray(BigInteger[]::new)).all());
-    }
+    long[] topics = selection.remote().stream().mapToLong(RsmId::value).toArray();
     return waiting(
-        delays,
-        deployment.file().deploymentBlock(),
-        event ->
-            selection.transfer().stream().allMatch(id -> id.index() == event.index.longValue()));
+        deployment.events(reader, kindsOf(selection), topics),
+        event -> selection.transfer().stream().allMatch(id -> id.index() == event.index()));
   }
 
   /** Returns how much of a token waits in the newest {@link #RECENT_MAX} delayed payouts. */
   public BigInteger recentAmount(BridgeAddress token) throws IOException {
-    long newest = ContractViews.callView(bridge.delayedCount()).longValueExact();
+    long newest = deployment.read(reader.count());
     var payouts =
         LongStream.rangeClosed(Math.max(1, newest - RECENT_MAX + 1), newest)
-            .mapToObj(id ->
-                IoFuture.start(() -> ContractState.delayedPayout(bridge, BigInteger.valueOf(id))))
+            .mapToObj(id -> IoFuture.start(() -> deployment.read(reader.waiting(id))))
             .toList();
     payouts.forEach(IoFuture::awaitEnd);
     BigInteger sum = BigInteger.ZERO;
-    for (var payout : payouts) {
-      if (BridgeAddress.fromHex(payout.get().token()).equals(token)) {
-        sum = sum.add(payout.get().amount());
-      }
+    for (var read : payouts) {
+      Optional<Payout> ofToken = read.get().filter(payout -> payout.token().equals(token));
+      sum = sum.add(ofToken.map(Payout::amount).orElse(BigInteger.ZERO));
     }
     return sum;
   }
 
   /** Only a route has an event of its own for a delayed refund. */
-  private List<Event> kindsOf(Payout.Selection selection) {
-    if (route.isEmpty()) {
-      return List.of(TokenBridge.TRANSFERDELAYED_EVENT);
+  private List<Kind> kindsOf(Payout.Selection selection) {
+    if (!reader.isRoute()) {
+      return List.of(Kind.DELAYED);
     }
     return selection
         .transfer()
         .map(id -> id.stream().source().equals(deployment.id()))
-        .map(isRefund ->
-            List.of(isRefund ? TokenRoute.REFUNDDELAYED_EVENT : TokenRoute.TRANSFERDELAYED_EVENT))
-        .orElse(List.of(TokenRoute.TRANSFERDELAYED_EVENT, TokenRoute.REFUNDDELAYED_EVENT));
+        .map(isRefund -> List.of(isRefund ? Kind.REFUND_DELAYED : Kind.DELAYED))
+        .orElse(List.of(Kind.DELAYED, Kind.REFUND_DELAYED));
   }
 
   /**
@@ -135,39 +119,24 @@ public final class DelayedPayouts {
    * fromBlock}, and that the filter accepts.
    */
   public List<Payout> waiting(RsmId remote, long fromBlock, Filter filter) throws IOException {
-    BigInteger source = BigInteger.valueOf(remote.value());
-    EventQuery delays =
-        deployment.events(bridge, TokenBridge.TRANSFERDELAYED_EVENT, source).since(fromBlock);
-    return waiting(delays.all(), delays.fromBlock(), filter);
+    return waiting(
+        deployment.events(reader, List.of(Kind.DELAYED), remote.value()).since(fromBlock), filter);
   }
 
-  private List<Payout> waiting(List<Log> delays, long fromBlock, Filter filter) throws IOException {
-    Set<BigInteger> released = new HashSet<>();
-    for (Log log : releases().since(fromBlock).all()) {
-      released.add(TokenBridge.getDelayedReleasedEventFromLog(log).id);
+  private List<Payout> waiting(EventQuery query, Filter filter) throws IOException {
+    List<Log> delays = query.all();
+    Set<Long> released = new HashSet<>();
+    for (Log log : releases().since(query.fromBlock()).all()) {
+      released.add(PayoutEvent.Ended.decode(log).id());
     }
     List<Payout> found = new ArrayList<>();
     for (Log log : delays) {
-      boolean isRefund = log.getTopics().getFirst().equalsIgnoreCase(REFUND_DELAYED);
-      var delayed = isRefund ? refundIn(log) : TokenBridge.getTransferDelayedEventFromLog(log);
-      if (released.contains(delayed.id) || !filter.apply(delayed)) {
-        continue;
-      }
-      var stored = ContractState.delayedPayout(bridge, delayed.id);
-      if (stored.amount().signum() != 0) { // A zero amount means that the payout was cancelled.
-        found.add(
-            new Payout(
-                deployment.id(),
-                delayed.id,
-                route.flatMap(_ -> transferOf(delayed, isRefund)),
-                delayed.source.longValue(),
-                delayed.index.longValue(),
-                BridgeAddress.fromHex(stored.token()),
-                stored.amount(),
-                BridgeAddress.fromHex(stored.recipient()),
-                stored.recipient(),
-                readyAt(delayed.readyAt, stored.readyAt()),
-                route));
+      Delayed delayed = Delayed.decode(log);
+      if (!released.contains(delayed.id()) && filter.apply(delayed)) {
+        deployment
+            .read(reader.waiting(delayed.id()))
+            .map(payout -> payout.withTransfer(delayed.index(), transferOf(delayed)))
+            .ifPresent(found::add);
       }
     }
     found.sort(Comparator.comparing(Payout::key));
@@ -175,35 +144,14 @@ public final class DelayedPayouts {
   }
 
   /**
-   * A route's release time changes with its verifier's confirmation, so the logged one is stale.
+   * Returns empty for the TokenBridge, whose payouts are named by their ids, and for a chain whose
+   * id is too large for Mallard's nodes.
    */
-  private Optional<Instant> readyAt(BigInteger logged, BigInteger stored) {
-    if (route.isPresent() && stored.longValue() == TransferDelay.AWAITS_VERIFIER_SECONDS) {
-      return Optional.of(Instant.ofEpochSecond(stored.longValue()));
-    }
-    return Optional.of(route.isPresent() ? stored : logged)
-        .filter(at -> at.signum() != 0)
-        .map(ChainTime::instant);
-  }
-
-  private static TokenBridge.TransferDelayedEventResponse refundIn(Log log) {
-    var refund = TokenRoute.getRefundDelayedEventFromLog(log);
-    var delayed = new TokenBridge.TransferDelayedEventResponse();
-    delayed.log = log;
-    delayed.source = refund.destination;
-    delayed.index = refund.index;
-    delayed.id = refund.id;
-    delayed.readyAt = refund.readyAt;
-    return delayed;
-  }
-
-  /** Returns empty for a chain whose id is too large for Mallard's nodes. */
-  private Optional<MessageId> transferOf(
-      TokenBridge.TransferDelayedEventResponse delayed, boolean isRefund) {
-    return Optional.of(delayed.source.longValue())
-        .filter(remote -> remote > 0)
+  private Optional<MessageId> transferOf(Delayed delayed) {
+    return Optional.of(delayed.remote())
+        .filter(remote -> reader.isRoute() && remote > 0)
         .map(remote -> new StreamId(new RsmId(remote), deployment.id()))
-        .map(in -> new MessageId(isRefund ? in.reverse() : in, delayed.index.longValue()));
+        .map(in -> new MessageId(delayed.isRefund() ? in.reverse() : in, delayed.index()));
   }
 
   /**
@@ -247,14 +195,14 @@ public final class DelayedPayouts {
    */
   public Optional<String> obstacle(Payout payout, String payer, Optional<BridgeAddress> to)
       throws IOException {
-    if (to.isPresent() && route.isPresent()) {
+    if (to.isPresent() && reader.isRoute()) {
       return Optional.of("a token route pays only the recipient");
     }
     if (!isSame(payer, payout.owner()) && deployment.chain().hasCode(payer)) {
       return Optional.of(
           "an account with code (a Safe, or EIP-7702) can release only its own payouts");
     }
-    if (awaitsBlock(payout) && !callView(bridge.isPaused(BigInteger.valueOf(payout.remote())))) {
+    if (awaitsBlock(payout) && !deployment.read(reader.isPaused(payout.remote()))) {
       return Optional.empty();
     }
     return deployment
@@ -310,19 +258,19 @@ public final class DelayedPayouts {
   }
 
   private boolean wasReleased(Payout payout) throws IOException {
-    return isReleasedOrCancelled(payout) && releases(payout.key()).newest().isPresent();
+    return isReleasedOrCancelled(payout) && releases(payout.id()).newest().isPresent();
   }
 
   /**
    * Returns a query for the release events of all payouts, or of the payout with the given number.
    */
-  EventQuery releases(BigInteger... number) {
-    return deployment.events(bridge, TokenBridge.DELAYEDRELEASED_EVENT, number);
+  EventQuery releases(long... number) {
+    return deployment.events(reader, List.of(Kind.RELEASED), number);
   }
 
   /** Returns whether the payout has been released or cancelled. */
   public boolean isReleasedOrCancelled(Payout payout) throws IOException {
-    return ContractState.delayedPayout(bridge, payout.key()).amount().signum() == 0;
+    return deployment.read(reader.waiting(payout.id())).isEmpty();
   }
 
   private RemoteFunctionCall<?> call(Payout payout, Optional<BridgeAddress> to) {

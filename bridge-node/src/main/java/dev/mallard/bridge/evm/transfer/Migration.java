@@ -19,6 +19,7 @@ import dev.mallard.bridge.flow.guide.SendCheck;
 import dev.mallard.bridge.flow.guide.TrustWarnings;
 import dev.mallard.bridge.flow.send.Runner;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -210,9 +211,10 @@ public final class Migration {
       BridgeSuccession bridges, MessageId firstLeg, String transaction) throws IOException {
     boolean isReleased = false;
     for (Log log : bridges.origin().chain().awaitReceipt(transaction).getLogs()) {
-      if (EventLogs.isOf(
-          log, bridges.origin().file().bridge(), TokenBridge.TRANSFERRELEASED_EVENT)) {
-        isReleased = index(log) == firstLeg.index();
+      if (BridgeAddress.fromHex(log.getAddress()).equals(bridges.origin().file().bridge())
+          && PayoutEvent.Kind.PAID.isOf(log)
+          && PayoutEvent.decode(log) instanceof PayoutEvent.Paid paid) {
+        isReleased = paid.index() == firstLeg.index();
       } else if (isReleased
           && EventLogs.isOf(log, bridges.newOrigin().bridge(), TokenBridge.TRANSFERSENT_EVENT)) {
         return new MessageId(

@@ -1,24 +1,22 @@
 package dev.mallard.bridge.evm.transfer;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
-
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ChainTime;
-import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.client.EventLogs;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus;
 import dev.mallard.bridge.family.model.transfer.PayoutStatus.State;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Delayed;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.TokenBridge;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the payout of a transfer that an EVM chain has executed. */
@@ -37,7 +35,7 @@ public final class TransferPayout {
       throw new IOException(
           "the payout is unknown, because several rewinds hide its first delivery");
     }
-    Optional<Log> delay = firstDelay(deployment, id, logs);
+    Optional<Delayed> delay = firstDelay(deployment, id, logs);
     return delay.isEmpty() ? new PayoutStatus(State.PAID, "") : ofDelay(deployment, delay.get());
   }
 
@@ -48,20 +46,13 @@ public final class TransferPayout {
     if (isAmbiguous(deployment, id, logs)) {
       return Optional.empty();
     }
-    Optional<Log> log = firstDelay(deployment, id, logs);
-    if (log.isEmpty()) {
+    Optional<Delayed> event = firstDelay(deployment, id, logs);
+    if (event.isEmpty()) {
       return Optional.of(TransferDelay.PAID_AT_ONCE);
     }
-    var event = TokenBridge.getTransferDelayedEventFromLog(log.get());
-    long block = log.get().getBlockNumber().longValueExact();
-    long readyAt = event.readyAt.longValueExact();
-    boolean isLimit = readyAt > deployment.chain().blocks().header(block).timestampSeconds();
     TransferDelay delay =
-        new TransferDelay(
-            event.id.longValueExact(),
-            isLimit ? TransferDelay.State.LIMIT : TransferDelay.State.PAUSE,
-            isLimit ? TimeUnit.SECONDS.toMillis(readyAt) : 0);
-    return switch (ofDelay(deployment, log.get()).state()) {
+        event.get().toDelay(Optional.empty(), deployment.chain().timeOf(event.get().block()));
+    return switch (ofDelay(deployment, event.get()).state()) {
       case PAID -> Optional.of(delay.ended(TransferDelay.State.RELEASED));
       case CANCELLED -> Optional.of(delay.ended(TransferDelay.State.CANCELLED));
       case DELAYED -> Optional.of(delay);
@@ -104,66 +95,49 @@ public final class TransferPayout {
   }
 
   /** Finds the delay in a delivery's logs or, for a repeated entry, in its first delivery. */
-  private static Optional<Log> firstDelay(DeployedChain deployment, MessageId id, List<Log> logs)
-      throws IOException {
+  private static Optional<Delayed> firstDelay(
+      DeployedChain deployment, MessageId id, List<Log> logs) throws IOException {
     ChainFile destination = deployment.file();
     if (!isRepeated(destination, id, logs)) {
       return delayOf(destination, id, logs);
     }
-    BigInteger source = BigInteger.valueOf(id.stream().source().value());
-    BigInteger index = BigInteger.valueOf(id.index());
+    long source = id.stream().source().value();
     for (Log log :
-        deployment
-            .events(deployment.bridge(), TokenBridge.TRANSFERDELAYED_EVENT, source, index)
-            .all()) {
-      List<Log> earlier = logsOf(deployment, log.getTransactionHash());
-      Optional<Log> delay = delayOf(destination, id, earlier);
-      // A claim's refund has the same event, but outside a delivery.
-      if (delay.isPresent()
-          && !EventLogs.of(earlier, destination.inbox(), Inbox.DELIVERED_EVENT).isEmpty()) {
+        deployment.events(deployment.payouts(), List.of(Kind.DELAYED), source, id.index()).all()) {
+      Optional<Delayed> delay =
+          delayOf(destination, id, logsOf(deployment, log.getTransactionHash()));
+      if (delay.isPresent()) {
         return delay;
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<Log> delayOf(ChainFile destination, MessageId id, List<Log> logs) {
-    BigInteger index = BigInteger.valueOf(id.index());
-    for (int i = 0; i < logs.size(); i++) {
-      if (EventLogs.isOf(logs.get(i), destination.bridge(), TokenBridge.TRANSFERDELAYED_EVENT)) {
-        var delay = TokenBridge.getTransferDelayedEventFromLog(logs.get(i));
-        // A delayed refund also emits TransferDelayed, and its index, which belongs to the
-        // reverse stream, may equal this transfer's. Only a refund is followed by AnswerReceived.
-        boolean isRefund =
-            i + 1 < logs.size()
-                && EventLogs.isOf(logs.get(i + 1), destination.inbox(), Inbox.ANSWERRECEIVED_EVENT)
-                && Inbox.getAnswerReceivedEventFromLog(logs.get(i + 1)).index.equals(index);
-        if (delay.source.longValue() == id.stream().source().value()
-            && delay.index.equals(index)
-            && !isRefund) {
-          return Optional.of(logs.get(i));
-        }
-      }
-    }
-    return Optional.empty();
+  /** A refund's index belongs to the reverse stream, and may equal this transfer's. */
+  private static Optional<Delayed> delayOf(ChainFile destination, MessageId id, List<Log> logs)
+      throws IOException {
+    return PayoutEvent.delaysIn(logs, destination.bridge(), destination.inbox()).stream()
+        .filter(delay -> delay.remote() == id.stream().source().value())
+        .filter(delay -> delay.index() == id.index() && !delay.isRefund())
+        .findFirst();
   }
 
-  private static PayoutStatus ofDelay(DeployedChain deployment, Log log) throws IOException {
-    var delay = TokenBridge.getTransferDelayedEventFromLog(log);
-    TokenBridge bridge = deployment.bridge();
-    var waiting = ContractState.delayedPayout(bridge, delay.id);
-    if (waiting.amount().signum() == 0) {
-      long block = log.getBlockNumber().longValueExact();
+  private static PayoutStatus ofDelay(DeployedChain deployment, Delayed delay) throws IOException {
+    Optional<Payout> waiting = deployment.read(deployment.payouts().waiting(delay.id()));
+    if (waiting.isEmpty()) {
       Optional<Log> released =
-          new DelayedPayouts(deployment).releases(delay.id).since(block).newest();
+          new DelayedPayouts(deployment).releases(delay.id()).since(delay.block()).newest();
       return new PayoutStatus(released.isPresent() ? State.PAID : State.CANCELLED, "");
     }
+    BigInteger readyAt = waiting.get().readySeconds();
     String why = "until an account releases it";
-    if (callView(bridge.isPaused(delay.source))) {
+    if (deployment.read(deployment.payouts().isPaused(delay.remote()))) {
       why = "until the pause ends";
-    } else if (delay.readyAt.compareTo(ChainTime.now(deployment.chain())) > 0
-        && deployment.limit(BridgeAddress.fromHex(waiting.token()), delay.source).isPresent()) {
-      why = "for the rate limit, until " + ChainTime.instant(delay.readyAt);
+    } else if (readyAt.compareTo(ChainTime.now(deployment.chain())) > 0
+        && deployment
+            .limit(waiting.get().token(), BigInteger.valueOf(delay.remote()))
+            .isPresent()) {
+      why = "for the rate limit, until " + ChainTime.instant(readyAt);
     }
     return new PayoutStatus(State.DELAYED, why);
   }

@@ -6,8 +6,6 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.model.audit.TokenAccounts;
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.stream.BundleEnd;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.bridge.family.model.trust.InboxTrust;
@@ -108,8 +106,8 @@ public record Containment(
     }
     Snapshot state = new SnapshotSeries(destination, remote).next();
     TokenAccounts accounts = state.accounts();
-    List<WaitingPayout> rewound = new ArrayList<>();
-    for (WaitingPayout payout : accounts.waitingFromRemote()) {
+    List<Payout> rewound = new ArrayList<>();
+    for (Payout payout : accounts.waitingFrom(remote)) {
       if (trust.isRewinding() || (accounts.voidUntil() > 0 && state.isVoid(payout.cause()))) {
         rewound.add(payout);
       }
@@ -130,20 +128,20 @@ public record Containment(
    *     payout whose entry is void needs the source's confirmation
    */
   public List<Long> forgedPayouts(RoutePort route, boolean isForged) throws IOException {
-    Map<Long, HeldPayout> held = new TreeMap<>();
+    Map<Long, Payout> held = new TreeMap<>();
     for (Payout payout : route.payoutsOf(Payout.Selection.from(remote))) {
-      route.held(remote, payout.key().longValue()).ifPresent(one -> held.put(one.id(), one));
+      route.held(remote, payout.id()).ifPresent(one -> held.put(one.id(), one));
     }
     route
         .deliveriesOf(remote, held.keySet(), Long.MAX_VALUE)
         .forEach((id, delivery) ->
-            held.computeIfPresent(id, (_, one) -> one.with(Optional.of(delivery))));
-    Map<HeldPayout, Outcome> outcomes =
+            held.computeIfPresent(id, (_, one) -> one.withDelivery(Optional.of(delivery))));
+    Map<Payout, Outcome> outcomes =
         checkCauses(held.values().stream().filter(one -> one.delivery().isPresent()).toList());
     Snapshot inbox = destination.pin(remote, Snapshot.Scope.STREAMS);
     boolean mayBeVoid = inbox.trust().replacements() > 0;
     List<Long> forged = new ArrayList<>();
-    for (HeldPayout payout : held.values()) {
+    for (Payout payout : held.values()) {
       Outcome outcome = outcomes.getOrDefault(payout, Outcome.UNREADABLE);
       if (outcome != Outcome.GENUINE
           && (isForged || outcome.isProof() || (mayBeVoid && inbox.isVoid(payout.cause())))) {
@@ -153,7 +151,7 @@ public record Containment(
     return List.copyOf(forged);
   }
 
-  private Map<HeldPayout, Outcome> checkCauses(List<HeldPayout> payouts) {
+  private Map<Payout, Outcome> checkCauses(List<Payout> payouts) {
     if (!payouts.isEmpty() && source.isPresent()) {
       try {
         return new SourceCheck(source.get(), destination.id()).checkCauses(payouts, CLOCK_MARGIN);
@@ -213,7 +211,7 @@ public record Containment(
               + " has a tiny rate limit: see \"Delay stored forgeries on older contracts\" in"
               + " docs/reference/VERSIONS.md");
     }
-    List<String> names = unconfirmed(accounts.waitingFromRemote());
+    List<String> names = unconfirmed(accounts.waitingFrom(remote));
     if (!names.isEmpty()) {
       risks.add(
           (Plural.of(names.size(), "payout") + " that " + chainLabel(remote))
@@ -229,18 +227,18 @@ public record Containment(
   }
 
   /** After a forgery, a payout counts as forged unless the source shows the entry behind it. */
-  private List<String> unconfirmed(List<WaitingPayout> payouts) {
-    List<WaitingPayout> payable = new ArrayList<>(payouts);
+  private List<String> unconfirmed(List<Payout> payouts) {
+    List<Payout> payable = new ArrayList<>(payouts);
     if (!payable.isEmpty() && source.isPresent()) {
       try {
-        Set<Hash32> causes = payable.stream().map(WaitingPayout::cause).collect(Collectors.toSet());
+        Set<Hash32> causes = payable.stream().map(Payout::cause).collect(Collectors.toSet());
         Set<Hash32> sent = new SourceCheck(source.get(), destination.id()).findSent(causes);
         payable.removeIf(payout -> sent.contains(payout.cause()));
       } catch (IOException unreadable) {
         warn("payouts", unreadable);
       }
     }
-    return payable.stream().map(WaitingPayout::name).toList();
+    return payable.stream().map(Payout::name).toList();
   }
 
   /** Returns whether every token's payouts from a chain have the smallest possible rate limit. */

@@ -10,6 +10,7 @@ import dev.mallard.bridge.family.model.audit.TokenEntry.Amount;
 import dev.mallard.bridge.family.model.audit.TokenEntry.Answer;
 import dev.mallard.bridge.family.model.audit.TokenEntry.Cancellation;
 import dev.mallard.bridge.family.model.audit.TokenEntry.Transfer;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -170,12 +171,13 @@ final class Obligations {
   }
 
   private void readDelayed(Side side) throws IOException {
-    for (TokenAccounts.Payout payout : side.accounts.delayedPayouts()) {
+    for (Map.Entry<Payout, BigInteger> owed : side.accounts.delayedPayouts().entrySet()) {
+      Payout payout = owed.getKey();
       Map<BridgeAddress, BigInteger> sums = side.delayedElsewhere;
-      if (payout.isFromRemote()) {
+      if (payout.remote() == other(side).id.value()) {
         sums = isPayable(side, payout) ? side.delayed : side.delayedVoid;
       }
-      sums.merge(payout.token(), payout.amount(), BigInteger::add);
+      sums.merge(payout.token(), owed.getValue(), BigInteger::add);
     }
   }
 
@@ -183,11 +185,11 @@ final class Obligations {
    * Returns whether a delayed payout will be paid. It will not if a rewind has voided it, or if it
    * repeats a refund that is already paid or counted, which can only happen after a rewind.
    */
-  private boolean isPayable(Side side, TokenAccounts.Payout payout) throws IOException {
-    if (payout.cause().isEmpty() || !isRewound()) {
+  private boolean isPayable(Side side, Payout payout) throws IOException {
+    if (!side.accounts.canRewind() || !isRewound()) {
       return true;
     }
-    Hash32 cause = payout.cause().get();
+    Hash32 cause = payout.cause();
     Optional<TokenEntry> genuine = other(side).sent.withHash(cause);
     if (genuine.isEmpty()) {
       return !side.isVoid(cause);

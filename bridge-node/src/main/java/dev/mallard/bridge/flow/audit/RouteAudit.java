@@ -474,7 +474,7 @@ final class RouteAudit {
                         payment.isRefund(),
                         payment.recipient(),
                         payment.amount(),
-                        held.readyAt(),
+                        held.dueAt(),
                         forged.containsKey(payment))))
         .toList();
   }

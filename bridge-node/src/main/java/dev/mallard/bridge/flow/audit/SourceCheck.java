@@ -2,10 +2,10 @@ package dev.mallard.bridge.flow.audit;
 
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Snapshot;
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.stream.StreamEnds;
 import dev.mallard.bridge.family.model.stream.StreamPosition;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -162,17 +162,17 @@ public record SourceCheck(Deployment source, RsmId destination) {
    * @param margin how far the source's clock may be ahead of the destination's
    * @throws IOException if the RPC fails for every payout
    */
-  public Map<HeldPayout, Outcome> checkCauses(List<HeldPayout> payouts, Duration margin)
+  public Map<Payout, Outcome> checkCauses(List<Payout> payouts, Duration margin)
       throws IOException {
     Snapshot finalized = source.pinFinalized(destination);
     long sent = finalized.streams().sent().last();
     long newest = source.outbox().stream(destination).last();
-    Map<HeldPayout, Outcome> outcomes = new HashMap<>();
+    Map<Payout, Outcome> outcomes = new HashMap<>();
     Optional<IOException> failure = Optional.empty();
-    for (List<HeldPayout> group : neighbours(payouts)) {
+    for (List<Payout> group : neighbours(payouts)) {
       long first = deliveryOf(group.getFirst()).firstEntry();
       long last = group.stream().mapToLong(one -> deliveryOf(one).lastEntry()).max().orElseThrow();
-      Set<Hash32> causes = group.stream().map(HeldPayout::cause).collect(Collectors.toSet());
+      Set<Hash32> causes = group.stream().map(Payout::cause).collect(Collectors.toSet());
       try {
         Set<Hash32> found =
             first > sent
@@ -180,8 +180,8 @@ public record SourceCheck(Deployment source, RsmId destination) {
                 : source
                     .history()
                     .sentAmong(destination, first, Math.min(last, sent), finalized.block(), causes);
-        for (HeldPayout payout : group) {
-          HeldPayout.Delivery delivery = deliveryOf(payout);
+        for (Payout payout : group) {
+          Payout.Delivery delivery = deliveryOf(payout);
           Outcome outcome = Outcome.PENDING;
           if (found.contains(payout.cause())) {
             outcome = Outcome.GENUINE;
@@ -205,9 +205,9 @@ public record SourceCheck(Deployment source, RsmId destination) {
   }
 
   /** Groups the payouts whose entries are close enough for one search, in ascending order. */
-  private static List<List<HeldPayout>> neighbours(List<HeldPayout> payouts) {
-    List<List<HeldPayout>> groups = new ArrayList<>();
-    for (HeldPayout payout :
+  private static List<List<Payout>> neighbours(List<Payout> payouts) {
+    List<List<Payout>> groups = new ArrayList<>();
+    for (Payout payout :
         payouts.stream()
             .sorted(Comparator.comparingLong(one -> deliveryOf(one).firstEntry()))
             .toList()) {
@@ -221,7 +221,7 @@ public record SourceCheck(Deployment source, RsmId destination) {
     return groups;
   }
 
-  private static HeldPayout.Delivery deliveryOf(HeldPayout payout) {
+  private static Payout.Delivery deliveryOf(Payout payout) {
     return payout.delivery().orElseThrow();
   }
 

@@ -140,7 +140,7 @@ public final class ClaimChains {
   }
 
   private Claimable refusal(Payout payout, String obstacle) {
-    String why = payout.describeObstacle(file(payout.chain()).label(), obstacle);
+    String why = ClaimText.unreleasable(payout, file(payout.chain()).label(), obstacle);
     return payout.route().isPresent() ? new Claimable.Refused(why) : new Claimable.Blocked(why);
   }
 

@@ -131,7 +131,7 @@ public final class ChainGuide implements BridgeGuide {
         }
         boolean isPaused = port.link(remote).filter(RouteLink::isPaused).isPresent();
         return port.held(remote, progress.payout())
-            .map(payout -> new RouteHold.Waiting(isPaused, payout.readyAt()));
+            .map(payout -> new RouteHold.Waiting(isPaused, payout.dueAt()));
       }
     }
     return Optional.empty();

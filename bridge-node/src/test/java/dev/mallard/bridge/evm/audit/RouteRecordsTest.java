@@ -12,7 +12,6 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +29,7 @@ final class RouteRecordsTest {
       MessageId id = new MessageId(new StreamId(new RsmId(1), new RsmId(2)), index);
       records.onSent(new Sent(new RouteTransfer(id, ONE, ACCOUNT, ACCOUNT), key, ACCOUNT));
       records.onPaid(new Payment(10 + index, false, ACCOUNT, ONE, Optional.empty()));
-      records.onDelayed(BigInteger.valueOf(index), new RouteRecords.Delay(true, 20 + index, true));
+      records.onDelayed(index, new RouteRecords.Delay(true, 20 + index, true));
       records.onRejected(key, 40 - index, index);
     }
 

@@ -173,12 +173,13 @@ final class FakeSnapshot implements Snapshot {
         bridge(),
         isOrigin() ? List.of(BridgeAddress.ZERO) : List.of(),
         List.of(),
-        List.of(),
+        Map.of(),
         open,
         records,
         refundsByCause,
         PayloadHash.KECCAK,
         /* checksRefunds= */ true,
+        /* canRewind= */ true,
         voidUntil);
   }
 

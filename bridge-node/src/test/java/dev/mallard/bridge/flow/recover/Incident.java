@@ -9,6 +9,7 @@ import dev.mallard.bridge.family.model.trust.ReplacementNotice;
 import dev.mallard.bridge.family.model.trust.SetTrust;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
@@ -80,7 +81,10 @@ public final class Incident {
               amount,
               BridgeAddress.ZERO,
               "0x00",
-              Optional.of(readyAt)));
+              Optional.of(readyAt),
+              Optional.empty(),
+              Hash32.ZERO,
+              Optional.empty()));
     }
 
     void propose(String call, Optional<Instant> readyAt) {

@@ -1,5 +1,6 @@
 package dev.mallard.bridge.family.model.audit;
 
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.Hash32;
 
 /** Something that waits on a chain for a retry or a claim, and may end in a refund. */
@@ -24,7 +25,7 @@ public sealed interface OpenItem {
   record DeferredCancellation(Hash32 cause) implements OpenItem {}
 
   /** A refund for which the escrow or the reserve had too little. */
-  record UnfundedRefund(TokenEntry.Amount amount, WaitingPayout waiting) implements OpenItem {}
+  record UnfundedRefund(TokenEntry.Amount amount, Payout payout) implements OpenItem {}
 
   /** Further items that exist, but cannot be listed. */
   record Unreadable(String why) implements OpenItem {}

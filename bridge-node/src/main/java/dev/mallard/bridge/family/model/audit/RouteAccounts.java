@@ -1,12 +1,12 @@
 package dev.mallard.bridge.family.model.audit;
 
-import dev.mallard.bridge.family.model.route.HeldPayout;
 import dev.mallard.bridge.family.model.route.RouteCustody;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.route.RouteTransfer;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -121,5 +121,5 @@ public record RouteAccounts(
       boolean isRefund,
       BridgeAddress recipient,
       BigInteger amount,
-      Optional<HeldPayout> waiting) {}
+      Optional<Payout> waiting) {}
 }

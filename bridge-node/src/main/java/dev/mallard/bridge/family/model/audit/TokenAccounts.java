@@ -3,8 +3,10 @@ package dev.mallard.bridge.family.model.audit;
 import dev.mallard.bridge.family.model.token.RateLimit;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -19,8 +21,8 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param originTokens this chain's tokens that are registered for deposits
  * @param wrappedTokens the origin addresses of the remote chain's tokens that are wrapped here
- * @param delayedPayouts the payouts that wait, from all chains; they are already deducted from the
- *     escrow
+ * @param delayedPayouts the payouts that wait, from all chains, each with its amount in that unit;
+ *     they are already deducted from the escrow
  * @param openItems what waits for a retry or a claim
  * @param recordedTransfers the sent transfers that the state records, and that are therefore known
  *     without blocks
@@ -29,29 +31,31 @@ import org.apache.tuweni.bytes.Bytes;
  * @param payloadHash the hash by which the bridge knows the payload of a transfer that it sent
  * @param checksRefunds false if the bridge pays a refund for every answer, as version 1 contracts
  *     do
+ * @param canRewind whether a rewind of this chain's Inbox could void or repeat a payout
  * @param voidUntil the highest incoming index that a rewind has undone, or 0 ([EPOCH-9])
  */
 public record TokenAccounts(
     BridgeAddress bridge,
     List<BridgeAddress> originTokens,
     List<BridgeAddress> wrappedTokens,
-    List<Payout> delayedPayouts,
+    Map<Payout, BigInteger> delayedPayouts,
     List<OpenItem> openItems,
     List<TokenEntry.Transfer> recordedTransfers,
     Map<Hash32, Hash32> refundsByCause,
     PayloadHash payloadHash,
     boolean checksRefunds,
+    boolean canRewind,
     long voidUntil) {
   /**
    * Returns the waiting payouts that the remote chain has caused. They include unfunded refunds,
    * which become payable when the cancellation of another payout refills the escrow.
    */
-  public List<WaitingPayout> waitingFromRemote() {
+  public List<Payout> waitingFrom(RsmId remote) {
     return Stream.concat(
-            delayedPayouts.stream().filter(Payout::isFromRemote).map(Payout::waiting),
+            delayedPayouts.keySet().stream().filter(payout -> payout.remote() == remote.value()),
             openItems.stream()
                 .filter(OpenItem.UnfundedRefund.class::isInstance)
-                .map(item -> ((OpenItem.UnfundedRefund) item).waiting()))
+                .map(item -> ((OpenItem.UnfundedRefund) item).payout()))
         .toList();
   }
 
@@ -112,17 +116,4 @@ public record TokenAccounts(
       BigInteger amount,
       Optional<RateLimit> limit,
       List<String> controllers) {}
-
-  /**
-   * A delayed payout.
-   *
-   * @param token the token's address on this chain
-   * @param cause the incoming entry that caused it, if a rewind could void or repeat the payout
-   */
-  public record Payout(
-      BridgeAddress token,
-      BigInteger amount,
-      boolean isFromRemote,
-      Optional<Hash32> cause,
-      WaitingPayout waiting) {}
 }

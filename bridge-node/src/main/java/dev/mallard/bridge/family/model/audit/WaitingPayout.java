@@ -4,7 +4,7 @@ import dev.mallard.stake.Hash32;
 import java.time.Instant;
 
 /**
- * Identifies a delayed payout.
+ * What the watcher compares between endpoints, and stores, of a TokenBridge's waiting payout.
  *
  * @param name the name by which commands take it
  * @param cause the hash of the incoming entry that caused it; zero on version 1 contracts

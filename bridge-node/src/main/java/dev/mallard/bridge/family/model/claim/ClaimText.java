@@ -3,6 +3,7 @@ package dev.mallard.bridge.family.model.claim;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -10,6 +11,16 @@ import dev.mallard.stake.StreamId;
 /** The steps of a claim, in the same words on every family. */
 public final class ClaimText {
   private ClaimText() {}
+
+  public static String unreleasable(Payout payout, String chainLabel, String obstacle) {
+    return "Payout "
+        + payout.name()
+        + " on "
+        + chainLabel
+        + " cannot be released: "
+        + obstacle
+        + ".";
+  }
 
   public static String refund(MessageId transfer) {
     return "refund "

@@ -70,6 +70,9 @@ final class TransferEntryTest {
         BigInteger.valueOf(amount),
         to,
         to.toHex(),
+        Optional.empty(),
+        Optional.empty(),
+        Hash32.ZERO,
         Optional.empty());
   }
 }

@@ -3,11 +3,14 @@ package dev.mallard.chain.algorand.internal.token;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.abi.AbiTuple;
 import dev.mallard.chain.algorand.internal.abi.AbiValues;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
+import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -51,6 +54,28 @@ public record TransferBox(
   public MessageId id(RsmId local) {
     StreamId outgoing = new StreamId(local, chain);
     return new MessageId(state == State.DELAYED_ARRIVAL ? outgoing.reverse() : outgoing, index);
+  }
+
+  /**
+   * Returns the waiting payout that this box holds.
+   *
+   * @param name the box's name without the byte for its kind
+   */
+  public Payout payout(RsmId local, byte[] name) {
+    return new Payout(
+        local,
+        new BigInteger(1, name),
+        Optional.of(id(local)),
+        chain.value(),
+        index,
+        ShortAddresses.ofApplication(asset),
+        amount,
+        ShortAddresses.ofAccount(account),
+        account.toString(),
+        Payout.readyAtOf(readyAt),
+        /* route= */ Optional.empty(),
+        cause,
+        /* delivery= */ Optional.empty());
   }
 
   public static TransferBox decode(Bytes box) {

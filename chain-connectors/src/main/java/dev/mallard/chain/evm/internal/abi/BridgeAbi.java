@@ -59,7 +59,7 @@ public final class BridgeAbi {
    * The topic of {@code AnswerReceived}, which the Inbox emits when it reports a message's outcome
    * to the sender.
    */
-  static final Hash32 ANSWER_RECEIVED = topic(Inbox.ANSWERRECEIVED_EVENT);
+  public static final Hash32 ANSWER_RECEIVED = topic(Inbox.ANSWERRECEIVED_EVENT);
 
   // These wrappers only encode calls. Responses are untrusted, so AbiReader decodes them.
   public static final Outbox OUTBOX = Outbox.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
@@ -101,7 +101,8 @@ public final class BridgeAbi {
     return Hash32.of(TypedData.word(number));
   }
 
-  static Hash32 topic(Event event) {
+  /** Returns the first topic of an event's logs. */
+  public static Hash32 topic(Event event) {
     return Hash32.fromHex(EventEncoder.encode(event));
   }
 

@@ -12,8 +12,6 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.InboxEventDecoder;
-import dev.mallard.chain.evm.internal.abi.PayoutEvents;
-import dev.mallard.chain.evm.internal.abi.RouteEvents;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -59,19 +57,12 @@ public final class InboxReader {
   private final HeadStateCache stateCache;
   private final RecentBlocks recent;
   private final InboxStateVerifier verifier;
-  private final Optional<PayoutEvents> payouts;
-  private final RouteEvents routes;
+  private final IndexedPayouts payouts;
 
-  /**
-   * Creates a reader.
-   *
-   * @param bridge the chain's TokenBridge, if it is known
-   */
   public InboxReader(
       RpcPool pool,
       BridgeAddress inbox,
-      Optional<BridgeAddress> bridge,
-      RouteEvents routes,
+      IndexedPayouts payouts,
       HeadStateCache stateCache,
       RecentBlocks recent,
       InboxStateVerifier verifier) {
@@ -80,8 +71,7 @@ public final class InboxReader {
     this.inbox = inbox;
     this.stateCache = stateCache;
     this.recent = recent;
-    this.payouts = bridge.map(PayoutEvents::new);
-    this.routes = routes;
+    this.payouts = payouts;
   }
 
   /**
@@ -256,7 +246,8 @@ public final class InboxReader {
       throws EndpointFaultException {
     List<BridgeAddress> contracts = new ArrayList<>(List.of(inbox));
     List<Hash32> events = new ArrayList<>(InboxEventDecoder.EVENTS);
-    payoutFilters()
+    payouts
+        .filters()
         .forEach(filter -> {
           contracts.addAll(filter.contracts());
           events.addAll(filter.topics().getFirst());
@@ -273,23 +264,14 @@ public final class InboxReader {
   }
 
   private boolean mayConcern(LogRecord log, Hash32 other) {
-    if (routes.isFromRoute(log)) {
-      return RouteEvents.mayConcern(log, other);
-    }
-    return PayoutEvents.isPayoutEvent(log)
-        ? PayoutEvents.mayConcern(log, other)
+    return payouts.covers(log)
+        ? IndexedPayouts.mayConcern(log, other)
         : log.topics().get(1).equals(other);
-  }
-
-  /** Returns the TokenBridge's filter and then that of the routes, as far as they are known. */
-  private List<LogFilter> payoutFilters() {
-    return Stream.concat(payouts.map(PayoutEvents::filter).stream(), routes.filter().stream())
-        .toList();
   }
 
   private List<LogFilter> filters(Hash32 other) {
     LogFilter own = LogFilter.of(inbox, InboxEventDecoder.EVENTS).and(other);
-    return Stream.concat(Stream.of(own), payoutFilters().stream()).toList();
+    return Stream.concat(Stream.of(own), payouts.filters().stream()).toList();
   }
 
   List<LogRecord> logs(RpcEndpoint endpoint, Hash32 other, long from, long to)
@@ -326,17 +308,15 @@ public final class InboxReader {
       throws EndpointFaultException {
     List<InboxEvent> events = new ArrayList<>(logs.size());
     // A TokenBridge's event must decode alike on all nodes, whichever routes they list.
-    List<LogRecord> core = logs.stream().filter(log -> !routes.isFromRoute(log)).toList();
+    List<LogRecord> core = logs.stream().filter(log -> !payouts.isFromRoute(log)).toList();
     int next = 0;
     for (LogRecord log : logs) {
       BlockHead head = Objects.requireNonNull(heads.get(log.block()));
-      if (routes.isFromRoute(log)) {
-        RouteEvents.decode(log, head).ifPresent(events::add);
-        continue;
+      if (!payouts.isFromRoute(log)) {
+        next++;
       }
-      next++;
-      if (PayoutEvents.isPayoutEvent(log)) {
-        events.add(PayoutEvents.decode(log, head, core.subList(next, core.size())));
+      if (payouts.covers(log)) {
+        payouts.decode(log, head, core.subList(next, core.size())).ifPresent(events::add);
       } else {
         InboxEventDecoder.decode(log, head).ifPresent(events::add);
       }

@@ -1,7 +1,6 @@
 package dev.mallard.chain.evm.internal.routine;
 
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.BRIDGE;
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.ROUTE;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -9,14 +8,14 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DelayedPayout;
 import dev.mallard.chain.RoutineWork.Payouts;
 import dev.mallard.chain.TransferDelay;
-import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
-import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.chain.internal.KnownPayouts;
+import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * Lists the waiting payouts of the TokenBridge or of one token route, which have the same views.
@@ -38,12 +36,8 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * thread-safe.
  */
 final class ContractPayouts {
-  private static final int READY_AT_WORD = 1;
-  private static final int AMOUNT_WORD = 4;
-
   private final RpcPool pool;
-  private final BridgeAddress contract;
-  private final boolean isRoute;
+  private final PayoutReader reader;
   private final KnownPayouts known = new KnownPayouts();
 
   /** The payouts after {@code unreadTo} and up to {@code readTo} have been read; -1 at first. */
@@ -51,18 +45,13 @@ final class ContractPayouts {
 
   private long unreadTo;
 
-  private interface Decoder<T> {
-    T from(AbiReader abi) throws EndpointFaultException;
-  }
-
-  ContractPayouts(RpcPool pool, BridgeAddress contract, boolean isRoute) {
+  ContractPayouts(RpcPool pool, PayoutReader reader) {
     this.pool = pool;
-    this.contract = contract;
-    this.isRoute = isRoute;
+    this.reader = reader;
   }
 
   BridgeAddress contract() {
-    return contract;
+    return reader.contract();
   }
 
   /**
@@ -72,8 +61,8 @@ final class ContractPayouts {
    */
   Payouts list(ChainHeads heads, Set<BigInteger> changed) throws ChainUnavailableException {
     BlockRef at = heads.finalized().ref();
-    long count = view(BRIDGE.delayedCount(), at, abi -> abi.number(0)).orElse(0L);
-    if (isRoute && count > TransferDelay.ROUTE_NUMBER_MAX) {
+    long count = read(reader.count(), at).orElse(0L);
+    if (reader.isRoute() && count > TransferDelay.ROUTE_NUMBER_MAX) {
       count = 0; // No route can have delayed that many payouts.
     }
     // The count never falls in finalized blocks, so a lower one reveals a false response.
@@ -89,7 +78,7 @@ final class ContractPayouts {
     LongStream.concat(
             LongStream.rangeClosed(readTo + 1, newTo),
             LongStream.rangeClosed(oldFrom + 1, unreadTo))
-        .map(number -> isRoute ? TransferDelay.routeId(contract, number) : number)
+        .map(number -> reader.isRoute() ? TransferDelay.routeId(contract(), number) : number)
         .forEach(id -> keys.add(BigInteger.valueOf(id)));
     if (!keys.isEmpty()) {
       List<DelayedPayout> waiting =
@@ -102,8 +91,7 @@ final class ContractPayouts {
 
     Set<RsmId> paused = new HashSet<>();
     for (RsmId remote : known.remotes()) {
-      if (view(BRIDGE.isPaused(BridgeAbi.id(remote)), heads.latest().ref(), abi -> abi.bool(0))
-          .orElse(false)) {
+      if (read(reader.isPaused(remote.value()), heads.latest().ref()).orElse(false)) {
         paused.add(remote);
       }
     }
@@ -112,105 +100,81 @@ final class ContractPayouts {
 
   private List<DelayedPayout> read(RpcEndpoint rpc, List<BigInteger> keys, ChainHeads heads)
       throws EndpointFaultException {
-    List<RpcResponse> responses = rpc.send(calls(keys, heads.finalized().ref()));
+    BlockRef finalized = heads.finalized().ref();
+    List<View<Optional<Payout>>> views =
+        keys.stream().map(key -> reader.waiting(idOf(key))).toList();
+    List<RpcResponse> responses = rpc.send(views.stream().map(view -> view.at(finalized)).toList());
     // A confirmation pays nothing, so it need not be finalized: the release is simulated anyway.
     List<RpcResponse> newest =
-        isRoute && !heads.latest().equals(heads.finalized())
-            ? rpc.send(calls(keys, heads.latest().ref()))
+        reader.isRoute() && !heads.latest().equals(heads.finalized())
+            ? rpc.send(views.stream().map(view -> view.at(heads.latest().ref())).toList())
             : responses;
-    Map<RpcCall, BigInteger> capacities = new HashMap<>();
+    Map<String, BigInteger> capacities = new HashMap<>();
     List<DelayedPayout> waiting = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      Optional<Stored> found = decode(responses.get(i), Stored::from).filter(Stored::waits);
+      Optional<Payout> found = payoutIn(responses.get(i), views.get(i));
       if (found.isEmpty()) {
         continue;
       }
-      Stored stored = found.get();
-      RpcCall limit = RpcCall.view(contract, limitOf(stored), heads.finalized().ref());
-      BigInteger capacity = capacities.get(limit);
+      Payout payout = found.get();
+      View<BigInteger> limit = reader.capacity(payout);
+      BigInteger capacity = capacities.get(limit.data());
       if (capacity == null) {
-        capacity = decode(rpc.send(limit), abi -> abi.unsigned(0, 256)).orElse(BigInteger.ZERO);
-        capacities.put(limit, capacity);
+        capacity = decode(rpc.send(limit.at(finalized)), limit).orElse(BigInteger.ZERO);
+        capacities.put(limit.data(), capacity);
       }
-      BigInteger key = keys.get(i);
       waiting.add(
           new DelayedPayout(
-              key,
-              isRoute ? numberOf(key) + "/" + contract.toHex() : key.toString(),
-              new RsmId(stored.remote()),
-              stored.token(),
-              stored.amount(),
+              keys.get(i),
+              payout.key() + payout.route().map(route -> "/" + route.toHex()).orElse(""),
+              new RsmId(payout.remote()),
+              payout.token(),
+              payout.amount(),
               capacity,
-              decode(newest.get(i), Stored::from).filter(Stored::waits).orElse(stored).readyAt(),
-              heads.finalized().ref().number(),
-              Optional.of(contract).filter(_ -> isRoute)));
+              payoutIn(newest.get(i), views.get(i)).orElse(payout).readyAt().orElse(Instant.EPOCH),
+              finalized.number(),
+              payout.route()));
     }
     return waiting;
   }
 
-  /** The result of the view {@code delayed}. */
-  private record Stored(BridgeAddress token, Instant readyAt, long remote, BigInteger amount) {
-    static Stored from(AbiReader fields) throws EndpointFaultException {
-      // Version 1 does not bound the wait.
-      BigInteger readyAt =
-          fields.unsigned(READY_AT_WORD, 256).min(BigInteger.valueOf(Instant.MAX.getEpochSecond()));
-      return new Stored(
-          fields.address(0),
-          Instant.ofEpochSecond(readyAt.longValue()),
-          fields.number(3, Long.SIZE),
-          fields.unsigned(AMOUNT_WORD, 256));
-    }
-
-    boolean waits() {
-      return amount.signum() > 0 && remote > 0;
-    }
+  /** Omits a payout from a chain whose id no node can serve. */
+  private Optional<Payout> payoutIn(RpcResponse response, View<Optional<Payout>> view)
+      throws EndpointFaultException {
+    return decode(response, view).orElse(Optional.empty()).filter(payout -> payout.remote() > 0);
   }
 
-  private List<RpcCall> calls(List<BigInteger> keys, BlockRef at) {
-    return keys.stream()
-        .map(key -> RpcCall.view(contract, BRIDGE.delayed(numberOf(key)), at))
-        .toList();
-  }
-
-  private RemoteFunctionCall<?> limitOf(Stored payout) {
-    BigInteger remote = BigInteger.valueOf(payout.remote());
-    return isRoute ? ROUTE.limitOf(remote) : BRIDGE.limitOf(payout.token().toHex(), remote);
-  }
-
-  private BigInteger numberOf(BigInteger key) {
-    return isRoute ? BigInteger.valueOf(TransferDelay.numberOf(key.longValueExact())) : key;
+  private long idOf(BigInteger key) {
+    return reader.isRoute() ? TransferDelay.numberOf(key.longValueExact()) : key.longValueExact();
   }
 
   /** Returns the call data that releases a payout. */
   String releaseCall(DelayedPayout payout) {
-    return BRIDGE.release(numberOf(payout.key())).encodeFunctionCall();
+    return BRIDGE.release(BigInteger.valueOf(idOf(payout.key()))).encodeFunctionCall();
   }
 
   /** Returns whether the newest block shows that a payout was released or cancelled. */
   boolean hasEnded(DelayedPayout payout) throws ChainUnavailableException {
-    RpcCall stored = RpcCall.view(contract, BRIDGE.delayed(numberOf(payout.key())), "latest");
-    return read(stored, abi -> abi.unsigned(AMOUNT_WORD, 256).signum() == 0).orElse(false);
+    View<Optional<Payout>> view = reader.waiting(idOf(payout.key()));
+    return pool.read(description(), rpc -> decode(rpc.send(view.at("latest")), view))
+        .map(Optional::isEmpty)
+        .orElse(false);
   }
 
-  private <T> Optional<T> view(RemoteFunctionCall<?> function, BlockRef at, Decoder<T> decoder)
-      throws ChainUnavailableException {
-    return read(RpcCall.view(contract, function, at), decoder);
-  }
-
-  private <T> Optional<T> read(RpcCall call, Decoder<T> decoder) throws ChainUnavailableException {
-    return pool.read(description(), rpc -> decode(rpc.send(call), decoder));
+  private <T> Optional<T> read(View<T> view, BlockRef at) throws ChainUnavailableException {
+    return pool.read(description(), rpc -> decode(rpc.send(view.at(at)), view));
   }
 
   /**
    * Returns empty if a route's view has no valid result, which is no fault of the endpoint: the
    * route's deployment may not be finalized, or the listed address may be another contract.
    */
-  private <T> Optional<T> decode(RpcResponse response, Decoder<T> decoder)
-      throws EndpointFaultException {
+  private <T> Optional<T> decode(RpcResponse response, View<T> view) throws EndpointFaultException {
     try {
-      return Optional.of(decoder.from(response.abi(description())));
+      return Optional.of(view.decoder().from(response.abi(description())));
     } catch (EndpointFaultException invalid) {
-      if (!isRoute || (response instanceof RpcResponse.Failure failure && !failure.isRevert())) {
+      if (!reader.isRoute()
+          || (response instanceof RpcResponse.Failure failure && !failure.isRevert())) {
         throw invalid;
       }
       return Optional.empty();
@@ -218,6 +182,6 @@ final class ContractPayouts {
   }
 
   private String description() {
-    return isRoute ? "the state of route " + contract : "the TokenBridge's state";
+    return reader.isRoute() ? "the state of route " + contract() : "the TokenBridge's state";
   }
 }

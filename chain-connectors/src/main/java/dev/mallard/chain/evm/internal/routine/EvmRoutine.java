@@ -10,6 +10,7 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.StateGas;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
 import dev.mallard.chain.evm.internal.probe.EvmTrial;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
@@ -74,10 +75,13 @@ public final class EvmRoutine implements RoutineWork {
       RoutineSender sender) {
     this.pool = pool;
     this.outbox = outbox;
-    this.bridge = bridge.map(address -> new ContractPayouts(pool, address, /* isRoute= */ false));
+    this.bridge =
+        bridge.map(
+            address -> new ContractPayouts(pool, PayoutReader.ofBridge(pool.chain(), address)));
     this.sender = sender;
-    routes.forEach(
-        route -> this.routes.put(route, new ContractPayouts(pool, route, /* isRoute= */ true)));
+    routes.forEach(route ->
+        this.routes.put(
+            route, new ContractPayouts(pool, PayoutReader.ofRoute(pool.chain(), route))));
   }
 
   /** Notes an event that the node has read. Never blocks. */
@@ -158,7 +162,8 @@ public final class EvmRoutine implements RoutineWork {
       bridge =
           Optional.of(named)
               .filter(address -> !address.equals(BridgeAddress.ZERO))
-              .map(address -> new ContractPayouts(pool, address, /* isRoute= */ false));
+              .map(address ->
+                  new ContractPayouts(pool, PayoutReader.ofBridge(pool.chain(), address)));
     }
     return bridge;
   }

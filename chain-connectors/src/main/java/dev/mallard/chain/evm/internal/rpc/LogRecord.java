@@ -52,6 +52,23 @@ public record LogRecord(
     return topic(2).number(0);
   }
 
+  /** Reverses {@link #toWeb3j}. */
+  public static LogRecord of(Log log) {
+    return of(log, log.getLogIndex().longValueExact());
+  }
+
+  /** Like {@link #of(Log)}, with another index. */
+  public static LogRecord of(Log log, long logIndex) {
+    return new LogRecord(
+        new BlockRef(log.getBlockNumber().longValueExact(), Hash32.fromHex(log.getBlockHash())),
+        Hash32.fromHex(log.getTransactionHash()),
+        log.getTransactionIndex().longValueExact(),
+        logIndex,
+        BridgeAddress.fromHex(log.getAddress()),
+        log.getTopics().stream().map(Hash32::fromHex).toList(),
+        new AbiReader(Numeric.hexStringToByteArray(log.getData())));
+  }
+
   /** Returns this log in the form that the contract wrappers decode, with lower-case hex. */
   public Log toWeb3j() {
     Log log = new Log();

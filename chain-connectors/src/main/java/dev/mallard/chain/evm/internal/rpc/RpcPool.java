@@ -101,6 +101,10 @@ public final class RpcPool {
         Runnable::run);
   }
 
+  public RsmId chain() {
+    return chain;
+  }
+
   /** An operation that reads and validates a value at one endpoint. */
   @FunctionalInterface
   public interface Reading<T> {

@@ -6,13 +6,15 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.Selectors;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,6 @@ public final class AbiFuzzer {
   private static final int WORD_BYTES = 32;
   private static final BlockHead HEAD = new BlockHead(new BlockRef(1, Hash32.ZERO), Hash32.ZERO, 1);
   private static final Hash32 ONE = Hash32.of(words(1));
-  private static final Hash32 DELAYED = BridgeAbi.topic(TokenBridge.TRANSFERDELAYED_EVENT);
   private static final ContractErrors ERRORS = new ContractErrors();
 
   private interface Decoder {
@@ -40,7 +41,14 @@ public final class AbiFuzzer {
   private static List<Decoder> decoders() {
     List<Decoder> all = new ArrayList<>();
     all.add(data -> SentLog.read(log(BridgeAbi.SENT, data)));
-    all.add(data -> PayoutEvents.decode(log(DELAYED, data), HEAD, List.of()));
+    all.add(data ->
+        PayoutReader.ofBridge(new RsmId(1), BridgeAddress.ZERO)
+            .waiting(1)
+            .decoder()
+            .from(new AbiReader(data)));
+    for (PayoutEvent.Kind kind : PayoutEvent.Kind.values()) {
+      all.add(data -> PayoutEvent.decode(log(kind.topic(), data), List.of()));
+    }
     all.add(data -> RegistryTableResponse.decode(new AbiReader(data)));
     all.add(data -> readArray(new AbiReader(data), 0, word -> word.address(0)));
     all.add(data -> readArray(new AbiReader(data), 1, word -> word.unsigned(0, 96)));
