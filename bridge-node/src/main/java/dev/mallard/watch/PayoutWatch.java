@@ -1,8 +1,8 @@
 package dev.mallard.watch;
 
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.stake.Hash32;
 import dev.mallard.watch.view.ChainView;
+import dev.mallard.watch.view.WaitingPayout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package dev.mallard.watch;
 
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.text.ShellWord;
+import dev.mallard.watch.view.WaitingPayout;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

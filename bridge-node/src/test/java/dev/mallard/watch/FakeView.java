@@ -1,6 +1,5 @@
 package dev.mallard.watch;
 
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.stream.RawDelivery;
 import dev.mallard.bridge.family.model.stream.StandingProof;
@@ -11,6 +10,7 @@ import dev.mallard.bridge.flow.audit.SourceCheck.Outcome;
 import dev.mallard.stake.Hash32;
 import dev.mallard.watch.evidence.Proof;
 import dev.mallard.watch.view.ChainView;
+import dev.mallard.watch.view.WaitingPayout;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

@@ -12,11 +12,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.trust.InboxTrust;
 import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
+import dev.mallard.watch.view.WaitingPayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.mallard.watch;
 import static dev.mallard.watch.FakeView.forged;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.pause.CooldownException;
 import dev.mallard.bridge.family.model.pause.NotGuardianException;
 import dev.mallard.bridge.family.model.pause.Part;
@@ -13,6 +12,7 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.watch.key.Guardian;
 import dev.mallard.watch.route.ListedRoutes;
 import dev.mallard.watch.route.WatchedRoute;
+import dev.mallard.watch.view.WaitingPayout;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.mallard.watch.view;
 
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;
 import dev.mallard.bridge.family.model.stream.RawDelivery;
 import dev.mallard.bridge.family.model.stream.StandingProof;

@@ -5,7 +5,6 @@ import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.InboxPort;
 import dev.mallard.bridge.family.Snapshot;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.audit.WaitingPayout;
 import dev.mallard.bridge.family.model.pause.Part;
 import dev.mallard.bridge.family.model.pause.Pause;
 import dev.mallard.bridge.family.model.recover.RecoveryFacts;

@@ -1,7 +1,7 @@
 package dev.mallard.chain.evm.internal.read;
 
 import dev.mallard.chain.InboxEvent;
-import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;

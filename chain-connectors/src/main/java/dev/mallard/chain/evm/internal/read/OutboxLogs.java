@@ -2,7 +2,7 @@ package dev.mallard.chain.evm.internal.read;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogFilter;

@@ -4,7 +4,7 @@ import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;

@@ -6,7 +6,7 @@ import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.EndpointState;

@@ -2,7 +2,7 @@ package dev.mallard.chain.evm.internal.registry;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.KeccakAccumulator;
-import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.read.OutboxLogs;
 import dev.mallard.chain.evm.internal.read.OutboxScan;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;

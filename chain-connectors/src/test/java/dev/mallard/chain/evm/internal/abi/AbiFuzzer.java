@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.Selectors;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;

@@ -7,7 +7,7 @@ import dev.mallard.chain.evm.TestBridge;
 import dev.mallard.chain.evm.internal.abi.AbiFuzzer;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.abi.InboxSlots;
-import dev.mallard.chain.evm.internal.abi.SentLog;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.probe.GasPrice;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;

@@ -1,4 +1,4 @@
-package dev.mallard.chain.evm.internal.abi;
+package dev.mallard.chain.evm.internal.contracts;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;

@@ -1,4 +1,4 @@
-package dev.mallard.bridge.family.model.audit;
+package dev.mallard.watch.view;
 
 import dev.mallard.stake.Hash32;
 import java.time.Instant;
