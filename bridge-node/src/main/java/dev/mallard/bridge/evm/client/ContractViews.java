@@ -1,14 +1,17 @@
 package dev.mallard.bridge.evm.client;
 
 import dev.mallard.bridge.family.model.IoFuture;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.utils.Numeric;
 
 /** Calls the view functions of contracts through their generated wrappers. */
 public final class ContractViews {
@@ -60,6 +63,26 @@ public final class ContractViews {
         return Optional.empty();
       }
       throw failed;
+    }
+  }
+
+  /**
+   * Calls a view that the contract may not implement, at the newest block. Returns empty if the
+   * call reverts or returns nothing.
+   */
+  public static <T> Optional<T> tryRead(ChainClient chain, View<T> view) throws IOException {
+    return tryRead(chain, BridgeAddress.ZERO, view);
+  }
+
+  /** Like {@link #tryRead(ChainClient, View)}, from the given account. */
+  public static <T> Optional<T> tryRead(ChainClient chain, BridgeAddress from, View<T> view)
+      throws IOException {
+    try {
+      String result = chain.call(from.toHex(), view.contract().toHex(), view.data());
+      byte[] bytes = Numeric.hexStringToByteArray(Objects.requireNonNullElse(result, "0x"));
+      return bytes.length == 0 ? Optional.empty() : Optional.of(view.decode(bytes));
+    } catch (RefusedException reverted) {
+      return Optional.empty();
     }
   }
 

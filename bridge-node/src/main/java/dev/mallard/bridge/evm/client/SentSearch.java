@@ -1,13 +1,13 @@
 package dev.mallard.bridge.evm.client;
 
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
-import static dev.mallard.bridge.evm.client.HexWords.WORD;
 
 import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.Hash32;
@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.crypto.Hash;
@@ -32,7 +31,6 @@ import org.web3j.utils.Numeric;
 
 /** Finds the entries of one stream in its Outbox's {@code Sent} logs. It caches nothing. */
 public record SentSearch(DeployedChain source, BigInteger destination) {
-  private static final String SENT_TOPIC = EventEncoder.encode(Outbox.SENT_EVENT);
 
   /**
    * An entry that the Outbox has sent.
@@ -174,24 +172,12 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
 
   /** Decodes a {@code Sent} log of the given chain. */
   public static Sent read(ChainFile file, Log log) {
-    // A transfer's check decodes every undelivered entry, so this avoids the generated decoder.
-    List<String> topics = log.getTopics();
-    if (!topics.getFirst().equals(SENT_TOPIC)) {
-      throw new IllegalArgumentException("not a Sent log");
+    try {
+      SentLog sent = SentLog.decode(log);
+      StreamId stream = new StreamId(file.id(), sent.destination());
+      return new Sent(stream, sent.entry(), sent.acc(), log.getBlockNumber().longValueExact());
+    } catch (IOException malformed) {
+      throw new IllegalArgumentException(malformed.getMessage(), malformed);
     }
-    HexWords data = HexWords.of(log.getData());
-    return new Sent(
-        new StreamId(file.id(), new RsmId(HexWords.of(topics.get(1)).unsigned(0).longValueExact())),
-        new OutboxEntry(
-            /* index= */ HexWords.of(topics.get(2)).unsigned(0).longValueExact(),
-            /* sender= */ HexWords.of(topics.get(3)).address(0),
-            /* recipient= */ data.address(0),
-            /* gasLimit= */ data.unsigned(WORD).longValueExact(),
-            /* flags= */ data.number(2 * WORD),
-            /* deadlineSeconds= */ data.unsigned(3 * WORD).longValue(),
-            /* fee= */ data.unsigned(4 * WORD),
-            /* payload= */ data.dynamicBytes(5 * WORD)),
-        Hash32.of(data.bytes(6 * WORD, WORD)),
-        log.getBlockNumber().longValueExact());
   }
 }

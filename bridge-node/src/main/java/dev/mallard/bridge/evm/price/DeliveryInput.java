@@ -1,25 +1,13 @@
 package dev.mallard.bridge.evm.price;
 
-import static dev.mallard.bridge.evm.client.HexWords.WORD;
-
-import dev.mallard.bridge.evm.client.HexWords;
 import dev.mallard.bridge.family.model.price.DeliveryTotals;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.internal.contracts.DeliveredEntry;
 import java.io.IOException;
 
 /** Reads the messages and their fees from the call data of {@code Inbox.deliver}. */
 final class DeliveryInput {
-  // These are byte offsets in the ABI encoding of the struct Entry.
-  private static final int GAS_LIMIT = 3 * WORD;
-  private static final int FLAGS = 4 * WORD;
-  private static final int FEE = 6 * WORD;
-  private static final int PAYLOAD = 7 * WORD;
-
-  private final HexWords arguments;
-
-  private DeliveryInput(HexWords arguments) {
-    this.arguments = arguments;
-  }
+  private DeliveryInput() {}
 
   /**
    * Returns the totals of the messages in a {@code deliver} call. The fields for the transaction's
@@ -30,29 +18,13 @@ final class DeliveryInput {
    * @throws IOException if the data is not a well-formed call with that many entries
    */
   static DeliveryTotals messages(String input, int executed) throws IOException {
-    try {
-      return new DeliveryInput(HexWords.ofCall(input)).read(executed);
-    } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException e) {
-      throw new IOException("the call data of a delivery is malformed", e);
-    }
-  }
-
-  private DeliveryTotals read(int executed) {
-    int array = arguments.number(WORD);
-    int length = arguments.number(array);
-    if (executed > length) {
-      throw new IllegalArgumentException("it has only " + length + " entries");
-    }
     DeliveryTotals sum = DeliveryTotals.NONE;
-    for (int i = length - executed; i < length; i++) {
-      int entry = array + WORD + arguments.number(array + WORD + Math.multiplyExact(i, WORD));
-      int flags = arguments.number(entry + FLAGS);
-      if ((flags & OutboxEntry.SYSTEM) == 0) {
-        long bytes = arguments.number(entry + arguments.number(entry + PAYLOAD));
-        long gasLimit = arguments.unsigned(entry + GAS_LIMIT).longValueExact();
+    for (DeliveredEntry entry : DeliveredEntry.lastOf(input, executed)) {
+      if ((entry.flags() & OutboxEntry.SYSTEM) == 0) {
         sum =
             sum.plus(
-                DeliveryTotals.ofEntry(flags, arguments.unsigned(entry + FEE), gasLimit, bytes));
+                DeliveryTotals.ofEntry(
+                    entry.flags(), entry.fee(), entry.gasLimit(), entry.payloadBytes()));
       }
     }
     return sum;

@@ -1,10 +1,14 @@
 package dev.mallard.bridge.evm.stake;
 
+import static dev.mallard.bridge.evm.client.ContractViews.tryRead;
+
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.ChainTime;
 import dev.mallard.bridge.evm.client.Creation;
 import dev.mallard.bridge.evm.client.RpcErrorException;
 import dev.mallard.bridge.family.model.guide.StakeSource;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
+import dev.mallard.chain.evm.internal.contracts.StakingReader.CosmosValidator;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -15,26 +19,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.web3j.abi.datatypes.Address;
-import org.web3j.abi.datatypes.Bool;
-import org.web3j.abi.datatypes.DynamicBytes;
-import org.web3j.abi.datatypes.DynamicStruct;
 import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint256;
-import org.web3j.abi.datatypes.generated.Uint64;
 
 /** The staking module of a cosmos/evm chain, which is read through its precompile. */
 public record CosmosSource(ChainClient chain) implements Source {
-  private static final BridgeAddress STAKING =
-      BridgeAddress.fromHex("0x" + "0".repeat(36) + "0800");
-  private static final BridgeAddress DISTRIBUTION =
-      BridgeAddress.fromHex("0x" + "0".repeat(36) + "0801");
+  private static final StakingReader STAKING =
+      new StakingReader(BridgeAddress.fromHex("0x" + "0".repeat(36) + "0800"));
+  private static final StakingReader DISTRIBUTION =
+      new StakingReader(BridgeAddress.fromHex("0x" + "0".repeat(36) + "0801"));
 
   private static final int PAGE_SIZE = 100;
   private static final int PAGES_MAX = 10;
   private static final int SAMPLES = 3;
-
-  /** The position of the bonded tokens among a validator's fields. */
-  private static final int TOKENS = 4;
 
   /**
    * Matches the message with which cosmos/evm reports a call that ran and failed without a revert.
@@ -72,20 +69,19 @@ public record CosmosSource(ChainClient chain) implements Source {
   @Override
   public Optional<Duration> unbonding() throws IOException {
     for (BridgeAddress operator : sampleValidators()) {
-      Address account = new Address(operator.toHex());
-      // This view gives the Bech32 addresses that undelegate takes, with the chain's own prefix.
-      Optional<ViewResult> delegations =
-          ViewResult.call(chain, DISTRIBUTION, "delegatorValidators", account);
-      List<ViewResult> validators =
-          delegations.isEmpty() ? List.of() : delegations.get().follow(0).elements();
+      // This view gives the addresses in the form that undelegate takes.
+      List<String> validators =
+          tryRead(chain, DISTRIBUTION.cosmosDelegations(operator)).orElse(List.of());
       if (validators.isEmpty()) {
         continue;
       }
-      Utf8String validator = new Utf8String(validators.getFirst().text());
-      Optional<BigInteger> completion =
-          ViewResult.callFrom(
-                  operator, chain, STAKING, "undelegate", account, validator, new Uint256(1))
-              .flatMap(ViewResult::asNumber);
+      var undelegate =
+          STAKING.number(
+              "undelegate",
+              new Address(operator.toHex()),
+              new Utf8String(validators.getFirst()),
+              new Uint256(1));
+      Optional<BigInteger> completion = tryRead(chain, operator, undelegate).flatMap(time -> time);
       if (completion.isPresent()) {
         Duration period =
             Duration.between(
@@ -100,8 +96,8 @@ public record CosmosSource(ChainClient chain) implements Source {
   @Override
   public List<BridgeAddress> sampleValidators() throws IOException {
     List<BridgeAddress> operators = new ArrayList<>();
-    for (ViewResult validator : bonded(0, SAMPLES).orElse(List.of())) {
-      String operator = validator.follow(0).text();
+    for (CosmosValidator validator : bonded(0, SAMPLES).orElse(List.of())) {
+      String operator = validator.operator();
       if (operator.matches("0x\\p{XDigit}{40}")) {
         operators.add(BridgeAddress.fromHex(operator));
       }
@@ -135,12 +131,12 @@ public record CosmosSource(ChainClient chain) implements Source {
   private Optional<BigInteger> bondedTokens() throws IOException {
     BigInteger total = BigInteger.ZERO;
     for (int page = 0; page < PAGES_MAX; page++) {
-      Optional<List<ViewResult>> validators = bonded(page * PAGE_SIZE, PAGE_SIZE);
+      Optional<List<CosmosValidator>> validators = bonded(page * PAGE_SIZE, PAGE_SIZE);
       if (validators.isEmpty()) {
         break;
       }
-      for (ViewResult validator : validators.get()) {
-        total = total.add(validator.number(TOKENS));
+      for (CosmosValidator validator : validators.get()) {
+        total = total.add(validator.tokens());
       }
       if (validators.get().size() < PAGE_SIZE) {
         return Optional.of(total);
@@ -150,16 +146,7 @@ public record CosmosSource(ChainClient chain) implements Source {
   }
 
   /** Returns a page of the bonded validators, or empty if the precompile does not answer. */
-  private Optional<List<ViewResult>> bonded(int offset, int limit) throws IOException {
-    DynamicStruct page =
-        new DynamicStruct(
-            new DynamicBytes(new byte[0]),
-            new Uint64(offset),
-            new Uint64(limit),
-            new Bool(false),
-            new Bool(false));
-    Optional<ViewResult> result =
-        ViewResult.call(chain, STAKING, "validators", new Utf8String("BOND_STATUS_BONDED"), page);
-    return result.isEmpty() ? Optional.empty() : Optional.of(result.get().follow(0).elements());
+  private Optional<List<CosmosValidator>> bonded(int offset, int limit) throws IOException {
+    return tryRead(chain, STAKING.cosmosValidators(offset, limit));
   }
 }

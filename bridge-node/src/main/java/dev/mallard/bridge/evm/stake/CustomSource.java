@@ -1,8 +1,11 @@
 package dev.mallard.bridge.evm.stake;
 
+import static dev.mallard.bridge.evm.client.ContractViews.tryRead;
+
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Creation;
 import dev.mallard.bridge.family.model.guide.StakeSource;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,7 +43,8 @@ public record CustomSource(
 
   @Override
   public Optional<Duration> unbonding() throws IOException {
-    return ViewResult.call(chain, module, "unbondingSeconds").flatMap(ViewResult::asDuration);
+    return tryRead(chain, new StakingReader(module).duration("unbondingSeconds"))
+        .flatMap(period -> period);
   }
 
   @Override

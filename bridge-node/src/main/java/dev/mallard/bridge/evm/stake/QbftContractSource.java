@@ -1,9 +1,12 @@
 package dev.mallard.bridge.evm.stake;
 
+import static dev.mallard.bridge.evm.client.ContractViews.tryRead;
+
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Creation;
 import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.chain.evm.QbftHeader;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
 import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -89,8 +92,7 @@ public record QbftContractSource(ChainClient chain, BridgeAddress contract) impl
   }
 
   private List<BridgeAddress> validators() throws IOException {
-    Optional<ViewResult> result = ViewResult.call(chain, contract, "getValidators");
-    return result.isEmpty() ? List.of() : result.get().follow(0).addresses();
+    return tryRead(chain, new StakingReader(contract).qbftValidators()).orElse(List.of());
   }
 
   @Override

@@ -1,11 +1,14 @@
 package dev.mallard.bridge.evm.stake;
 
+import static dev.mallard.bridge.evm.client.ContractViews.tryRead;
+
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Creation;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.chain.evm.QbftHeader;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -92,8 +95,7 @@ record QbftHeaderSource(ChainClient chain) implements Source {
   }
 
   private Set<BridgeAddress> recorded(BridgeAddress module) throws IOException {
-    Optional<ViewResult> result = ViewResult.call(chain, module, "getValidators");
-    return result.isEmpty() ? Set.of() : Set.copyOf(result.get().follow(0).addresses());
+    return Set.copyOf(tryRead(chain, new StakingReader(module).qbftValidators()).orElse(List.of()));
   }
 
   private List<byte[]> proof(int recordedCount) throws IOException {

@@ -1,8 +1,11 @@
 package dev.mallard.bridge.evm.stake;
 
+import static dev.mallard.bridge.evm.client.ContractViews.tryRead;
+
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Creation;
 import dev.mallard.bridge.family.model.guide.StakeSource;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -12,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.web3j.abi.datatypes.Address;
-import org.web3j.abi.datatypes.generated.Uint256;
 
 /** Sonic's staking contract, the SFC. A validator is named by the account of its self-stake. */
 record SonicSource(ChainClient chain) implements Source {
@@ -24,12 +26,11 @@ record SonicSource(ChainClient chain) implements Source {
 
   private static final int SAMPLES = 3;
 
-  /** The position of the self-stake's account among a validator's fields. */
-  private static final int AUTH = 2;
+  private static final StakingReader READER = new StakingReader(SFC);
 
   /** Returns the source if the chain has an SFC contract. */
   static Optional<Source> detect(ChainClient chain) throws IOException {
-    return ViewResult.call(chain, SFC, "totalActiveStake").map(stake -> new SonicSource(chain));
+    return tryRead(chain, READER.number("totalActiveStake")).map(stake -> new SonicSource(chain));
   }
 
   @Override
@@ -48,49 +49,39 @@ record SonicSource(ChainClient chain) implements Source {
   }
 
   private String owner(BridgeAddress contract) throws IOException {
-    Optional<ViewResult> owner = ViewResult.call(chain, contract, "owner");
-    return owner.isEmpty() ? "unknown" : owner.get().address(0).toHex();
+    return tryRead(chain, new StakingReader(contract).address("owner"))
+        .map(BridgeAddress::toHex)
+        .orElse("unknown");
   }
 
   @Override
   public Optional<Duration> unbonding() throws IOException {
-    Optional<ViewResult> constants = ViewResult.call(chain, SFC, "constsAddress");
+    Optional<BridgeAddress> constants = tryRead(chain, READER.address("constsAddress"));
     return constants.isEmpty()
         ? Optional.empty()
-        : ViewResult.call(chain, constants.get().address(0), "withdrawalPeriodTime")
-            .flatMap(ViewResult::asDuration);
+        : tryRead(chain, new StakingReader(constants.get()).duration("withdrawalPeriodTime"))
+            .flatMap(period -> period);
   }
 
   @Override
   public List<BridgeAddress> sampleValidators() throws IOException {
     Optional<BigInteger> epoch =
-        ViewResult.call(chain, SFC, "currentEpoch").flatMap(ViewResult::asNumber);
-    Optional<ViewResult> result =
-        epoch.isEmpty()
-            ? Optional.empty()
-            : ViewResult.call(chain, SFC, "getEpochValidatorIDs", new Uint256(epoch.get()));
-    if (result.isEmpty()) {
+        tryRead(chain, READER.number("currentEpoch")).flatMap(number -> number);
+    if (epoch.isEmpty()) {
       return List.of();
     }
-    ViewResult ids = result.get().follow(0);
+    List<BigInteger> ids = tryRead(chain, READER.sonicValidatorIds(epoch.get())).orElse(List.of());
     List<BridgeAddress> validators = new ArrayList<>();
-    for (int i = 1; i <= ids.number(0).min(BigInteger.valueOf(SAMPLES)).intValueExact(); i++) {
-      Optional<ViewResult> validator =
-          ViewResult.call(chain, SFC, "getValidator", new Uint256(ids.number(i)));
-      if (validator.isPresent()) {
-        validators.add(validator.get().address(AUTH));
-      }
+    for (BigInteger id : ids.stream().limit(SAMPLES).toList()) {
+      tryRead(chain, READER.sonicValidator(id)).ifPresent(validators::add);
     }
     return List.copyOf(validators);
   }
 
   /** Returns where the SFC pays a validator whose key it marks as compromised. */
   Optional<BridgeAddress> redirectionOf(BridgeAddress validator) throws IOException {
-    Optional<ViewResult> result =
-        ViewResult.call(chain, SFC, "getRedirection", new Address(validator.toHex()));
-    return result.isEmpty()
-        ? Optional.empty()
-        : Optional.of(result.get().address(0)).filter(to -> !to.equals(BridgeAddress.ZERO));
+    return tryRead(chain, READER.address("getRedirection", new Address(validator.toHex())))
+        .filter(to -> !to.equals(BridgeAddress.ZERO));
   }
 
   @Override

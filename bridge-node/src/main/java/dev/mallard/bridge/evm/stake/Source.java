@@ -1,11 +1,14 @@
 package dev.mallard.bridge.evm.stake;
 
+import static dev.mallard.bridge.evm.client.ContractViews.tryRead;
+
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Creation;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.family.chain.Currency;
 import dev.mallard.bridge.family.model.Step;
 import dev.mallard.bridge.family.model.guide.StakeSource;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -63,7 +66,7 @@ public interface Source {
    * @throws IOException if the RPC fails
    */
   default Optional<BigInteger> totalStake(BridgeAddress module) throws IOException {
-    return ViewResult.call(chain(), module, "totalStake").flatMap(ViewResult::asNumber);
+    return tryRead(chain(), new StakingReader(module).number("totalStake")).flatMap(stake -> stake);
   }
 
   /**

@@ -3,11 +3,13 @@ package dev.mallard.bridge.evm.stake;
 import static dev.mallard.bridge.evm.client.ContractViews.callAddressView;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.evm.client.ContractViews.isSame;
+import static dev.mallard.bridge.evm.client.ContractViews.tryRead;
 
 import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.family.model.Step;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
 import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.stake.BridgeAddress;
@@ -85,16 +87,17 @@ public record StakeModule(BridgeAddress address, Source source) {
    * asks the contract, because a custom adapter can inherit those accounts too.
    */
   public boolean hasValidatorAccounts() throws IOException {
-    return ViewResult.call(source.chain(), address, "accountOf", Address.DEFAULT)
-        .flatMap(ViewResult::asNumber)
+    return tryRead(source.chain(), new StakingReader(address).number("accountOf", Address.DEFAULT))
+        .flatMap(account -> account)
         .filter(account -> account.signum() != 0)
         .isPresent();
   }
 
   /** Returns an operator's stake, or empty if the module does not answer. */
   public Optional<BigInteger> stakeOf(String operator) throws IOException {
-    return ViewResult.call(source.chain(), address, "stakeOf", new Address(operator))
-        .flatMap(ViewResult::asNumber);
+    return tryRead(
+            source.chain(), new StakingReader(address).number("stakeOf", new Address(operator)))
+        .flatMap(stake -> stake);
   }
 
   /** Returns the steps that bring the module up to date, if it keeps a copy of its source. */

@@ -51,12 +51,17 @@ final class SentSearchTest {
   @ValueSource(strings = {"41", "7fffffff"})
   void refusesAPayloadThatIsLongerThanTheData(String length) {
     Log log = log(length);
-    assertThrows(IndexOutOfBoundsException.class, () -> SentSearch.read(FILE, log));
+    assertThrows(IllegalArgumentException.class, () -> SentSearch.read(FILE, log));
   }
 
   private static Log log(String payloadLength) {
     Log log = new Log();
     log.setBlockNumber("0x9");
+    log.setBlockHash(Hash32.ZERO.toHex());
+    log.setTransactionHash(Hash32.ZERO.toHex());
+    log.setTransactionIndex("0x0");
+    log.setLogIndex("0x0");
+    log.setAddress(ANY.toHex());
     log.setTopics(
         List.of(
             EventEncoder.encode(Outbox.SENT_EVENT),

@@ -67,9 +67,13 @@ public final class AbiReader {
 
   /** Returns the dynamic byte array whose offset is in the given word. */
   public byte[] dynamicBytes(int word) throws EndpointFaultException {
-    int position = resolveOffset(word);
-    int length = lengthAt(position);
-    int from = position + WORD_BYTES;
+    return new AbiReader(bytes, resolveOffset(word)).asBytes();
+  }
+
+  /** Returns the dynamic byte array whose length is word 0. */
+  public byte[] asBytes() throws EndpointFaultException {
+    int length = lengthAt(start);
+    int from = start + WORD_BYTES;
     if (length > bytes.length - from) {
       throw malformed("a byte array that exceeds the data");
     }
@@ -92,14 +96,23 @@ public final class AbiReader {
    * given word.
    */
   public List<AbiReader> tuples(int word) throws EndpointFaultException {
-    int position = resolveOffset(word);
-    int length = elementCountAt(position);
-    AbiReader offsets = new AbiReader(bytes, position + WORD_BYTES);
+    int length = length(word);
     List<AbiReader> tuples = new ArrayList<>(length);
     for (int i = 0; i < length; i++) {
-      tuples.add(new AbiReader(bytes, offsets.resolveOffset(i)));
+      tuples.add(element(word, i));
     }
     return tuples;
+  }
+
+  /** Returns the length of the dynamic array whose offset is in the given word. */
+  public int length(int word) throws EndpointFaultException {
+    return elementCountAt(resolveOffset(word));
+  }
+
+  /** Returns one element of {@link #tuples}, whose index must be below {@link #length}. */
+  public AbiReader element(int word, int index) throws EndpointFaultException {
+    AbiReader offsets = new AbiReader(bytes, resolveOffset(word) + WORD_BYTES);
+    return new AbiReader(bytes, offsets.resolveOffset(index));
   }
 
   private int positionOf(int word) {
