@@ -884,7 +884,7 @@
               <jarOutputDirectory>${project.build.directory}/libraries</jarOutputDirectory>
               <!-- A folder that each build empties, so that no page outlives its class. -->
               <outputDirectory>${project.build.directory}/libraries</outputDirectory>
-              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.mallard.chain.model</excludePackageNames>
               <!-- Generated sources have comments that are not valid Javadoc. -->
               <doclint>none</doclint>
               <!-- The default names the copyright holder from an organization, and the pom has none. -->

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
-import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -15,25 +14,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.mallard.chain.http.internal.VertxSetup;
-import dev.mallard.picsou.internal.buffer.PooledBytes;
-import dev.mallard.picsou.internal.host.PeerVertx;
-import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Enforces the dependency rules between packages (docs/adr/0001-modules-and-walls.md). */
 @Tag("lint")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ArchitectureTest {
+final class ArchitectureTest implements OneMechanismRules {
   private static final String[] GENERATED = {
     "dev.mallard.contracts..", "dev.mallard.chain.generated..", "dev.mallard.rest.."
   };
@@ -65,6 +57,11 @@ final class ArchitectureTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("dev.mallard");
+  }
+
+  @Override
+  public JavaClasses all() {
+    return all;
   }
 
   @Test
@@ -158,35 +155,6 @@ final class ArchitectureTest {
         .check(all);
   }
 
-  /** Periodic work of a node belongs on a {@code MonitorScheduler} (ADR 44). */
-  @Test
-  void onlyKnownClassesOfTheNodeStartThreads() {
-    String starting =
-        "java[.]lang[.]Thread[.](<init>|of(Platform|Virtual)|startVirtualThread)[(].*"
-            + "|java[.]util[.](Timer|concurrent[.](Executors|\\w*ThreadPoolExecutor))[.].*"
-            + "|.*[.](ThreadWorkers|DrainingThread)[.]<init>.*";
-    List<String> starters =
-        all.stream()
-            .filter(resideInAnyPackage("dev.mallard.node.."))
-            .filter(not(resideInAnyPackage("dev.mallard.node.api..")))
-            .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
-            .filter(use -> use.getTarget().getFullName().matches(starting))
-            .map(use -> use.getOriginOwner().getSimpleName())
-            .distinct()
-            .sorted()
-            .toList();
-    assertEquals(
-        List.of(
-            "FollowerThread",
-            "MonitorScheduler",
-            "NodeUpkeep",
-            "PooledCallThreads",
-            "ReloadSocket",
-            "RocksMessageIndex",
-            "RunningNode"),
-        starters);
-  }
-
   @Test
   void vertxIsConfinedToIoPackages() {
     noClasses()
@@ -208,110 +176,6 @@ final class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAPackage("io.vertx..")
         .check(all);
-  }
-
-  @Test
-  void thereIsOneHttpTransport() {
-    noClasses()
-        .that(not(resideInAnyPackage("dev.mallard.rest..")))
-        .should()
-        .dependOnClassesThat()
-        .haveNameMatching(
-            "java[.]net[.](http[.].*|HttpURLConnection)|okhttp3[.].*"
-                + "|org[.]web3j[.]protocol[.](http|websocket)[.][^.]*|io[.]vertx[.]ext[.]web[.]client[.].*")
-        .orShould()
-        .callMethod(URL.class, "openStream")
-        .check(all);
-    // The web UI opens only its own resources.
-    noClasses()
-        .that()
-        .doNotHaveSimpleName("WebUi")
-        .should()
-        .callMethod(URL.class, "openConnection")
-        .check(all);
-    noClasses()
-        .that()
-        .haveNameNotMatching(".*[.]chain[.](http[.]Connection|etcd[.]GrpcConnection)")
-        .should()
-        .callMethodWhere(
-            target(nameMatching("createHttpClient|httpClientBuilder|createWebSocketClient")))
-        .check(all);
-  }
-
-  /** A second reader would lack the first one's handling of ranges, repeats and clients' quirks. */
-  @Test
-  void oneReaderRequestsEvmBlocksLogsAndReceipts() throws IOException {
-    String methods =
-        "(?i)eth_?(getLogs|getFilter\\w+|new\\w*Filter|getBlock(By[HN]\\w+|Receipts)|blockNumber|getTransaction(Receipt|By\\w+))";
-    noClasses()
-        .that()
-        .resideOutsideOfPackage("dev.mallard.testnet..")
-        .should()
-        .accessTargetWhere(JavaAccess.Predicates.target(nameMatching(methods)))
-        .check(all);
-    assertEquals(
-        List.of("LogFilter.java", "RpcCall.java", "TransactionReader.java"),
-        Sources.matching(
-            '"' + methods + '"',
-            "bridge-node/src/main/java",
-            "bridge-node/picsou/src/main/java",
-            "chain-connectors/src/main/java"));
-  }
-
-  /** A transaction that bypasses the runner has no record, so a repeat could pay it again. */
-  @Test
-  void commandsSendOnlyThroughTheRunner() {
-    String sending =
-        String.join(
-            "|",
-            "TransactionClient[.](send|transact|complete)",
-            "ChainClient[.]send",
-            "(Ethereum|Web3j)[.]ethSend\\w+",
-            "Algod[.]send(AndWait)?",
-            "(BridgeApps|GroupPlanner)[.]execute",
-            "Deployer[.](deploy|connect)",
-            "(TransactionPort|EvmTransactions|AlgorandTransactions)[.]send");
-    // ChainClient.send serves the load generators of test networks.
-    String allowed =
-        ".*[.](Tracker[.]broadcast|(Runner|EvmTransactions|AlgorandTransactions|ChainClient)[.]send)[(].*";
-    List<String> bypasses =
-        all.stream()
-            .filter(not(resideInAnyPackage("dev.mallard.chain..", "dev.mallard.testnet..")))
-            .flatMap(type -> type.getAccessesFromSelf().stream())
-            .filter(use ->
-                (use.getTargetOwner().getSimpleName() + "." + use.getName()).matches(sending))
-            .map(use -> use.getOrigin().getFullName())
-            .filter(origin -> !origin.matches(allowed))
-            .toList();
-    assertEquals(List.of(), bypasses);
-  }
-
-  /** The library and the connectors share no module that depends on Vert.x. */
-  @Test
-  void oneClassOfTheLibraryAndOneOfTheConnectorsConfigureVertx() {
-    noClasses()
-        .that()
-        .doNotBelongToAnyOf(VertxSetup.class, PeerVertx.class)
-        .should()
-        .callMethodWhere(
-            target(owner(type(Vertx.class))).and(target(nameMatching("vertx|builder"))))
-        .check(all);
-  }
-
-  /** Only test networks may send without a record. */
-  @Test
-  void noCommandOpensAnUnrecordedWallet() {
-    List<String> uses =
-        all.stream()
-            .filter(not(resideInAnyPackage("dev.mallard.testnet..")))
-            .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
-            .filter(use ->
-                use.getTarget()
-                    .getFullName()
-                    .matches(".*[.](UnrecordedKey[.]<init>.*|Wallet[.]open[(].*, int[)])"))
-            .map(use -> use.getOrigin().getName())
-            .toList();
-    assertEquals(List.of("open"), uses);
   }
 
   @Test
@@ -339,20 +203,6 @@ final class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.vertx.core.internal..", "io.vertx.core..impl..")
-        .check(all);
-  }
-
-  /** A view of a pooled array is the only way to see another bundle's bytes. */
-  @Test
-  void onlyTheCodecsReadPooledArrays() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackages(
-            "dev.mallard.picsou.internal.buffer", "dev.mallard.testnet.bench..")
-        .and()
-        .haveNameNotMatching(".*[.](FrameCodec|EntriesCodec|LogFormat|OutgoingFrame)")
-        .should()
-        .callMethod(PooledBytes.class, "read", Bytes.class, PooledBytes.Reader.class)
         .check(all);
   }
 
@@ -463,7 +313,12 @@ final class ArchitectureTest {
                     "dev.mallard.bridge.algorand..",
                     "dev.mallard.node.provider..",
                     "dev.mallard.app.setup..")
-                .and(not(resideInAnyPackage("dev.mallard.chain.spi", "dev.mallard.chain.http.."))))
+                .and(
+                    not(
+                        resideInAnyPackage(
+                            "dev.mallard.chain.spi",
+                            "dev.mallard.chain.model",
+                            "dev.mallard.chain.http.."))))
         .check(all);
   }
 
@@ -543,14 +398,23 @@ final class ArchitectureTest {
     assertFalse(errors.contains("config does not depend on stake"), errors::toString);
   }
 
+  /** The EVM family's use cases share the connector's contract readers, and no more (ADR 44). */
   @Test
   void onlyTheEvmConnectorUsesItsInternalPackages() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("dev.mallard.chain.evm..")
+        .resideOutsideOfPackages("dev.mallard.chain.evm..", "dev.mallard.bridge.evm..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage(EVM_INTERNALS)
+        .check(all);
+    noClasses()
+        .that()
+        .resideInAPackage("dev.mallard.bridge.evm..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(EVM_INTERNALS)
+                .and(not(resideInAnyPackage("dev.mallard.chain.evm.internal.contracts"))))
         .check(all);
   }
 
@@ -575,7 +439,7 @@ final class ArchitectureTest {
   private static boolean isLibraryApi(JavaClass type) {
     return type.getModifiers().contains(JavaModifier.PUBLIC)
         && resideInAnyPackage("dev.mallard.chain..", "dev.mallard.stake..").test(type)
-        && !resideInAnyPackage("..internal..").test(type);
+        && !resideInAnyPackage("..internal..", "dev.mallard.chain.model").test(type);
   }
 
   /**
