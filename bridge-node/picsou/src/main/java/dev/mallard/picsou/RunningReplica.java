@@ -15,7 +15,6 @@ import dev.mallard.picsou.internal.log.LogFormat;
 import dev.mallard.picsou.internal.log.MemoryJournal;
 import dev.mallard.picsou.internal.net.PeerNetwork;
 import dev.mallard.picsou.internal.net.PeerNetworkOptions;
-import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.replica.port.DeliveryPort;
@@ -181,9 +180,8 @@ final class RunningReplica {
   private record LogMachines(BundleFormat format) implements StateMachines {
     /** Uses no collectors for acks, because every sender needs every receiver's ([LOG-2]). */
     @Override
-    public AckRouteMonitor ackRoutes(
-        Supplier<StakeTable> source, ReplicaValues values, PeerTransport peers) {
-      return new AckRouteMonitor(source, values.topology(), Integer.MAX_VALUE, peers);
+    public AckRouteMonitor ackRoutes(Supplier<StakeTable> source, ReplicaValues values) {
+      return new AckRouteMonitor(source, Integer.MAX_VALUE);
     }
   }
 

@@ -15,10 +15,8 @@ import dev.mallard.picsou.internal.replica.port.StatusPort;
 import dev.mallard.picsou.internal.replica.port.Workers;
 import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.picsou.internal.replica.stream.Topology;
-import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.picsou.internal.wire.PeerMessage.StatusRequest;
 import dev.mallard.picsou.internal.wire.PeerMessage.StatusResponse;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -27,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -158,7 +155,7 @@ public final class RemoteStatusQuery implements StatusPort {
    * message's current status nor confirmed that it is pending.
    */
   public boolean isUnanswered(MessageId message) {
-    return remote.isUnanswered(message, olderPeers()::contains);
+    return remote.isUnanswered(message);
   }
 
   /**
@@ -190,12 +187,6 @@ public final class RemoteStatusQuery implements StatusPort {
       local.history().count(stream).ifPresent(count -> countsAtStart.putIfAbsent(stream, count));
     }
     return countsAtStart.getOrDefault(stream, Long.MAX_VALUE);
-  }
-
-  private List<ReplicaId> olderPeers() {
-    return topology.remoteTable().replicas().stream()
-        .filter(peer -> peers.isConnected(peer) && !hasStatusMessages(peer))
-        .toList();
   }
 
   /**
@@ -277,30 +268,12 @@ public final class RemoteStatusQuery implements StatusPort {
 
   private void send(MessageId message, List<ReplicaId> replicas) {
     for (ReplicaId peer : replicas) {
-      if (hasStatusMessages(peer)) {
-        peers.send(peer, new StatusRequest(message.stream(), message.index()));
-      } else if (!isSibling(peer)) {
-        peers.send(peer, new PeerMessage.AskMessage(message.stream(), message.index()));
-      }
+      peers.send(peer, new StatusRequest(message.stream(), message.index()));
     }
-  }
-
-  private boolean hasStatusMessages(ReplicaId peer) {
-    return peers.wireVersion(peer) >= WireFormat.VERSION_STATUS;
   }
 
   private boolean isSibling(ReplicaId peer) {
     return peer.rsm().equals(local.chain());
-  }
-
-  /** Records the response of an older node, which does not know its gaps. */
-  @Override
-  public void onResponse(ReplicaId from, PeerMessage.FactMessage response) {
-    count(
-        from,
-        new StatusResponse(
-            response.stream(), response.index(), response.facts(), !response.facts().isEmpty()),
-        /* reportsRefund= */ false);
   }
 
   /**
@@ -309,10 +282,6 @@ public final class RemoteStatusQuery implements StatusPort {
    */
   @Override
   public void onResponse(ReplicaId from, StatusResponse response) {
-    count(from, response, /* reportsRefund= */ true);
-  }
-
-  private void count(ReplicaId from, StatusResponse response, boolean reportsRefund) {
     List<MessageStage> stages =
         response.stream().destination().equals(from.rsm()) ? AT_DESTINATION : AT_SOURCE;
     if (!isWellFormed(response.facts(), stages, isSibling(from))) {
@@ -322,7 +291,7 @@ public final class RemoteStatusQuery implements StatusPort {
       siblings.onResponse(from, response, local::store);
       return;
     }
-    if (reportsRefund && stages.equals(AT_SOURCE)) {
+    if (stages.equals(AT_SOURCE)) {
       remote.onRefundReport(from, response, this::storeRefund);
     }
     StatusResponse factsOnly =
@@ -375,29 +344,10 @@ public final class RemoteStatusQuery implements StatusPort {
 
   // --- Incoming requests ---
 
-  /** Serves an older node, which expects a response only if there are facts. */
-  @Override
-  public void onRequest(ReplicaId from, PeerMessage.AskMessage request) {
-    serve(
-        from,
-        new MessageId(request.stream(), request.index()),
-        status -> {
-          if (!status.facts().isEmpty()) {
-            peers.send(
-                from, new PeerMessage.FactMessage(status.stream(), status.index(), status.facts()));
-          }
-        });
-  }
-
   /** Sends a peer the finalized status of a message, unless the peer exceeds the rate limit. */
   @Override
-  public void onRequest(ReplicaId from, StatusRequest request) {
-    serve(
-        from, new MessageId(request.stream(), request.index()), status -> peers.send(from, status));
-  }
-
-  private synchronized void serve(
-      ReplicaId from, MessageId message, Consumer<StatusResponse> respond) {
+  public synchronized void onRequest(ReplicaId from, StatusRequest request) {
+    MessageId message = new MessageId(request.stream(), request.index());
     if (!served.tryAcquire(from, RESPONSES_PER_SECOND_MAX, clockMillis.getAsLong())) {
       return;
     }
@@ -405,7 +355,7 @@ public final class RemoteStatusQuery implements StatusPort {
         workers.offer(() -> {
           try {
             boolean predatesStart = message.index() <= countAtStart(message.stream());
-            respond.accept(local.read(message, isSibling(from), predatesStart));
+            peers.send(from, local.read(message, isSibling(from), predatesStart));
           } catch (StoreException unreadable) {
             // Safe to ignore: other replicas will respond to the peer, and the REST API reports
             // disk errors when it reads the index.

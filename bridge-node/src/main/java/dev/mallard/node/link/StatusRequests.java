@@ -208,8 +208,8 @@ final class StatusRequests {
   }
 
   /**
-   * Counts a response's refund and unhandled entry. They have their own tally, because older nodes
-   * do not report them, and may complete the quorum on the facts first.
+   * Counts a response's refund and unhandled entry. They have their own tally, because replicas
+   * that agree on the facts may differ on these, as when only some of them list a route.
    */
   synchronized void onRefundReport(
       ReplicaId from, StatusResponse response, Predicate<StatusResponse> store) {
@@ -267,19 +267,14 @@ final class StatusRequests {
         : request.stored;
   }
 
-  /**
-   * Returns whether repeated requests have brought no complete response.
-   *
-   * @param isSilentWhilePending whether a replica responds only once it has a fact
-   */
-  synchronized boolean isUnanswered(MessageId message, Predicate<ReplicaId> isSilentWhilePending) {
+  /** Returns whether repeated requests have brought no complete response. */
+  synchronized boolean isUnanswered(MessageId message) {
     Request request = requests.get(message);
     if (request == null || !hasTimedOut(message)) {
       return false;
     }
     return request.needsResponse
-        || !hasQuorum(
-            isSilentWhilePending.or(responded(request.responses, StatusResponse::isComplete)));
+        || !hasQuorum(responded(request.responses, StatusResponse::isComplete));
   }
 
   synchronized boolean hasTimedOut(MessageId message) {

@@ -61,8 +61,8 @@ class RemoteStatusQueryTest {
   private final class Peers implements PeerTransport {
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
-      if (message instanceof PeerMessage.AskMessage ask) {
-        requests.add(remote.indexOf(to).orElseThrow() + ":" + ask.index());
+      if (message instanceof PeerMessage.StatusRequest ask) {
+        remote.indexOf(to).ifPresent(replica -> requests.add(replica + ":" + ask.index()));
       } else {
         responses.add(message);
       }
@@ -175,11 +175,12 @@ class RemoteStatusQueryTest {
 
   private void respond(int replica, StreamId stream, long message, EntryFact... reported) {
     query.onResponse(
-        remote.replica(replica), new PeerMessage.FactMessage(stream, message, List.of(reported)));
+        remote.replica(replica),
+        new PeerMessage.StatusResponse(stream, message, List.of(reported), reported.length > 0));
   }
 
   private void receiveRequest(int replica, long message) {
-    query.onRequest(remote.replica(replica), new PeerMessage.AskMessage(IN, message));
+    query.onRequest(remote.replica(replica), new PeerMessage.StatusRequest(IN, message));
   }
 
   @Test
@@ -217,7 +218,7 @@ class RemoteStatusQueryTest {
       respond(replica, OUT, 8);
       respond(replica, OUT, 8, EXECUTED, EXECUTED);
       query.onResponse(
-          local.replica(replica), new PeerMessage.FactMessage(OUT, 8, List.of(EXECUTED)));
+          local.replica(replica), new PeerMessage.StatusResponse(OUT, 8, List.of(EXECUTED), true));
     }
     assertEquals(Map.of(), index.learned);
   }
@@ -437,19 +438,25 @@ class RemoteStatusQueryTest {
   }
 
   @Test
-  void theSilenceOfOlderNodesMeansPendingUnlessTheFactMustExist() {
+  void conflictingResponsesMeanPendingUnlessTheFactMustExist() {
     read(7);
+    read(8);
     query.onRead(message(IN, 2, MessageStage.HELD));
+    respond(0, 7, EXECUTED);
+    respond(1, 7, FAILED);
+    respond(0, IN, 2, atSource(1));
+    respond(1, IN, 2, atSource(2));
     for (int second = 0; second < 20; second++) {
       now += 1_000;
       query.retryDue();
     }
     assertFalse(query.isUnanswered(new MessageId(OUT, 7)));
+    assertTrue(query.isUnanswered(new MessageId(OUT, 8)), "silence proves nothing");
     assertTrue(query.isUnanswered(new MessageId(IN, 2)));
   }
 
   @Test
-  void theSilenceOfOlderNodesProvesNothingIfTheReceiptMayBePruned() {
+  void conflictingResponsesProveNothingIfTheReceiptMayBePruned() {
     query.useHistory(
         new LocalHistory() {
           @Override
@@ -463,6 +470,8 @@ class RemoteStatusQueryTest {
           }
         });
     read(7);
+    respond(0, 7, EXECUTED);
+    respond(1, 7, FAILED);
     for (int second = 0; second < 20; second++) {
       now += 1_000;
       query.retryDue();

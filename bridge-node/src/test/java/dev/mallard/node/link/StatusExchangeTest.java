@@ -26,7 +26,6 @@ import dev.mallard.picsou.internal.replica.stream.Topology;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.picsou.internal.wire.PeerMessage.StatusRequest;
 import dev.mallard.picsou.internal.wire.PeerMessage.StatusResponse;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
@@ -65,7 +64,6 @@ class StatusExchangeTest {
   private final Map<ReplicaId, Node> nodes = new HashMap<>();
   private final List<BridgeStore> stores = new ArrayList<>();
   private final List<ReplicaId> asked = new ArrayList<>();
-  private int wireVersion = WireFormat.VERSION_STATUS;
   private boolean isPending = true;
   private BridgeAddress sender = BRIDGE;
   private long now;
@@ -96,7 +94,7 @@ class StatusExchangeTest {
 
     @Override
     public boolean send(ReplicaId to, PeerMessage message) {
-      assertTrue(message.wireVersion() <= wireVersion);
+
       asked.add(to);
       Node peer = nodes.get(to);
       if (peer != null && message instanceof StatusRequest request) {
@@ -110,11 +108,6 @@ class StatusExchangeTest {
     @Override
     public boolean isConnected(ReplicaId peer) {
       return nodes.containsKey(peer);
-    }
-
-    @Override
-    public int wireVersion(ReplicaId peer) {
-      return wireVersion;
     }
 
     @Override
@@ -298,10 +291,9 @@ class StatusExchangeTest {
   }
 
   @Test
-  void siblingsAreAskedOnlyAboutLostBlocksAndInTheirWireVersion() throws StoreException {
+  void siblingsAreAskedOnlyAboutLostBlocks() throws StoreException {
     reader(destination, Events.UNREAD).watch();
-    wireVersion--;
-    reader(destination, Events.LOST).watch();
+
     assertEquals(Set.copyOf(source.replicas()), Set.copyOf(asked));
   }
 
@@ -441,22 +433,23 @@ class StatusExchangeTest {
   }
 
   @Test
-  void olderNodesCountTowardsTheFactsButNotTheRefund() throws StoreException {
+  void theRefundHasItsOwnTally() throws StoreException {
     List<EntryFact> sent = index(source, List.of(Blocks.hash(1))).facts(STREAM, 1);
     Node node = reader(destination, Events.INDEXED);
     finalized(node.index, MessageStage.EXECUTED, Outcome.FAILED);
     node.watch();
+    StatusResponse incomplete = new StatusResponse(STREAM, 1, sent, false);
     StatusResponse unhandled = new StatusResponse(STREAM, 1, sent, 7, Refund.NONE, true);
-    node.query.onResponse(source.replica(0), new PeerMessage.FactMessage(STREAM, 1, sent));
+    node.query.onResponse(source.replica(0), incomplete);
     node.query.onResponse(source.replica(2), unhandled);
     assertEquals(Optional.of(Blocks.hash(1)), node.stored().sourceTransaction());
     assertEquals(Optional.empty(), node.stored().status().untakenAnswer());
 
-    node.query.onResponse(source.replica(1), new PeerMessage.FactMessage(STREAM, 1, sent));
+    node.query.onResponse(source.replica(1), incomplete);
     node.query.onResponse(source.replica(3), unhandled);
     assertTrue(node.watch().status().untakenAnswer().isPresent());
 
-    var retried = new PeerMessage.FactMessage(STREAM, 1, List.of(sent.getFirst(), sent.getFirst()));
+    var retried = new StatusResponse(STREAM, 1, List.of(sent.getFirst(), sent.getFirst()), true);
     node.query.onResponse(source.replica(0), retried);
     node.query.onResponse(source.replica(1), retried);
     assertEquals(Optional.empty(), node.stored().status().untakenAnswer());

@@ -54,7 +54,7 @@ final class ByzantineConnection implements Closeable {
     ByzantineConnection connection = secure(context, attacker, connected, true);
     connection.send(List.of(attacker.hello(channel.victim())));
     connection.readHello();
-    return connection.startReading();
+    return connection.finishHandshake();
   }
 
   /**
@@ -68,7 +68,7 @@ final class ByzantineConnection implements Closeable {
     connection.caller = ByzantineValidator.signer(hello, connection.peerTlsKeyHash());
     connection.send(
         List.of(attacker.hello(new ReplicaId(hello.introduction().rsm(), connection.caller))));
-    return connection.startReading();
+    return connection.finishHandshake();
   }
 
   private static ByzantineConnection secure(
@@ -111,7 +111,8 @@ final class ByzantineConnection implements Closeable {
     throw new IOException("no Hello");
   }
 
-  private ByzantineConnection startReading() throws IOException {
+  private ByzantineConnection finishHandshake() throws IOException {
+    send(List.of(PeerMessage.VersionOffer.own()));
     tls.setSoTimeout(0);
     context.start(this::drain);
     return this;

@@ -298,7 +298,6 @@ final class ValidatorAttacks {
                     Optional.of(Outcome.FAILED),
                     Bytes.repeat((byte) i, EntryFact.REASON_BYTES_MAX),
                     Optional.empty()));
-    connection.send(batchOf(i -> new PeerMessage.FactMessage(in, 1L + i, failure.apply(i))));
     connection.send(
         batchOf(i ->
             new PeerMessage.StatusResponse(in, 1L + i, failure.apply(i), /* isComplete= */ true)));

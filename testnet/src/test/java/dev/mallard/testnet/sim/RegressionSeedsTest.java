@@ -58,17 +58,6 @@ class RegressionSeedsTest {
   }
 
   /**
-   * The only upgraded destination replica is down, so the sender resends in rounds. A round may end
-   * before the resend would be due with collectors, which is not a violation.
-   */
-  @Test
-  @Tag("LOSS-3")
-  void aSenderConnectedOnlyToOlderNodesMayResendInRounds() {
-    SimPlan plan = PlanFileTest.plan("only-older-peers.json");
-    assertEquals(Optional.empty(), Simulation.run(plan, Mutant.NONE, false).violation());
-  }
-
-  /**
    * One destination replica's ack is a quack, so bundles with a short queue are quacked long before
    * the others. Under overload, that must not make the others appear lost.
    */

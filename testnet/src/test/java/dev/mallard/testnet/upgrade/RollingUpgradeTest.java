@@ -152,7 +152,7 @@ final class RollingUpgradeTest {
         await(
             "versions agree with upgraded peers",
             () ->
-                countPeersRunning(node, Release.version(), WireFormat.VERSION_MAX)
+                countPeersRunning(node, Release.version(), WireFormat.VERSION)
                     == upgraded.size() - 1);
         await(
             "versions agree with released peers",

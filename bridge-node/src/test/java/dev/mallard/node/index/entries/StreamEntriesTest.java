@@ -3,7 +3,6 @@ package dev.mallard.node.index.entries;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.family.model.stream.DeliveryLog;
 import dev.mallard.chain.BlockRef;
@@ -28,7 +27,6 @@ import dev.mallard.picsou.internal.replica.FakeJournal;
 import dev.mallard.picsou.internal.replica.PastBundles;
 import dev.mallard.picsou.internal.replica.stream.Topology;
 import dev.mallard.picsou.internal.wire.PeerMessage;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
@@ -237,8 +235,6 @@ class StreamEntriesTest {
     fill(6);
     assertIndexed(1, 6);
     assertEquals(0, chain.reads);
-    assertTrue(
-        requests.stream().allMatch(request -> request.wireVersion() == WireFormat.VERSION_MIN));
   }
 
   @Test

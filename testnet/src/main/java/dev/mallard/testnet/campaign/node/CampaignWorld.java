@@ -6,7 +6,6 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.picsou.internal.journal.StoreWrite;
 import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.wire.PeerMessage;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
@@ -231,11 +230,6 @@ public final class CampaignWorld {
       @Override
       public boolean isConnected(ReplicaId peer) {
         return Objects.requireNonNull(nodes.get(peer)).process().isPresent();
-      }
-
-      @Override
-      public int wireVersion(ReplicaId peer) {
-        return WireFormat.VERSION_MAX;
       }
     };
   }

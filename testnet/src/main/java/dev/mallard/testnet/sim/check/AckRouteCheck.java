@@ -95,7 +95,7 @@ final class AckRouteCheck extends PairCheck {
 
   /**
    * Checks how many acks each destination replica sent to source replica {@code to}, except for
-   * replicas that fell behind or use an older wire version. The limit is the sum of:
+   * replicas that fell behind. The limit is the sum of:
    *
    * <ul>
    *   <li>two at the start;
@@ -113,7 +113,7 @@ final class AckRouteCheck extends PairCheck {
             .count();
     long heartbeats = now() / plan.c3b().heartbeatMillis() + 1;
     plan.nodesOf(1 - side)
-        .filter(from -> !wasBehind.get(from) && !plan.usesOlderWireVersion(from, to))
+        .filter(from -> !wasBehind.get(from))
         .forEach(from -> {
           long sent = acks[from * nodes + to];
           long limit = 2 + 2 * collected + requests[from * nodes + to] + heartbeats;

@@ -22,10 +22,10 @@ import java.util.stream.IntStream;
 
 /**
  * Checks certification through collectors ([CERT-4]). Only valid certificates may be stored. If all
- * connections stay up, a replica must send its attestation at once to the bundle's scheduled sender
- * and to peers with an older wire version. In a fault-free run, it may send it to at most two
- * collectors until a timeout expires, and collectors must share the certificates that they
- * assemble. Applies to chains that use collectors, in runs without validator set changes.
+ * connections stay up, a replica must send its attestation at once to the bundle's scheduled
+ * sender. In a fault-free run, it may send it to at most two collectors until a timeout expires,
+ * and collectors must share the certificates that they assemble. Applies to chains that use
+ * collectors, in runs without validator set changes.
  */
 final class CollectorCheck extends PairCheck {
   private record Key(int node, int incarnation, long sequence) {
@@ -112,8 +112,7 @@ final class CollectorCheck extends PairCheck {
       widened.set(from.node());
     }
     if (plan.isFaultless() && sent.atMillis() > connectedBy && !widened.get(from.node())) {
-      long collectors =
-          sent.to().stream().filter(peer -> !plan.usesOlderWireVersion(from.node(), peer)).count();
+      int collectors = sent.to().cardinality();
       check(
           Clause.CERT_4,
           collectors <= Collectors.FIRST_STAGE_SIZE,
@@ -138,18 +137,16 @@ final class CollectorCheck extends PairCheck {
     int sender =
         plan.nodeOf(from.side(), pair.schedule(from.side()).firstPair(key.sequence()).sender());
     BitSet reached = Objects.requireNonNull(attestations.get(key)).to();
-    for (int peer : peers(from).toArray()) {
-      if (peer == sender || plan.usesOlderWireVersion(from.node(), peer)) {
-        check(
-            Clause.CERT_4,
-            reached.get(peer),
-            () ->
-                from.name()
-                    + " did not send its attestation of bundle "
-                    + key.sequence()
-                    + " to "
-                    + plan.nameOf(peer));
-      }
+    if (peers(from).anyMatch(peer -> peer == sender)) {
+      check(
+          Clause.CERT_4,
+          reached.get(sender),
+          () ->
+              from.name()
+                  + " did not send its attestation of bundle "
+                  + key.sequence()
+                  + " to "
+                  + plan.nameOf(sender));
     }
   }
 
@@ -184,9 +181,7 @@ final class CollectorCheck extends PairCheck {
       BitSet reached = shared.getOrDefault(key, new BitSet());
       check(
           Clause.CERT_4,
-          peers(replica)
-              .allMatch(
-                  peer -> reached.get(peer) || plan.usesOlderWireVersion(replica.node(), peer)),
+          peers(replica).allMatch(reached::get),
           () ->
               text(
                   "%s collects bundle %s and does not share the certificate",

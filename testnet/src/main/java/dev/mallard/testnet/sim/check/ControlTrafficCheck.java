@@ -169,10 +169,7 @@ final class ControlTrafficCheck extends PairCheck {
     checkWithin(from, to, sent.acks, acks, "acks");
     checkWithin(from, to, sent.announcements, announcements * own.announcement(), "announcements");
     checkWithin(from, to, sent.attestations, attestations * own.attestation(), "attestations");
-    long shared =
-        plan.hasCollectors(side) && !plan.usesOlderWireVersion(from, to)
-            ? pair.bundles(side).count()
-            : 0;
+    long shared = plan.hasCollectors(side) ? pair.bundles(side).count() : 0;
     checkWithin(
         from,
         to,

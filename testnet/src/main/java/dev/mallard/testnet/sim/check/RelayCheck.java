@@ -99,8 +99,8 @@ final class RelayCheck extends PairCheck {
    * Records an attestation that {@code to} received from a Byzantine replica. If it contradicts the
    * chain and is for the highest bundle that {@code to} has attested, {@code to} is expected to
    * relay it. This requires an honest peer among the bundle's first two collectors, and a
-   * connection to it whose wire version supports collectors. A second attestation of that bundle by
-   * the same sender cancels the expectation.
+   * connection to it. A second attestation of that bundle by the same sender cancels the
+   * expectation.
    */
   private void onStatement(int byzantine, SimReplica to, SignedAttestation signed) {
     Attestation attestation = signed.attestation();
@@ -114,10 +114,7 @@ final class RelayCheck extends PairCheck {
         && orders.get(to.side()).of(sequence).stream()
             .limit(Collectors.FIRST_STAGE_SIZE)
             .map(pair::nodeOf)
-            .anyMatch(peer ->
-                peer != to.node()
-                    && pair.replica(peer).isHonest()
-                    && !plan.usesOlderWireVersion(to.node(), peer))) {
+            .anyMatch(peer -> peer != to.node() && pair.replica(peer).isHonest())) {
       unrelayed.put(statement, now());
     }
   }
@@ -135,8 +132,7 @@ final class RelayCheck extends PairCheck {
     boolean wasConnected = now() > connectedBy + GRACE_MILLIS;
     if (isChecked(replica) && wasConnected && !relayed.contains(own)) {
       plan.nodesOf(replica.side())
-          .filter(peer ->
-              pair.replica(peer).isHonest() && !plan.usesOlderWireVersion(replica.node(), peer))
+          .filter(peer -> pair.replica(peer).isHonest())
           .forEach(peer -> expectedEvidence.putIfAbsent(new Evidence(peer, byzantine), now()));
     }
   }

@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * Checks that no replica resends a bundle too early or out of order ([SCHED-3], [LOSS-2]). The
@@ -107,13 +106,12 @@ final class ResendOrderCheck extends PairCheck {
     }
     progress.round = nextRound(progress.round, position, pairs.size());
     long elapsedMillis = now - progress.inFlightSince;
-    if (plan.hasCollectors(from.side()) && !plan.usesOlderWireVersion(from.node(), from.node())) {
+    if (plan.hasCollectors(from.side())) {
       long round = progress.round;
-      boolean isRoundDue = round * roundMillisMin <= elapsedMillis;
+
       check(
           Clause.LOSS_3,
-          attemptMillisMin(round, pairs.size()) <= elapsedMillis
-              || (isRoundDue && reachedOnlyOlderNodes(from, progress.inFlightSince)),
+          attemptMillisMin(round, pairs.size()) <= elapsedMillis,
           () ->
               text(
                   "%s sends bundle %s at position %s of %s pairs, only %s ms after it entered the"
@@ -134,25 +132,6 @@ final class ResendOrderCheck extends PairCheck {
                 pairs.size(),
                 elapsedMillis,
                 roundMillisMin));
-  }
-
-  /**
-   * Returns whether, at some time after {@code since}, all of the sender's connected remote peers
-   * may have run an older release. It then resends in rounds, as it does without collectors
-   * ([ACK-3]).
-   */
-  private boolean reachedOnlyOlderNodes(SimReplica from, long since) {
-    int side = 1 - from.side();
-    int size = plan.table(side).size();
-    List<Integer> upgraded =
-        IntStream.range(0, size)
-            .mapToObj(index -> plan.nodeOf(side, index))
-            .filter(node -> !plan.usesOlderWireVersion(from.node(), node))
-            .toList();
-    return upgraded.size() < size
-        && upgraded.stream()
-            .allMatch(node ->
-                pair.lastDisconnectedAt(from.node(), node) >= since - Substitutes.POLL_LAG_MILLIS);
   }
 
   /**

@@ -47,11 +47,6 @@ public class ForwardingTransport implements PeerTransport {
   }
 
   @Override
-  public int wireVersion(ReplicaId peer) {
-    return delegate.wireVersion(peer);
-  }
-
-  @Override
   public void onFault(ReplicaId peer, PeerFault fault) {
     delegate.onFault(peer, fault);
   }

@@ -225,12 +225,6 @@ public final class Mutants {
             "attestations go to every peer even in a large validator set",
             CollectorMutants.routing(original -> Routing.ALL_TO_ALL)),
         new NamedMutant(
-            "released-left-out",
-            "nodes of older releases are treated as supporting collectors, and miss attestations",
-            CollectorMutants.routing(sound ->
-                new Routing(
-                    sound.allToAllMax(), sound.quantum(), peer -> Routing.Link.COLLECTING))),
-        new NamedMutant(
             "sender-skipped",
             "the scheduled sender gets no attestations, as if it were suspected to be down",
             CollectorMutants.attestingTo(rank -> rank != 0)),

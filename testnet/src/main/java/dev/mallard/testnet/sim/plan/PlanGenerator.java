@@ -42,12 +42,6 @@ public final class PlanGenerator {
   /** One run in this many may have chains that produce blocks on demand. */
   private static final int ON_DEMAND_ONE_IN = 11;
 
-  /**
-   * Two runs in this many include nodes with the wire version of older releases, which has no
-   * collectors.
-   */
-  private static final int MIXED_ONE_IN = 13;
-
   /** One run in this many uses collectors even in small validator sets. */
   static final int COLLECTORS_ONE_IN = 3;
 
@@ -236,15 +230,10 @@ public final class PlanGenerator {
         1 + random.nextInt(32));
   }
 
-  /**
-   * Derives the wire versions and the use of collectors from the seed, without consuming a random
-   * number.
-   */
+  /** Derives the use of collectors from the seed, without consuming a random number. */
   private WirePlan wire() {
-    boolean isMixed = Math.floorMod(seed, MIXED_ONE_IN) < 2;
-    int releasedEvery = isMixed ? 1 + Math.floorMod(seed / MIXED_ONE_IN, 4) : 0;
     boolean hasCollectors = Math.floorMod(seed, COLLECTORS_ONE_IN) == 1;
-    return new WirePlan(releasedEvery, hasCollectors ? 1 : WirePlan.CURRENT.allToAllMax());
+    return hasCollectors ? new WirePlan(1) : WirePlan.CURRENT;
   }
 
   private NetPlan net() {

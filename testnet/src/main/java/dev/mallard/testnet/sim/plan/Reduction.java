@@ -105,8 +105,8 @@ public enum Reduction {
     }
   },
   /**
-   * Simplifies the environment: removes network faults, machine delays, nodes of older releases,
-   * chain faults, payload padding, or failing and expiring transfers.
+   * Simplifies the environment: removes network faults, machine delays, chain faults, payload
+   * padding, or failing and expiring transfers.
    */
   WEATHER {
     @Override
@@ -123,7 +123,6 @@ public enum Reduction {
           plan.with(d -> d.net = Altered.of(d.net, "delayMillis", delay)),
           plan.with(d -> d.machine = new MachinePlan(0, 0, 0, 0, MachinePlan.JOURNAL_COMMITS_MAX)),
           plan.with(d -> d.machine = slowDiskOnly),
-          plan.with(d -> d.wire = Altered.of(d.wire, "releasedEvery", 0)),
           plan.with(d -> d.sides.replaceAll(Reduction::withoutChainFaults)),
           plan.with(d -> d.sides.set(0, withoutChainFaults(d.sides.get(0)))),
           plan.with(d -> d.sides.set(1, withoutChainFaults(d.sides.get(1)))),

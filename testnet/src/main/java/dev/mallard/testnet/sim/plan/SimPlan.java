@@ -2,7 +2,6 @@ package dev.mallard.testnet.sim.plan;
 
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.kv.StoreLimits;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.ReplicaId;
@@ -93,25 +92,12 @@ public record SimPlan(
     return sides.get(side).chain();
   }
 
-  /** Returns the wire version that two connected nodes agree on ([WIRE-1]). */
-  public int wireVersion(int node, int other) {
-    return Math.min(wire.versionOf(indexOf(node)), wire.versionOf(indexOf(other)));
-  }
-
   /**
    * Returns whether the first validator set of the chain with index {@code side} is large enough to
    * use collectors ([CERT-4]).
    */
   public boolean hasCollectors(int side) {
     return table(side).size() > wire.allToAllMax();
-  }
-
-  /**
-   * Returns whether at least one of the two nodes runs an older release, so that their connection
-   * uses a wire version without collectors.
-   */
-  public boolean usesOlderWireVersion(int node, int other) {
-    return wireVersion(node, other) < WireFormat.VERSION_LINEAR;
   }
 
   /**

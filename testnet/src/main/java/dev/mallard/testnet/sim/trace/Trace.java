@@ -318,8 +318,9 @@ public final class Trace {
       case PeerMessage.QuackMessage m -> Kind.SHARED_QUACK;
       case PeerMessage.FetchMessage m -> Kind.FETCH;
       case PeerMessage.RenewMessage m -> Kind.FETCH;
-      case PeerMessage.AskMessage _, PeerMessage.StatusRequest _ -> Kind.NOTE;
-      case PeerMessage.FactMessage _, PeerMessage.StatusResponse _ -> Kind.NOTE;
+      case PeerMessage.AskMessage _, PeerMessage.StatusRequest _, PeerMessage.StatusResponse _ ->
+          Kind.NOTE;
+
       case PeerMessage.Hello m -> Kind.NOTE;
       case PeerMessage.ForeignHello m -> Kind.NOTE;
       case PeerMessage.ContactsMessage m -> Kind.NOTE;

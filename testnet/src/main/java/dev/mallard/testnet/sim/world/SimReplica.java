@@ -28,7 +28,6 @@ import dev.mallard.picsou.internal.replica.port.Workers;
 import dev.mallard.picsou.internal.replica.stream.ReplicaValues;
 import dev.mallard.picsou.internal.replica.stream.Topology;
 import dev.mallard.picsou.internal.wire.PeerMessage;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.EpochTables;
@@ -329,24 +328,13 @@ public final class SimReplica {
     public boolean isConnected(ReplicaId peer) {
       return pair.isConnected(node, pair.nodeOf(peer));
     }
-
-    @Override
-    public int wireVersion(ReplicaId peer) {
-      return isConnected(peer)
-          ? pair.plan().wireVersion(node, pair.nodeOf(peer))
-          : WireFormat.VERSION_MIN;
-    }
   }
 
   /**
    * Sends a message from this replica, whether the protocol, a mutant or a misbehaviour produced
-   * it. Returns false if the peer is disconnected or if the message needs a newer wire version than
-   * both nodes share.
+   * it. Returns false if the peer is disconnected.
    */
   public boolean send(int to, PeerMessage message) {
-    if (message.wireVersion() > pair.plan().wireVersion(node, to)) {
-      return false; // A real connection also drops messages of a newer wire version.
-    }
     observe(each -> each.onSend(this, to, message));
     pair.trace().onSend(node, to, message);
     return world.network.send(process.number(), pair.worldNodeOf(to), message);

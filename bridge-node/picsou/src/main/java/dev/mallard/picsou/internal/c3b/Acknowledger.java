@@ -16,10 +16,8 @@ import dev.mallard.picsou.internal.c3b.schedule.Schedule;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Sweeps are simple, but their traffic grows with the product of the two validator sets' sizes.
  * A large source therefore uses collectors: the ack for a bundle goes to only two source replicas,
  * which share the resulting quack with their peers. Sweeps remain as the fallback, so that liveness
- * does not depend on collectors. They always include nodes that are too old to support collectors,
- * and they include all source replicas while this replica is held up by a missing bundle.
+ * does not depend on collectors. They resume while this replica is held up by a missing bundle.
  */
 final class Acknowledger {
   /**
@@ -83,7 +80,7 @@ final class Acknowledger {
   void reset(Source newest, int self) {
     source = newest;
     sweeps = new AckSchedule(newest.table().size(), Math.max(self, 0), parameters);
-    sweeps.sweepOnly(sender -> isStuck || !usesCollectors(sender));
+    sweeps.sweepOnlyWhile(() -> isStuck || !routes.hasCollectors());
     collectors = new CollectorAcks(newest.table().size(), parameters);
     highestReceived = new long[newest.table().size()];
     lastProgressAt = clock.now();
@@ -92,19 +89,6 @@ final class Acknowledger {
 
   void onRoutes(Input.RoutesChanged changed) {
     routes = changed;
-  }
-
-  private boolean usesCollectors(int sender) {
-    return routes.hasCollectors()
-        && !routes.legacyReplicas().contains(source.table().replica(sender));
-  }
-
-  private List<Integer> collectorsOf(long sequence) {
-    return collecting(source.schedule().collectors(sequence).stream());
-  }
-
-  private List<Integer> collecting(Stream<Integer> senders) {
-    return senders.filter(this::usesCollectors).toList();
   }
 
   /**
@@ -135,10 +119,10 @@ final class Acknowledger {
         // that each can measure this replica's ack delay without waiting to become a collector.
         isSampled = true;
         collectors.onDurable(
-            collecting(IntStream.range(0, source.table().size()).boxed()), sample, bytes);
+            IntStream.range(0, source.table().size()).boxed().toList(), sample, bytes);
         collectors.flushOnNextStep();
       } else {
-        collectors.onDurable(collectorsOf(sequence), sample, bytes);
+        collectors.onDurable(source.schedule().collectors(sequence), sample, bytes);
       }
       sweeps.resetResponseBackoff();
     }
@@ -158,7 +142,7 @@ final class Acknowledger {
     lastProgressAt = clock.now();
     sweeps.onProgress();
     if (routes.hasCollectors()) {
-      collectors.onProgress(collectorsOf(held.cumulative()));
+      collectors.onProgress(source.schedule().collectors(held.cumulative()));
     }
   }
 

@@ -42,16 +42,10 @@ public sealed interface Input {
    * source replica.
    *
    * @param hasCollectors whether acks go to collectors instead of to every source replica
-   * @param legacyReplicas the remote replicas whose wire version is too old to support collectors
    */
-  record RoutesChanged(boolean hasCollectors, Set<ReplicaId> legacyReplicas)
-      implements Sender, Receiver {
+  record RoutesChanged(boolean hasCollectors) implements Sender, Receiver {
     /** The initial routing, in which every ack goes to every source replica. */
-    public static final RoutesChanged ALL_TO_ALL = new RoutesChanged(false, Set.of());
-
-    public RoutesChanged {
-      legacyReplicas = Set.copyOf(legacyReplicas);
-    }
+    public static final RoutesChanged ALL_TO_ALL = new RoutesChanged(false);
   }
 
   /**

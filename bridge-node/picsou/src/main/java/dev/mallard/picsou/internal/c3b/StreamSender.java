@@ -341,7 +341,7 @@ public final class StreamSender {
     long cumulative = Math.clamp(ack.cumulative(), 0, C3bParameters.SEQUENCE_MAX);
     long before = quacks.cumulativeOf(receiver);
     losses.onAck(receiver, ack.crossing());
-    if (hasCollectors() && !routes.legacyReplicas().contains(ack.replica())) {
+    if (hasCollectors()) {
       losses.onCollectedAck(receiver, ack.crossing(), self);
     }
     onHeld(receiver, before, cumulative, ack.phi(), out);

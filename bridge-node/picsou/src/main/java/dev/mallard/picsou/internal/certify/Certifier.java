@@ -233,7 +233,6 @@ public final class Certifier {
       send(peers(), signed, out);
     } else {
       send(collectors.start(route, nowMillis).stream(), signed, out);
-      send(peers().filter(collectors::isDirect), signed, out);
     }
     onAttestation(nowMillis, self, signed, out);
   }
@@ -279,8 +278,8 @@ public final class Certifier {
    * Handles an attestation for a bundle that is already certified. Sends the certificate to the
    * peer if the peer has attested the bundle before, because the repetition shows that it lacks the
    * certificate. If this replica is a collector of the bundle and has not broadcast the
-   * certificate, it also sends it in reply to the first attestation of a peer that supports
-   * collectors. In both cases the attestation must match the certificate, apart from the epoch.
+   * certificate, it also sends it in reply to the first attestation of a connected peer. In both
+   * cases the attestation must match the certificate, apart from the epoch.
    */
   private void onLateAttestation(
       ReplicaId replica,
@@ -295,7 +294,7 @@ public final class Certifier {
     }
     AttestationRoute route = bundle.route();
     boolean isCertificateUnshared =
-        !route.isShared && route.collectors.contains(self) && collectors.isCollecting(replica);
+        !route.isShared && route.collectors.contains(self) && collectors.isConnectedPeer(replica);
     if (!replica.equals(self) && (isRepeated || isCertificateUnshared)) {
       bundle
           .certificate()
@@ -359,7 +358,7 @@ public final class Certifier {
     if (route.collectors.contains(self)) {
       route.isShared = true;
       peers()
-          .filter(collectors::isCollecting)
+          .filter(collectors::isConnectedPeer)
           .forEach(peer -> out.accept(new CertifyEffect.SendCertificate(peer, certificate)));
     }
   }
@@ -471,11 +470,7 @@ public final class Certifier {
   }
 
   private void resendAttestations(long nowMillis, Consumer<CertifyEffect> out) {
-    peers()
-        .forEach(peer -> {
-          boolean isDirect = collectors.isDirect(peer);
-          sendPendingAttestations(peer, bundle -> isDirect || isOverdue(bundle), out);
-        });
+    peers().forEach(peer -> sendPendingAttestations(peer, Certifier::isOverdue, out));
     if (resendMillis == RESEND_MILLIS_MAX) {
       renew(out);
     }

@@ -1,7 +1,6 @@
 package dev.mallard.picsou.internal.certify;
 
 import dev.mallard.picsou.internal.certify.AttestationRoute.Stage;
-import dev.mallard.picsou.internal.certify.Routing.Link;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import java.util.HashSet;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Collectors {
   /**
    * The number of collectors that receive an attestation as soon as it is signed, not counting
-   * peers that are suspected to be faulty, are disconnected, or do not support collectors.
+   * peers that are suspected to be faulty or are disconnected.
    */
   public static final int FIRST_STAGE_SIZE = 2;
 
@@ -96,18 +95,14 @@ public final class Collectors {
     return new AttestationRoute(order == null ? List.of() : order.of(sequence));
   }
 
-  boolean isCollecting(ReplicaId peer) {
-    return !peer.equals(self) && routing.links().apply(peer) == Link.COLLECTING;
-  }
-
-  boolean isDirect(ReplicaId peer) {
-    return routing.links().apply(peer) == Link.DIRECT;
+  boolean isConnectedPeer(ReplicaId peer) {
+    return !peer.equals(self) && routing.isConnected().test(peer);
   }
 
   /**
    * Chooses the first collectors to which this replica sends a newly signed attestation, and
    * records the choice in {@code route}. Returns the chosen collectors, except this replica and
-   * peers that are disconnected or do not support collectors.
+   * disconnected peers.
    */
   List<ReplicaId> start(AttestationRoute route, long nowMillis) {
     route.sentAtMillis = nowMillis;
@@ -138,7 +133,7 @@ public final class Collectors {
       case SECOND -> extend(route, Stage.ALL_COLLECTORS, route.collectors.size(), nowMillis);
       case ALL_COLLECTORS -> {
         route.stage = Stage.EVERYBODY;
-        yield peers.get().filter(this::isCollecting).toList();
+        yield peers.get().filter(this::isConnectedPeer).toList();
       }
     };
   }
@@ -165,14 +160,14 @@ public final class Collectors {
     int left = unsuspected;
     while (left > 0 && route.coveredCount < route.collectors.size()) {
       ReplicaId collector = route.collectors.get(route.coveredCount++);
-      if (collector.equals(self) || (isCollecting(collector) && !suspects.contains(collector))) {
+      if (collector.equals(self) || (isConnectedPeer(collector) && !suspects.contains(collector))) {
         left--;
       }
     }
     route.stage = next;
     route.widenedAtMillis = nowMillis;
     return route.collectors.subList(from, route.coveredCount).stream()
-        .filter(this::isCollecting)
+        .filter(this::isConnectedPeer)
         .toList();
   }
 

@@ -99,7 +99,7 @@ final class ConflictDetector {
     Stream.concat(Stream.of(bundle), bundleWithSameCount(signed.attestation()).stream())
         .flatMap(each -> each.route().collectors.stream().limit(Collectors.FIRST_STAGE_SIZE))
         .distinct()
-        .filter(peer -> !peer.equals(replica) && collectors.isCollecting(peer))
+        .filter(peer -> !peer.equals(replica) && collectors.isConnectedPeer(peer))
         .forEach(
             peer -> out.accept(new CertifyEffect.SendConflict(peer, replica, List.of(signed))));
   }
@@ -152,7 +152,7 @@ final class ConflictDetector {
       List<SignedAttestation> pair = List.of(before, signed);
       peers
           .get()
-          .filter(peer -> !peer.equals(replica) && collectors.isCollecting(peer))
+          .filter(peer -> !peer.equals(replica) && collectors.isConnectedPeer(peer))
           .forEach(peer -> out.accept(new CertifyEffect.SendConflict(peer, replica, pair)));
     }
   }

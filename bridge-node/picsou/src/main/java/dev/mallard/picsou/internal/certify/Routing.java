@@ -1,7 +1,7 @@
 package dev.mallard.picsou.internal.certify;
 
 import dev.mallard.stake.ReplicaId;
-import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The parameters and connection state that determine where attestations are sent ([CERT-4]).
@@ -10,9 +10,9 @@ import java.util.function.Function;
  *     every peer
  * @param quantum the number of slots in the stake-weighted schedule from which collectors are
  *     chosen ([SCHED-1])
- * @param links returns the current state of the connection to a local peer
+ * @param isConnected tells whether a local peer is connected at present
  */
-public record Routing(int allToAllMax, int quantum, Function<ReplicaId, Link> links) {
+public record Routing(int allToAllMax, int quantum, Predicate<ReplicaId> isConnected) {
   /**
    * The size of the largest validator set that does not use collectors. Collectors save messages
    * but add a network hop, which pays off only in larger sets.
@@ -20,15 +20,5 @@ public record Routing(int allToAllMax, int quantum, Function<ReplicaId, Link> li
   public static final int ALL_TO_ALL_MAX = 10;
 
   /** The routing that never uses collectors, regardless of the size of the validator set. */
-  public static final Routing ALL_TO_ALL = new Routing(Integer.MAX_VALUE, 1, peer -> Link.DIRECT);
-
-  /** The state of the connection to a local peer. */
-  public enum Link {
-    /** The peer is not connected. */
-    DOWN,
-    /** The peer does not support collectors, and must be sent every attestation. */
-    DIRECT,
-    /** The peer can act as a collector, and accepts certificates from collectors. */
-    COLLECTING
-  }
+  public static final Routing ALL_TO_ALL = new Routing(Integer.MAX_VALUE, 1, _ -> true);
 }

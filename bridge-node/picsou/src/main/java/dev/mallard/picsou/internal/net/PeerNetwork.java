@@ -37,7 +37,6 @@ import dev.mallard.picsou.internal.sign.SignatureScheme;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.picsou.internal.sign.SigningDomain;
 import dev.mallard.picsou.internal.wire.PeerMessage;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.picsou.internal.wire.identity.Introduction;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
@@ -434,11 +433,6 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   @Override
   public boolean isConnected(ReplicaId peer) {
     return peers.find(peer).filter(KnownPeer::isConnected).isPresent();
-  }
-
-  @Override
-  public int wireVersion(ReplicaId peer) {
-    return peers.find(peer).map(KnownPeer::wireVersion).orElse(WireFormat.VERSION_MIN);
   }
 
   @Override

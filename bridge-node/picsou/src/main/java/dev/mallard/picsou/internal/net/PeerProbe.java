@@ -126,7 +126,7 @@ public final class PeerProbe {
               "it uses protocol version "
                   + protocol
                   + ", this node "
-                  + WireFormat.VERSION_MIN
+                  + WireFormat.HELLO_VERSION
                   + ": upgrade the older node");
       default -> throw new IOException("the first message from that address is not a Hello");
     };

@@ -3,7 +3,6 @@ package dev.mallard.picsou.internal.net;
 import dev.mallard.picsou.internal.c3b.base.PeerFault;
 import dev.mallard.picsou.internal.net.connection.PeerName;
 import dev.mallard.picsou.internal.wire.PeerMessage;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import java.util.List;
@@ -56,15 +55,6 @@ public interface PeerTransport {
    */
   default boolean isDependable(ReplicaId peer) {
     return isConnected(peer);
-  }
-
-  /**
-   * Returns the wire version agreed with a peer ([WIRE-1]). It is the lowest version while the peer
-   * is disconnected and until it has announced its supported versions, so it may fall as well as
-   * rise.
-   */
-  default int wireVersion(ReplicaId peer) {
-    return WireFormat.VERSION_MIN;
   }
 
   /**

@@ -27,8 +27,7 @@ import java.util.Set;
 /**
  * Requests checkpoints of the outgoing stream from the remote chain's nodes, and serves their
  * requests ([CATCH-2]). A request is an {@code AskMessage} that encodes a bundle number as an entry
- * index too large for any real entry; the response is that bundle. Requests go only to peers of
- * wire protocol version 10 or later. Thread-safe.
+ * index too large for any real entry; the response is that bundle. Thread-safe.
  */
 public final class CheckpointExchange {
   /**

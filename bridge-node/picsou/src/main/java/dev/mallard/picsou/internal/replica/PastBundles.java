@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Finds a stream's old bundles for the message index, in this node's journal or in those of the
- * destination's nodes. It uses the requests of [GC-2] and [CATCH-2], which older nodes serve too.
+ * destination's nodes. It uses the requests of [GC-2] and [CATCH-2].
  *
  * <p>A bundle must end in a trusted accumulator, which proves its entries. That does not prove its
  * epoch or where it begins, so a peer's header also needs a valid certificate or r + 1 stake.

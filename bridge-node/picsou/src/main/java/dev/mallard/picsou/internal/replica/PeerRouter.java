@@ -160,10 +160,8 @@ public final class PeerRouter implements PeerListener {
       case PeerMessage.AskMessage m
           when !isFromLocal && !isOutgoing && CheckpointExchange.isRequest(m) ->
           replica.checkpoints().onRequest(from, m);
-      case PeerMessage.AskMessage m when !isFromLocal ->
-          handledAtOnce(() -> replica.statusPort().onRequest(from, m));
-      case PeerMessage.FactMessage m when !isFromLocal ->
-          handledAtOnce(() -> replica.statusPort().onResponse(from, m));
+      // A node of release 0.5.0 may send this at the start of a connection, so it is no fault.
+      case PeerMessage.AskMessage _ when !isFromLocal -> false;
       case PeerMessage.StatusRequest m ->
           handledAtOnce(() -> replica.statusPort().onRequest(from, m));
       case PeerMessage.StatusResponse m ->

@@ -72,8 +72,6 @@ final class MessageDecoder {
       case WireFormat.RENEW ->
           new PeerMessage.RenewMessage(in.stream(), in.epoch(), in.atLeast("bundle", 1));
       case WireFormat.ASK -> new PeerMessage.AskMessage(in.stream(), in.atLeast("entry", 1));
-      case WireFormat.FACT ->
-          new PeerMessage.FactMessage(in.stream(), in.atLeast("entry", 1), readFacts(in));
       case WireFormat.STATUS_REQUEST ->
           new PeerMessage.StatusRequest(in.stream(), in.atLeast("entry", 1));
       case WireFormat.STATUS_RESPONSE ->
@@ -118,7 +116,7 @@ final class MessageDecoder {
       throw new MalformedException("a Hello of another protocol");
     }
     int protocol = in.u8();
-    if (protocol != WireFormat.VERSION_MIN) {
+    if (protocol != WireFormat.HELLO_VERSION) {
       in.skipRest();
       return new PeerMessage.ForeignHello(protocol);
     }
@@ -177,7 +175,7 @@ final class MessageDecoder {
 
   private static List<EntryFact> readFacts(WireReader in) throws MalformedException {
     int count = in.u8();
-    if (count > PeerMessage.FactMessage.FACTS_MAX) {
+    if (count > PeerMessage.StatusResponse.FACTS_MAX) {
       throw new MalformedException(count + " facts of an entry");
     }
     List<EntryFact> facts = new ArrayList<>();

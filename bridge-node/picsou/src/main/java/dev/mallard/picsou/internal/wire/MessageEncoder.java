@@ -42,8 +42,6 @@ final class MessageEncoder {
           out.begin(WireFormat.RENEW, length).stream(stream).epoch(epoch).i64(sequence);
       case PeerMessage.AskMessage(var stream, long index) ->
           out.begin(WireFormat.ASK, length).stream(stream).i64(index);
-      case PeerMessage.FactMessage(var stream, long index, var facts) ->
-          writeFacts(facts, out.begin(WireFormat.FACT, length).stream(stream).i64(index));
       case PeerMessage.StatusRequest(var stream, long index) ->
           out.begin(WireFormat.STATUS_REQUEST, length).stream(stream).i64(index);
       case PeerMessage.StatusResponse status ->
@@ -64,7 +62,7 @@ final class MessageEncoder {
 
   private static void writeHello(PeerMessage.Hello hello, WireWriter out) {
     Introduction introduction = hello.introduction();
-    out.i32(WireFormat.MAGIC).u8(WireFormat.VERSION_MIN);
+    out.i32(WireFormat.MAGIC).u8(WireFormat.HELLO_VERSION);
     out.rsm(introduction.rsm())
         .rsm(introduction.called().rsm())
         .address(introduction.called().key());

@@ -80,8 +80,7 @@ public final class MessageSize {
       case PeerMessage.RenewMessage renew -> WireFormat.MESSAGE_PREFIX_BYTES + 4 * Long.BYTES;
       case PeerMessage.AskMessage _, PeerMessage.StatusRequest _ ->
           WireFormat.MESSAGE_PREFIX_BYTES + 3 * Long.BYTES;
-      case PeerMessage.FactMessage response -> factMessageBytes(response.facts());
-      case PeerMessage.StatusResponse status -> factMessageBytes(status.facts()) + Long.BYTES + 2;
+      case PeerMessage.StatusResponse status -> statusBytes(status.facts());
       case PeerMessage.ContactsMessage(var contacts) ->
           WireFormat.MESSAGE_PREFIX_BYTES
               + 2
@@ -96,11 +95,13 @@ public final class MessageSize {
     };
   }
 
-  private static int factMessageBytes(List<EntryFact> facts) {
+  private static int statusBytes(List<EntryFact> facts) {
     return WireFormat.MESSAGE_PREFIX_BYTES
         + 3 * Long.BYTES
         + 1
-        + facts.stream().mapToInt(MessageSize::factBytes).sum();
+        + facts.stream().mapToInt(MessageSize::factBytes).sum()
+        + Long.BYTES
+        + 2;
   }
 
   private static int factBytes(EntryFact fact) {

@@ -19,7 +19,6 @@ import dev.mallard.stake.StreamId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -30,11 +29,6 @@ public sealed interface PeerMessage {
   /** Returns the stream that the message concerns, if any. */
   default Optional<StreamId> subject() {
     return Optional.empty();
-  }
-
-  /** Returns the lowest wire version in which the message may be sent ([WIRE-1]). */
-  default int wireVersion() {
-    return WireFormat.VERSION_MIN;
   }
 
   /** A message that names the stream which it concerns in a {@code stream} field of its own. */
@@ -71,7 +65,7 @@ public sealed interface PeerMessage {
 
     /** Returns this node's supported wire versions and software version. */
     public static VersionOffer own() {
-      return new VersionOffer(WireFormat.VERSION_MIN, WireFormat.VERSION_MAX, Release.version());
+      return new VersionOffer(WireFormat.VERSION, WireFormat.VERSION, Release.version());
     }
 
     static boolean isValid(int lowest, int highest, String release) {
@@ -81,12 +75,8 @@ public sealed interface PeerMessage {
           && Release.VERSION.matcher(release).matches();
     }
 
-    /** Returns the highest version that both nodes support, if any. */
-    public OptionalInt highestInCommon(VersionOffer other) {
-      int common = Math.min(highest, other.highest);
-      return common >= Math.max(lowest, other.lowest)
-          ? OptionalInt.of(common)
-          : OptionalInt.empty();
+    public boolean includes(int version) {
+      return lowest <= version && version <= highest;
     }
   }
 
@@ -121,11 +111,6 @@ public sealed interface PeerMessage {
       return (statements.size() == 1 || statements.size() == 2)
           && statements.getFirst().attestation().stream()
               .equals(statements.getLast().attestation().stream());
-    }
-
-    @Override
-    public int wireVersion() {
-      return WireFormat.VERSION_LINEAR;
     }
 
     @Override
@@ -198,11 +183,6 @@ public sealed interface PeerMessage {
     }
 
     @Override
-    public int wireVersion() {
-      return WireFormat.VERSION_LINEAR;
-    }
-
-    @Override
     public Optional<StreamId> subject() {
       return Optional.of(proof.stream());
     }
@@ -221,60 +201,26 @@ public sealed interface PeerMessage {
   record RenewMessage(StreamId stream, Epoch epoch, long sequence) implements StreamMessage {}
 
   /**
-   * A request to a node of the remote chain, for one of two purposes. Normally it asks, on behalf
-   * of a client, for the transactions, times and outcome of entry {@code index} on that chain. The
-   * response is a {@link FactMessage}, sent only once that data is finalized. If {@code index} is
-   * {@link #CHECKPOINT_BASE} + k, it asks for bundle k as a checkpoint, and the response is a
-   * {@link BundleMessage} ([CATCH-2]).
+   * Asks a node of the remote chain for bundle k as a checkpoint. The {@code index} is {@link
+   * #CHECKPOINT_BASE} + k, and the response is a {@link BundleMessage} ([CATCH-2]).
+   *
+   * <p>Until it has read its peer's {@link VersionOffer}, a node of release 0.5.0 also sends this
+   * message with an entry's index, in place of a {@link StatusRequest}. The receiver ignores that.
    */
   record AskMessage(StreamId stream, long index) implements StreamMessage {
-    /**
-     * A request whose index is {@code CHECKPOINT_BASE + k} asks for bundle k as a checkpoint,
-     * instead of an entry's status. Real entry indexes never exceed this value.
-     */
+    /** The offset of a checkpoint request's index. Entry indexes never exceed this value. */
     public static final long CHECKPOINT_BASE = 1L << 62;
-
-    @Override
-    public int wireVersion() {
-      return index > CHECKPOINT_BASE ? WireFormat.VERSION_CHECKPOINTS : WireFormat.VERSION_MIN;
-    }
   }
 
-  /**
-   * Reports what happened to an entry in finalized blocks of the reporting node's chain: the
-   * transactions, their times and the outcome.
-   *
-   * @param facts a destination node reports the entry's execution; a source node reports its
-   *     sending, followed by the arrival of its receipt if there is one
-   */
-  record FactMessage(StreamId stream, long index, List<EntryFact> facts) implements StreamMessage {
-    /**
-     * The maximum number of events that one message reports about an entry: its sending, and the
-     * arrival of its receipt.
-     */
-    public static final int FACTS_MAX = 2;
-
-    public FactMessage {
-      facts = List.copyOf(facts);
-    }
-  }
-
-  /**
-   * Asks a node of either chain what its chain has finalized about an entry. It replaces the {@link
-   * AskMessage} for that purpose.
-   */
-  record StatusRequest(StreamId stream, long index) implements StreamMessage {
-    @Override
-    public int wireVersion() {
-      return WireFormat.VERSION_STATUS;
-    }
-  }
+  /** Asks a node of either chain what its chain has finalized about an entry. */
+  record StatusRequest(StreamId stream, long index) implements StreamMessage {}
 
   /**
    * Responds to a {@link StatusRequest}.
    *
-   * @param facts as in a {@link FactMessage}, but possibly none. For a node of the same chain, a
-   *     receipt includes its outcome
+   * @param facts the entry's finalized events, possibly none. A destination node reports its
+   *     execution; a source node reports its sending, followed by the arrival of its receipt. For a
+   *     node of the same chain, a receipt includes its outcome
    * @param unhandledEntry the reverse stream's entry with a response that the message's sender has
    *     failed to handle, or 0. The destination's nodes get it only for a failed or expired message
    * @param refund the state of a transfer's refund, which includes that of a claim
@@ -289,11 +235,14 @@ public sealed interface PeerMessage {
       EntryFact.Refund refund,
       boolean isComplete)
       implements StreamMessage {
+    /** The maximum number of events in one response: an entry's sending, and its receipt. */
+    public static final int FACTS_MAX = 2;
+
     public StatusResponse {
       facts = List.copyOf(facts);
     }
 
-    /** Creates a response that reports no more than a {@link FactMessage} can. */
+    /** Creates a response that reports neither a refund nor an unhandled entry. */
     public StatusResponse(StreamId stream, long index, List<EntryFact> facts, boolean isComplete) {
       this(stream, index, facts, 0, EntryFact.Refund.NONE, isComplete);
     }
@@ -303,14 +252,9 @@ public sealed interface PeerMessage {
       return facts.equals(other.facts) && agreesOnRefund(other);
     }
 
-    /** Returns whether both responses agree on the fields that a {@link FactMessage} lacks. */
+    /** Returns whether both responses agree on the refund and the unhandled entry. */
     public boolean agreesOnRefund(StatusResponse other) {
       return unhandledEntry == other.unhandledEntry && refund == other.refund;
-    }
-
-    @Override
-    public int wireVersion() {
-      return WireFormat.VERSION_STATUS;
     }
   }
 
@@ -332,11 +276,6 @@ public sealed interface PeerMessage {
       if (content.size() > PeerChannel.MESSAGE_BYTES_MAX) {
         throw new IllegalArgumentException("a connector message of " + content.size() + " bytes");
       }
-    }
-
-    @Override
-    public int wireVersion() {
-      return WireFormat.VERSION_CONNECTORS;
     }
 
     /** Returns a description that omits the content, which may be confidential. */

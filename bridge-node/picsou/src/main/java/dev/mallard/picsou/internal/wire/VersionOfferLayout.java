@@ -16,11 +16,10 @@ import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * The wire layout of the message that announces a node's supported wire versions. For
- * compatibility, it is encoded as a contact whose bridge key is all zeros ([WIRE-1]): a node that
- * supports only wire version 9 bans a peer for any unknown message, but ignores a contact whose key
- * belongs to no validator. The contact's time field holds {@code u8 lowest, u8 highest}, and its
- * signature field holds the zero-padded release string.
+ * The wire layout of the message that announces a node's supported wire versions. It is encoded as
+ * a contact whose bridge key is all zeros ([WIRE-1]), which is the form that released nodes send
+ * and expect. The contact's time field holds {@code u8 lowest, u8 highest}, and its signature field
+ * holds the zero-padded release string.
  */
 final class VersionOfferLayout {
   private static final ReplicaId NO_VALIDATOR = new ReplicaId(new RsmId(1), BridgeAddress.ZERO);

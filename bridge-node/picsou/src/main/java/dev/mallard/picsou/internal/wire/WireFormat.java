@@ -4,37 +4,19 @@ package dev.mallard.picsou.internal.wire;
  * The constants of the wire format. All integers are big-endian and of fixed width.
  *
  * <p>A frame is a {@code u32 length} followed by messages; a message is {@code u8 type, u32 length}
- * followed by its content. A Hello always begins with {@link #MAGIC} and {@code u8 version}.
- * Versions after {@link #VERSION_MIN} keep its Hello unchanged, and only add message types
- * ([WIRE-1]).
+ * followed by its content. A Hello always begins with {@link #MAGIC} and {@code u8 version}. Later
+ * wire versions keep the Hello unchanged, and only add message types ([WIRE-1]). Type 12 is
+ * retired, and must not be used again.
  */
 public final class WireFormat {
   /**
-   * The lowest supported wire version. Every Hello carries this number, and a connection uses this
-   * version until the peer announces support for a higher one.
+   * The number that every Hello carries: the wire version that introduced its layout. Released
+   * nodes refuse a Hello with any other number.
    */
-  public static final int VERSION_MIN = 9;
+  public static final int HELLO_VERSION = 9;
 
-  /** The first version with checkpoint requests ([CATCH-2]). */
-  static final int VERSION_CHECKPOINTS = 10;
-
-  /**
-   * The first wire version with collectors, which make the number of attestation and ack messages
-   * grow linearly with the number of validators instead of quadratically.
-   */
-  public static final int VERSION_LINEAR = 11;
-
-  /**
-   * The first wire version in which nodes of the same chain can exchange messages on behalf of
-   * their {@code ChainConnector}s.
-   */
-  static final int VERSION_CONNECTORS = 12;
-
-  /** The first version whose status responses say whether they are complete. */
-  public static final int VERSION_STATUS = 13;
-
-  /** The highest version that this program supports. */
-  public static final int VERSION_MAX = VERSION_STATUS;
+  /** The only wire version that this program speaks. */
+  public static final int VERSION = 13;
 
   /** The size of the {@code u32 length} before each frame. */
   public static final int FRAME_PREFIX_BYTES = Integer.BYTES;
@@ -59,7 +41,6 @@ public final class WireFormat {
   static final int CONTACTS = 9;
   static final int RENEW = 10;
   static final int ASK = 11;
-  static final int FACT = 12;
   static final int CONFLICT = 13;
   static final int QUACK = 15;
   static final int CONNECTOR = 16;

@@ -7,7 +7,6 @@ import dev.mallard.picsou.internal.c3b.ack.LastCrossing;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.c3b.fixture.Tables;
 import dev.mallard.picsou.internal.c3b.schedule.TransmissionSchedule;
-import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.StakeTable;
 import java.util.List;
 import java.util.Set;
@@ -36,8 +35,8 @@ final class CollectedAcksTest {
   }
 
   /** Enables collectors and delivers bundle 1, which is acked to all source replicas. */
-  private void start(ReplicaId... legacyReplicas) {
-    harness.step(new Input.RoutesChanged(true, Set.of(legacyReplicas)));
+  private void start() {
+    harness.step(new Input.RoutesChanged(true));
     harness.advance(1_000);
     assertEquals(SIZE, ackedReplicas().size(), "a starting replica acks to all source replicas");
     arrive(1);
@@ -63,14 +62,6 @@ final class CollectedAcksTest {
     arrive(2);
     harness.advance(2_000);
     assertEquals(List.of(2, 3), ackedReplicas());
-  }
-
-  @Test
-  void aLegacyNodeStillGetsEveryAck() {
-    start(SOURCE.replica(30));
-    arrive(2);
-    harness.advance(2_000);
-    assertEquals(List.of(2, 3, 30), ackedReplicas());
   }
 
   @Test

@@ -15,7 +15,6 @@ import dev.mallard.stake.StakeTable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +40,7 @@ final class CollectingSenderTest {
   private static SenderHarness sender(int self) {
     SenderHarness harness =
         new SenderHarness(C3bParameters.defaults(), self, SOURCE, DESTINATION, 0);
-    harness.step(new Input.RoutesChanged(true, Set.of()));
+    harness.step(new Input.RoutesChanged(true));
     harness.advance(2_000);
     harness.certify(1, 1);
     harness.clearEffects();
@@ -167,7 +166,7 @@ final class CollectingSenderTest {
   @Tag("LOSS-3")
   void aLargeBundleGetsTimeForItsBroadcast() {
     SenderHarness harness = new SenderHarness(C3bParameters.defaults(), 2, SOURCE, DESTINATION, 0);
-    harness.step(new Input.RoutesChanged(true, Set.of()));
+    harness.step(new Input.RoutesChanged(true));
     harness.advance(2_000);
     CertifiedBundle small = harness.stream.get(1);
     harness.step(

@@ -71,8 +71,7 @@ class CertifierClusterTest {
       this.honest = table.size() - byzantineCount;
       this.random = new Random(seed);
       this.lossPercent = lossPercent;
-      Routing routing =
-          seed % 2 == 0 ? Routing.ALL_TO_ALL : new Routing(1, 8, peer -> Routing.Link.COLLECTING);
+      Routing routing = seed % 2 == 0 ? Routing.ALL_TO_ALL : new Routing(1, 8, _ -> true);
       for (int i = 0; i < honest; i++) {
         certifiers.add(
             new Certifier(StakeTables.only(table), table.replica(i), BUNDLES, 0, routing));

@@ -124,19 +124,6 @@ class CollectorsTest {
   }
 
   @Test
-  void legacyNodesGetEveryAttestationAndTheirAttestationsCount() {
-    IntStream.range(0, SIZE / 2).forEach(i -> cluster.legacy.set(2 * i + 1));
-    assertEquals(2 * cluster.delayMillis, cluster.certify(1));
-    int current = cluster.correct().filter(i -> !cluster.legacy.get(i)).findFirst().orElseThrow();
-    assertTrue(cluster.legacy.stream().allMatch(recipientsOf(current)::contains));
-    assertTrue(
-        cluster.events.stream()
-            .noneMatch(event ->
-                event.effect() instanceof CertifyEffect.SendCertificate send
-                    && cluster.legacy.get(cluster.indexOf(send.replica()))));
-  }
-
-  @Test
   void aReplicaThatMissedTheCertificateGetsItFromTheNextCollectors() {
     int late = nonCollector(1);
     cluster.down.set(late);

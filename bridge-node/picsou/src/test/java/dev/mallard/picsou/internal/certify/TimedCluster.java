@@ -41,7 +41,6 @@ final class TimedCluster {
   final BitSet silent = new BitSet();
 
   final BitSet down = new BitSet();
-  final BitSet legacy = new BitSet();
   BiPredicate<Integer, CertifyEffect> isWithheld = (replica, effect) -> false;
   long delayMillis = 20;
   long now;
@@ -63,19 +62,11 @@ final class TimedCluster {
     table =
         new StakeTable(Blocks.STREAM.source(), Epoch.FIRST, rows, FaultModel.bft(Stake.of(size)));
     for (int i = 0; i < size; i++) {
-      int self = i;
       Routing routing =
-          new Routing(Routing.ALL_TO_ALL_MAX, QUANTUM, peer -> link(self, indexOf(peer)));
+          new Routing(Routing.ALL_TO_ALL_MAX, QUANTUM, peer -> !down.get(indexOf(peer)));
       certifiers.add(new Certifier(StakeTables.only(table), table.replica(i), 1024, 0, routing));
     }
     tick();
-  }
-
-  private Routing.Link link(int self, int peer) {
-    if (down.get(peer)) {
-      return Routing.Link.DOWN;
-    }
-    return legacy.get(self) || legacy.get(peer) ? Routing.Link.DIRECT : Routing.Link.COLLECTING;
   }
 
   private void tick() {

@@ -184,9 +184,17 @@ public final class NetworkFixture implements AutoCloseable {
         .hello(recipient);
   }
 
-  /** Connects a raw socket to replica {@code to}, and exchanges Hellos as replica {@code from}. */
+  /**
+   * Connects a raw socket to replica {@code to}, and completes the handshake as replica {@code
+   * from}.
+   */
   public RawPeer authenticatedPeer(int from, int to) throws IOException {
-    return RawPeer.authenticated(port(to), identity(from), hello(from, to));
+    RawPeer peer = RawPeer.authenticated(port(to), identity(from), hello(from, to));
+    // A dial by the larger id only exchanges contacts.
+    if (id(from).compareTo(id(to)) < 0) {
+      peer.send(List.of(PeerMessage.VersionOffer.own()));
+    }
+    return peer;
   }
 
   public PeerNetworkOptions options(int number, NetLimits limits, List<SigningDomain> signsFor) {

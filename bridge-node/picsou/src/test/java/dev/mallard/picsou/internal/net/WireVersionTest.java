@@ -10,7 +10,7 @@ import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import dev.mallard.picsou.internal.wire.DecodedFrame;
 import dev.mallard.picsou.internal.wire.FrameCodec;
 import dev.mallard.picsou.internal.wire.PeerMessage;
-import dev.mallard.picsou.internal.wire.PeerMessage.AskMessage;
+import dev.mallard.picsou.internal.wire.PeerMessage.StatusRequest;
 import dev.mallard.picsou.internal.wire.PeerMessage.VersionOffer;
 import dev.mallard.picsou.internal.wire.Release;
 import dev.mallard.picsou.internal.wire.WireFormat;
@@ -23,14 +23,14 @@ import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks that peers agree on the highest wire version that both support. */
+/** Checks that peers connect only if they have a wire version in common. */
 @Tag("WIRE-1")
 class WireVersionTest {
   private static final StreamId STREAM = new StreamId(NetworkFixture.RSM, NetworkFixture.OTHER_RSM);
-  private static final PeerMessage OF_VERSION_9 = new AskMessage(STREAM, 1);
-  private static final PeerMessage OF_VERSION_10 =
-      new AskMessage(STREAM, AskMessage.CHECKPOINT_BASE + 1);
+  private static final PeerMessage REQUEST = new StatusRequest(STREAM, 1);
 
   private final NetworkFixture fixture = new NetworkFixture(3);
   private final FakeListener listener = new FakeListener();
@@ -42,72 +42,72 @@ class WireVersionTest {
   }
 
   @Test
-  void twoCurrentNodesUseTheHighestVersion() {
+  void twoCurrentNodesConnect() {
     PeerNetwork other = fixture.start(0, new FakeListener());
 
-    awaitVersion(WireFormat.VERSION_MAX);
-    assertEquals(WireFormat.VERSION_MAX, network.wireVersion(id(0)));
-    assertEquals(WireFormat.VERSION_MIN, network.wireVersion(id(2)), "not connected");
+    awaitUp();
     assertEquals(Release.version(), status().release());
-    waitFor("the other agrees", () -> other.send(id(1), OF_VERSION_10));
+    waitFor("the other agrees", () -> other.send(id(1), REQUEST));
     waitFor("it arrives", () -> listener.count() == 1);
   }
 
-  @Test
-  void aPeerThatOffersNothingIsSentOnlyVersion9() throws IOException {
-    try (RawPeer released = fixture.authenticatedPeer(0, 1)) {
+  @ParameterizedTest
+  @CsvSource({"9, 13, 0.5.0", "13, 16, 7.0.0-rc.1"})
+  void aPeerWithACommonVersionIsUpAfterItsOffer(int lowest, int highest, String release)
+      throws IOException {
+    try (RawPeer peer = afterHello()) {
       assertEquals(
           new DecodedFrame.Decoded(List.of(VersionOffer.own())),
-          new FrameCodec(WireLimits.defaults()).decode(Bytes.wrap(released.readFrame())));
-      awaitVersion(9);
+          new FrameCodec(WireLimits.defaults()).decode(Bytes.wrap(peer.readFrame())));
+      assertFalse(network.send(id(0), REQUEST));
 
-      assertEquals("", status().release());
-      assertEquals(9, network.wireVersion(id(0)));
-      assertTrue(network.send(id(0), OF_VERSION_9));
-      assertFalse(network.send(id(0), OF_VERSION_10));
+      peer.send(List.of(new VersionOffer(lowest, highest, release)));
+      awaitUp();
+      assertEquals(release, status().release());
+      assertTrue(network.send(id(0), REQUEST));
     }
   }
 
-  @Test
-  void aNewerPeerUsesThisNodesHighestVersion() throws IOException {
-    try (RawPeer newer = fixture.authenticatedPeer(0, 1)) {
-      newer.send(List.of(new VersionOffer(9, WireFormat.VERSION_MAX + 3, "7.0.0-rc.1")));
-
-      awaitVersion(WireFormat.VERSION_MAX);
-      assertEquals("7.0.0-rc.1", status().release());
-    }
+  @ParameterizedTest
+  @CsvSource({"9, 12, 0.3.0, upgrade the peer", "200, 201, 99.0.0, upgrade this node"})
+  void aPeerWithoutACommonVersionIsRefusedWithoutAFault(
+      int lowest, int highest, String release, String remedy) throws IOException {
+    assertRefused(
+        new VersionOffer(lowest, highest, release),
+        release + " with wire versions " + lowest + " to " + highest + ", this node 13: " + remedy);
+    assertEquals(release, status().release());
   }
 
   @Test
-  void aPeerThatRollsBackIsSentVersion9Again() throws IOException {
-    try (RawPeer upgraded = fixture.authenticatedPeer(0, 1)) {
-      upgraded.send(List.of(VersionOffer.own()));
-      awaitVersion(WireFormat.VERSION_MAX);
-    }
-    try (RawPeer _ = fixture.authenticatedPeer(0, 1)) {
-      awaitVersion(9);
-      assertEquals("", status().release());
-      assertFalse(network.send(id(0), OF_VERSION_10));
-    }
+  void aPeerThatOffersNothingIsRefusedWithoutAFault() throws IOException {
+    assertRefused(new PeerMessage.Ping(), "offers no wire version");
   }
 
   @Test
-  void aPeerWithoutACommonVersionIsRefusedWithoutAFault() throws IOException {
-    try (RawPeer future = fixture.authenticatedPeer(0, 1)) {
-      future.send(List.of(new VersionOffer(200, 201, "99.0.0"), OF_VERSION_9));
-      future.awaitClosed();
+  void aLargeFrameInPlaceOfTheOfferIsNoFault() throws IOException {
+    int bytes = WireLimits.defaults().helloFrameBytesMax();
+    assertRefused(NetworkFixture.messages(1).bundle(1, bytes), "offers no wire version");
+  }
+
+  private void assertRefused(PeerMessage first, String error) throws IOException {
+    try (RawPeer peer = afterHello()) {
+      peer.send(List.of(first));
+      peer.awaitClosed();
     }
 
-    waitFor(
-        () -> status().toString(),
-        () -> status().lastError().contains("99.0.0 with wire versions 200 to 201"));
+    waitFor(() -> status().toString(), () -> status().lastError().contains(error));
     assertEquals(0, status().wireVersion());
+    assertEquals(List.of(), listener.events());
     assertEquals(0, listener.count());
     assertEquals(Map.of(), NetworkFixture.faults(network));
   }
 
-  private void awaitVersion(int version) {
-    waitFor(() -> status().toString(), () -> status().wireVersion() == version);
+  private RawPeer afterHello() throws IOException {
+    return RawPeer.authenticated(fixture.port(1), fixture.identity(0), fixture.hello(0, 1));
+  }
+
+  private void awaitUp() {
+    waitFor(() -> status().toString(), () -> status().wireVersion() == WireFormat.VERSION);
   }
 
   private PeerStatus status() {

@@ -238,6 +238,19 @@ class PeerRouterTest {
   }
 
   @Test
+  @Tag("WIRE-1")
+  void anAskForAnEntryIsIgnoredWithoutAFault() {
+    sent.clear();
+    receive(
+        remotePeer,
+        new PeerMessage.AskMessage(OUT, 1),
+        new PeerMessage.AskMessage(OUT.reverse(), 1));
+    assertEquals(List.of(), sent);
+    assertEquals(List.of(), faults);
+    assertEquals(1, processed.get());
+  }
+
+  @Test
   void bothChainsMayRequestAStatus() {
     List<ReplicaId> asking = new ArrayList<>();
     replica.useStatus(

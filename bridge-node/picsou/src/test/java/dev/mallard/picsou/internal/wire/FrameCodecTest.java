@@ -46,7 +46,6 @@ class FrameCodecTest {
     byte[] content = content(codec.encode(List.of(conflict)));
     assertEquals(List.of(conflict), decode(content));
     assertEquals(MessageSize.bytes(conflict), content.length);
-    assertEquals(WireFormat.VERSION_LINEAR, conflict.wireVersion());
 
     int countAt = WireFormat.MESSAGE_PREFIX_BYTES + BridgeAddress.ADDRESS_BYTES;
     for (int count : new int[] {0, 3}) {

@@ -11,35 +11,22 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.IntPredicate;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares encoded frames with golden files, which hold one frame per line in hex. One file has the
- * messages of wire version 9, as released nodes expect them, and another has messages added later.
- * An existing message's layout must never change: add a new message instead, and raise {@link
- * WireFormat#VERSION_MAX}.
+ * Compares encoded frames with a golden file, which holds one frame per line in hex, as released
+ * nodes expect it. An existing message's layout must never change: add a new message instead, and
+ * raise {@link WireFormat#VERSION}.
  */
 class GoldenFramesTest {
   private final FrameCodec codec = new FrameCodec(WireLimits.defaults());
-
-  @Test
-  void versionNineMessagesKeepTheirLayout() throws IOException {
-    assertGolden(WireFormat.VERSION_MIN, version -> version < WireFormat.VERSION_LINEAR);
-  }
-
-  @Test
-  void theMessagesOfCollectorsKeepTheirLayout() throws IOException {
-    assertGolden(WireFormat.VERSION_LINEAR, version -> version == WireFormat.VERSION_LINEAR);
-  }
 
   @Test
   void aConnectorMessageIsItsTypeItsLengthAndItsContent() {
     PeerMessage message = new PeerMessage.ConnectorMessage(Bytes.fromHexString("c0ffee"));
 
     assertEquals("00000008" + "10" + "00000003" + "c0ffee", hex(message));
-    assertEquals(12, message.wireVersion());
   }
 
   @Test
@@ -54,17 +41,12 @@ class GoldenFramesTest {
     assertEquals(
         "00000028" + "12" + "00000023" + id + "00" + "0000000000000009" + "02" + "01",
         hex(response));
-    assertEquals(13, request.wireVersion());
-    assertEquals(13, response.wireVersion());
   }
 
-  private void assertGolden(int fileVersion, IntPredicate isIncluded) throws IOException {
-    List<PeerMessage> messages =
-        new PeerMessages(2026)
-            .oneOfEach().stream()
-                .filter(message -> isIncluded.test(message.wireVersion()))
-                .toList();
-    List<String> golden = golden("frames-v" + fileVersion + ".hex");
+  @Test
+  void messagesKeepTheirLayout() throws IOException {
+    List<PeerMessage> messages = new PeerMessages(2026).oneOfEach().subList(0, 13);
+    List<String> golden = golden("frames.hex");
 
     assertEquals(golden, messages.stream().map(this::hex).toList());
     for (int i = 0; i < messages.size(); i++) {

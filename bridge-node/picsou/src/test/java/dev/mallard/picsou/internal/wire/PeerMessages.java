@@ -145,10 +145,11 @@ public final class PeerMessages {
               EntryFact.Refund.ofCode(random.nextInt(3)).orElseThrow(),
               random.nextBoolean());
       default ->
-          new PeerMessage.FactMessage(
+          new PeerMessage.StatusResponse(
               stream(),
               number(1),
-              random.nextBoolean() ? List.of(fact()) : List.of(fact(), fact()));
+              random.nextBoolean() ? List.of(fact()) : List.of(fact(), fact()),
+              true);
     };
   }
 

@@ -4,6 +4,7 @@ import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.stake.internal.Backoff;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
@@ -11,10 +12,10 @@ import java.util.function.IntPredicate;
  * Decides when a destination replica sends an ack to each source replica ([ACK-2]).
  *
  * <p>Acks are sent in sweeps: each increase of the cumulative ack number schedules one ack to every
- * source replica, unless {@link #sweepOnly} excludes it. A sweep is sent in small batches, one ack
- * interval apart, or faster under load. While bundles are missing, sweeps repeat with exponential
- * back-off until something changes, so that no peer can provoke a flood of acks. An idle stream
- * only sends a slow heartbeat to each source replica in turn.
+ * source replica, unless {@link #sweepOnlyWhile} suspends them. A sweep is sent in small batches,
+ * one ack interval apart, or faster under load. While bundles are missing, sweeps repeat with
+ * exponential back-off until something changes, so that no peer can provoke a flood of acks. An
+ * idle stream only sends a slow heartbeat to each source replica in turn.
  */
 public final class AckSchedule {
   /**
@@ -34,7 +35,7 @@ public final class AckSchedule {
   private final long[] responseGapMillis;
   private final BitSet requesting = new BitSet();
   private final BitSet sentOnce = new BitSet();
-  private IntPredicate isSwept = replica -> true;
+  private BooleanSupplier isSweeping = () -> true;
   private int next;
   private int owed;
   private long lastStepAt;
@@ -68,12 +69,11 @@ public final class AckSchedule {
   }
 
   /**
-   * Restricts the regular acks to the source replicas whose indices match {@code replicas}. The
-   * other source replicas rely on collectors, and get only a first ack, heartbeats and the acks
-   * that they request ([ACK-3]).
+   * Sends the regular acks only while the condition holds. At other times the source replicas rely
+   * on collectors, and get only a first ack, heartbeats and the acks that they request ([ACK-3]).
    */
-  public void sweepOnly(IntPredicate replicas) {
-    isSwept = replicas;
+  public void sweepOnlyWhile(BooleanSupplier condition) {
+    isSweeping = condition;
   }
 
   /** Records that an ack was sent to a source replica, possibly outside this schedule. */
@@ -166,7 +166,7 @@ public final class AckSchedule {
       int count = Math.min(stepReplicas, owed);
       owed -= count;
       for (int i = 0; i < count; i++) {
-        if (isSwept.test(next) || !sentOnce.get(next)) {
+        if (isSweeping.getAsBoolean() || !sentOnce.get(next)) {
           sendNext(now, sendAck);
         } else {
           next = (next + 1) % sources;

@@ -19,7 +19,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
@@ -54,9 +53,6 @@ public final class KnownPeer {
 
   /** The chains for which the peer and this node are configured with the same Inbox. */
   private volatile Set<RsmId> agreedChains = Set.of();
-
-  /** The wire version agreed on the current connection ([WIRE-1]). */
-  private volatile int wireVersion = WireFormat.VERSION_MIN;
 
   private String release = "";
   private volatile long lastSeenMillis;
@@ -143,11 +139,6 @@ public final class KnownPeer {
     return isConnected() && !penalty.isSuspect(System.nanoTime());
   }
 
-  /** Returns the agreed wire version, or the lowest version while the peer is disconnected. */
-  public int wireVersion() {
-    return isConnected() ? wireVersion : WireFormat.VERSION_MIN;
-  }
-
   /** Returns how long the peer has been disconnected, or 0 if it is connected. */
   long disconnectedNanos(long nowNanos) {
     return isConnected() ? 0 : nowNanos - disconnectedAtNanos;
@@ -155,10 +146,9 @@ public final class KnownPeer {
 
   /**
    * Queues a message, and returns false if it was dropped. A message is dropped if the peer is
-   * disconnected, if its queue or the send budget of all peers is full, or if the message needs a
-   * later wire version than the agreed version. It is also dropped if it concerns a chain that the
-   * peer does not serve or for which the peer is configured with a different Inbox, because the
-   * peer would count such a message as misbehaviour.
+   * disconnected, or if its queue or the send budget of all peers is full. It is also dropped if it
+   * concerns a chain that the peer does not serve or for which the peer is configured with a
+   * different Inbox, because the peer would count such a message as misbehaviour.
    */
   public boolean send(PeerMessage message) {
     int sizeBytes = MessageSize.bytes(message);
@@ -183,10 +173,9 @@ public final class KnownPeer {
 
   private boolean isUnderstood(PeerMessage message) {
     Optional<StreamId> stream = message.subject();
-    return message.wireVersion() <= wireVersion
-        && (stream.isEmpty()
-            || (agreedChains.contains(stream.get().source())
-                && agreedChains.contains(stream.get().destination())));
+    return stream.isEmpty()
+        || (agreedChains.contains(stream.get().source())
+            && agreedChains.contains(stream.get().destination()));
   }
 
   /**
@@ -202,37 +191,12 @@ public final class KnownPeer {
       before.closeSoon("replaced by a newer connection");
     }
     agreedChains = chains;
-    wireVersion = WireFormat.VERSION_MIN;
-    release = "";
+
     queue.open(() -> up.closeSoon("the peer stopped reading, and the send buffers are full"));
     connection = up;
     lastError = "";
     log.onUp(nowMillis());
     context.listener().onConnected(id());
-  }
-
-  /**
-   * Adopts the highest wire version that both nodes support. Returns an error text for the operator
-   * if there is no such version.
-   */
-  synchronized Optional<String> onVersionOffer(
-      PeerConnection from, PeerMessage.VersionOffer offer) {
-    PeerMessage.VersionOffer own = PeerMessage.VersionOffer.own();
-    OptionalInt common = own.highestInCommon(offer);
-    if (connection == from) {
-      release = offer.release();
-      wireVersion = common.orElse(WireFormat.VERSION_MIN);
-    }
-    return common.isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            "the peer runs "
-                + offer.release()
-                + " with wire versions "
-                + (offer.lowest() + " to " + offer.highest())
-                + ", this node "
-                + (own.lowest() + " to " + own.highest())
-                + ": upgrade the older node");
   }
 
   /**
@@ -272,6 +236,11 @@ public final class KnownPeer {
   /** Records the signing domains from the peer's Hello, whose signature has been verified. */
   synchronized void onIntroduced(Introduction introduction) {
     signsFor = introduction.signsFor();
+  }
+
+  /** Records the release that the peer has named in its version offer, or "" if it made none. */
+  synchronized void onRelease(String named) {
+    release = named;
   }
 
   void onSeen() {
@@ -360,6 +329,6 @@ public final class KnownPeer {
         signsFor,
         lastError,
         release,
-        connection != null ? wireVersion : 0);
+        connection != null ? WireFormat.VERSION : 0);
   }
 }

@@ -54,6 +54,9 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
    */
   static final int RECORDS_PER_WORK_UNIT = 64;
 
+  private static final String NO_OFFER =
+      "the peer offers no wire version, like release 0.1.0: upgrade it to 0.5.0 or later";
+
   /** The phases of a connection. A connection never returns to an earlier phase. */
   private enum State {
     /** The connection waits for the peer's Hello. The dialing side sends its Hello first. */
@@ -62,6 +65,8 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
      * The connection serves only peer discovery: both nodes exchange contacts and then disconnect.
      */
     VISIT,
+    /** The Hellos are exchanged, and the connection waits for the peer's wire versions. */
+    AWAITING_OFFER,
     /** The connection carries protocol messages. */
     UP,
     /** The connection is closed, and ignores any data that still arrives. */
@@ -89,6 +94,9 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
   /** Whether this node dialed only to exchange contacts, without expecting a particular peer. */
   private boolean isVisiting;
 
+  /** The chains for which both Hellos name the same Inbox. */
+  private Set<RsmId> agreedChains = Set.of();
+
   private boolean isWrongPeer;
   private long readNanos = startNanos;
 
@@ -114,8 +122,8 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
    *
    * @param tlsKey the hash of the other side's TLS key
    * @param expectedPeer the expected peer, if this node dialed a particular peer
-   * @param onAuthenticated receives the peer's id once its Hello is accepted and the connection is
-   *     up
+   * @param onAuthenticated receives the peer's id once its Hello is accepted, unless the connection
+   *     only serves peer discovery
    */
   PeerConnection(
       NetSocket socket,
@@ -211,9 +219,13 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
   /** Cleans up after either side has closed the socket. */
   void onSocketClosed() {
     close(
-        state == State.UP || state == State.VISIT
-            ? "the peer closed the connection"
-            : "the peer ended the connection before its Hello; its log may show why");
+        switch (state) {
+          case AWAITING_HELLO ->
+              "the peer ended the connection before its Hello; its log may show why";
+          case AWAITING_OFFER ->
+              "the peer ended the connection before its version offer; its log may show why";
+          case VISIT, UP, CLOSED -> "the peer closed the connection";
+        });
   }
 
   private void checkDeadlines(long nowNanos) {
@@ -223,9 +235,11 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
     }
     if (state != State.UP && isLonger(nowNanos - startNanos, deadlines.helloMillis())) {
       close(
-          state == State.VISIT
-              ? "the peer discovery exchange timed out"
-              : "no Hello within " + deadlines.helloMillis() + " ms");
+          switch (state) {
+            case VISIT -> "the peer discovery exchange timed out";
+            case AWAITING_OFFER -> NO_OFFER;
+            default -> "no Hello within " + deadlines.helloMillis() + " ms";
+          });
     } else if (isLonger(reader.partialNanos(nowNanos), deadlines.partialFrameMillis())) {
       close("a frame took longer than " + deadlines.partialFrameMillis() + " ms");
     } else if (!reader.isPaused() && isLonger(nowNanos - readNanos, deadlines.silenceMillis())) {
@@ -311,14 +325,18 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
 
   @Override
   public int frameBytesMax() {
-    return state == State.AWAITING_HELLO
+    return state == State.AWAITING_HELLO || state == State.AWAITING_OFFER
         ? context.limits().wire().helloFrameBytesMax()
         : context.limits().wire().frameBytesMax();
   }
 
   @Override
   public void onBadLength(int lengthBytes) {
-    fault(PeerFault.BAD_FRAME, "a frame of " + Integer.toUnsignedString(lengthBytes) + " bytes");
+    if (state == State.AWAITING_OFFER) {
+      close(NO_OFFER);
+    } else {
+      fault(PeerFault.BAD_FRAME, "a frame of " + Integer.toUnsignedString(lengthBytes) + " bytes");
+    }
   }
 
   @Override
@@ -331,6 +349,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
         context.traffic().onReceived(messages);
         switch (state) {
           case AWAITING_HELLO -> onHandshakeFrame(messages);
+          case AWAITING_OFFER -> onOfferFrame(messages);
           case VISIT -> onVisitFrame(messages);
           default -> onMessages(messages, content.size());
         }
@@ -343,14 +362,15 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
       case PeerMessage.Hello hello when messages.size() == 1 -> onHello(hello);
       case PeerMessage.ForeignHello(int protocol) -> {
         if (sentHello == null) {
-          // Tell the peer this node's lowest version, in a message that all versions can decode.
-          writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.VERSION_MIN)));
+          // Tell the peer the version of this node's Hello, in a message that all versions can
+          // decode.
+          writer.sendDirectly(List.of(new PeerMessage.ForeignHello(WireFormat.HELLO_VERSION)));
         }
         close(
             "the peer uses protocol version "
                 + protocol
                 + ", this node "
-                + WireFormat.VERSION_MIN
+                + WireFormat.HELLO_VERSION
                 + ": upgrade the older node");
       }
       default -> fault(PeerFault.BAD_FRAME, "the first message was not a Hello");
@@ -399,7 +419,10 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
       writer.sendDirectly(context.contacts().allMessages());
       context.onDiscoveryConnection().accept(knownPeer());
     } else {
-      onUp(handshake.agreedChains(introduction));
+      state = State.AWAITING_OFFER;
+      agreedChains = handshake.agreedChains(introduction);
+      onAuthenticated.accept(knownPeer().id());
+      writer.sendDirectly(List.of(PeerMessage.VersionOffer.own()));
     }
   }
 
@@ -429,13 +452,35 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
     close("");
   }
 
-  private void onUp(Set<RsmId> agreed) {
+  /**
+   * Starts regular traffic if the peer speaks this node's wire version, and otherwise disconnects
+   * without blaming the peer ([WIRE-1]).
+   */
+  private void onOfferFrame(List<PeerMessage> messages) {
+    if (messages.size() != 1 || !(messages.getFirst() instanceof PeerMessage.VersionOffer offer)) {
+      knownPeer().onRelease("");
+      close(NO_OFFER);
+      return;
+    }
+    knownPeer().onRelease(offer.release());
+    if (offer.includes(WireFormat.VERSION)) {
+      onUp();
+    } else {
+      close(
+          ("the peer runs " + offer.release())
+              + (" with wire versions " + offer.lowest() + " to " + offer.highest())
+              + (", this node " + WireFormat.VERSION)
+              + (offer.highest() < WireFormat.VERSION
+                  ? ": upgrade the peer"
+                  : ": upgrade this node"));
+    }
+  }
+
+  private void onUp() {
     state = State.UP;
-    writer.sendDirectly(List.of(PeerMessage.VersionOffer.own()));
     writer.open(knownPeer().queue());
     knownPeer().onSeen();
-    onAuthenticated.accept(knownPeer().id());
-    knownPeer().onUp(this, agreed);
+    knownPeer().onUp(this, agreedChains);
     context.gossip().onConnected(knownPeer().id(), readNanos);
     throttledUntilNanos = readNanos + knownPeer().reserveNanos(0, readNanos);
     pauseIfBusy();
@@ -468,14 +513,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
     List<PeerMessage> content = new ArrayList<>(messages.size());
     for (PeerMessage message : messages) {
       switch (message) {
-        case PeerMessage.Ping ping -> {}
-        case PeerMessage.VersionOffer offer -> {
-          Optional<String> problem = knownPeer().onVersionOffer(this, offer);
-          if (problem.isPresent()) {
-            close(problem.get());
-            return;
-          }
-        }
+        case PeerMessage.Ping _, PeerMessage.VersionOffer _ -> {}
         case PeerMessage.ContactsMessage(var received) -> {
           List<SignedContact> newer = context.contacts().selectNewer(received);
           work += newer.size();

@@ -118,7 +118,7 @@ public final class DestinationStream implements AutoCloseable, StreamLoop.Handle
     this.verifier = machines.verifier(values, ports.scheme());
     this.acks =
         new AckSigner(stream, topology.locals(), machines.ackDigest(stream.source()), ports.key());
-    this.routes = machines.ackRoutes(topology::remoteTable, values, peers);
+    this.routes = machines.ackRoutes(topology::remoteTable, values);
     AttestationDigest digests = machines.incomingDigest(values);
     SignerCheck signers = new SignerCheck(ports.scheme());
     this.renewal =

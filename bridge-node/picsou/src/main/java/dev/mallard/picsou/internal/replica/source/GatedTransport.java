@@ -61,11 +61,6 @@ final class GatedTransport implements PeerTransport {
   }
 
   @Override
-  public int wireVersion(ReplicaId peer) {
-    return peers.wireVersion(peer);
-  }
-
-  @Override
   public void onFault(ReplicaId peer, PeerFault fault) {
     peers.onFault(peer, fault);
   }

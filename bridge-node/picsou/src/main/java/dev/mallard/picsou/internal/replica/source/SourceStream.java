@@ -133,7 +133,7 @@ public final class SourceStream implements AutoCloseable, StreamLoop.Handler {
             values, ports, machines, loop, recovered.quacked(), signers, this::onCertified);
     this.ackVerifier = new AckVerifier(signers, machines.ackDigest(stream.source()), ports);
     this.quacks = new QuackExchange(stream, topology, machines.ackDigest(stream.source()), ports);
-    this.routes = machines.ackRoutes(topology::localTable, values, peers);
+    this.routes = machines.ackRoutes(topology::localTable, values);
     this.disk = new StreamJournal(ports.journal(), loop);
     this.epochs = new EpochTransitions(stream, topology.locals(), ports);
     this.renewals = new RenewalServer(stream, machines.outgoingDigest(values), ports);

@@ -16,7 +16,6 @@ import dev.mallard.picsou.internal.deliver.DeliveryTurns;
 import dev.mallard.picsou.internal.journal.RecoveredDestination;
 import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.sign.SignerRecovery;
-import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -108,21 +107,12 @@ public interface StateMachines {
 
   /** Creates the routing that decides which peers receive an attestation ([CERT-4]). */
   default Routing routing(ReplicaValues values, PeerTransport peers) {
-    return new Routing(
-        values.allToAllMax(),
-        values.c3b().quantum(),
-        peer -> {
-          if (peers.wireVersion(peer) >= WireFormat.VERSION_LINEAR) {
-            return Routing.Link.COLLECTING;
-          }
-          return peers.isConnected(peer) ? Routing.Link.DIRECT : Routing.Link.DOWN;
-        });
+    return new Routing(values.allToAllMax(), values.c3b().quantum(), peers::isConnected);
   }
 
   /** Creates the monitor that decides whether acks to a source go to collectors ([ACK-3]). */
-  default AckRouteMonitor ackRoutes(
-      Supplier<StakeTable> source, ReplicaValues values, PeerTransport peers) {
-    return new AckRouteMonitor(source, values.topology(), values.allToAllMax(), peers);
+  default AckRouteMonitor ackRoutes(Supplier<StakeTable> source, ReplicaValues values) {
+    return new AckRouteMonitor(source, values.allToAllMax());
   }
 
   /** Creates the verifier for the local RSM's certificates ([CERT-2]). */

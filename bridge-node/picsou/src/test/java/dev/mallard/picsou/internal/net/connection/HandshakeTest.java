@@ -173,7 +173,7 @@ class HandshakeTest {
     try (RawPeer old = RawPeer.tls(fixture.port(1), fixture.identity(0))) {
       old.send(List.of(new PeerMessage.ForeignHello(2)));
       byte[] response = old.readFrame();
-      assertEquals(WireFormat.VERSION_MIN, response[response.length - 1]);
+      assertEquals(WireFormat.HELLO_VERSION, response[response.length - 1]);
       old.awaitClosed();
     }
 

@@ -103,6 +103,7 @@ class AcceptLimitTest {
     fixture.start(1, listener);
     RawPeer peer = RawPeer.tls(fixture.port(1), fixture.identity(0));
     peer.send(List.of(fixture.hello(0, 1)));
+    peer.send(List.of(PeerMessage.VersionOffer.own()));
     return peer;
   }
 }
