@@ -2,12 +2,12 @@ package dev.mallard.app.cli;
 
 import dev.mallard.app.cli.NodeUrlOptions.Node;
 import dev.mallard.app.client.NodeApi;
-import dev.mallard.app.client.OlderNodes;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.IoFuture;
 import dev.mallard.bridge.family.model.audit.StreamFault;
 import dev.mallard.bridge.family.model.guide.Quote.Warning;
 import dev.mallard.chain.Printable;
+import dev.mallard.node.api.json.StreamJson;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -158,7 +158,11 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     }
     String reason = Printable.cut(row.path("halted").asString(""), REASON_CHARS_MAX);
     if (!reason.isEmpty()) {
-      addHalt(node, stream, reason, isSource && OlderNodes.isReorg(row));
+      addHalt(
+          node,
+          stream,
+          reason,
+          isSource && row.path("haltCode").asString("").equals(StreamJson.REORG));
     }
   }
 
@@ -188,7 +192,7 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
           sources.add(streams.get(i));
           addHalt(node, streams.get(i), "finalized blocks were replaced", /* isReorg= */ true);
         } else if (codes.contains(Warning.NODE_UNHEALTHY)) {
-          // A node of version 0.2.0 reports a halted stream as NODE_UNHEALTHY, not STREAM_HALTED.
+          // A quote has STREAM_HALTED only for a reorg. Any other halt makes the node unhealthy.
           inconclusive.add("reports that it is unhealthy, which may be a halt");
         }
       } catch (InterruptedIOException stopped) {

@@ -83,7 +83,7 @@ public final class Diagnosis {
       if (isShownAsWarning(check)) {
         warnings.add(
             new Warning(
-                OlderNodes.withCode(check).code(),
+                check.code(),
                 check.component(),
                 Printable.of(check.detail()),
                 check.remedy(),
@@ -98,7 +98,7 @@ public final class Diagnosis {
    * own.
    */
   static boolean isShownAsWarning(NodeStatus.Health check) {
-    return check.isNotice() && !OlderNodes.withCode(check).is(HealthCode.OVERDUE, HealthCode.RPC);
+    return check.isNotice() && !check.is(HealthCode.OVERDUE, HealthCode.RPC);
   }
 
   /**
@@ -179,7 +179,6 @@ public final class Diagnosis {
     boolean isChainRead =
         status.health().stream()
             .filter(check -> !check.ok())
-            .map(OlderNodes::withCode)
             .noneMatch(check ->
                 check.is(HealthCode.CHAIN, HealthCode.CHAIN_UNSEEN, HealthCode.CHAIN_RESTORED));
     status
@@ -237,7 +236,7 @@ public final class Diagnosis {
       addLine(count == 1 ? "Its only peer is" : "All " + count + " peers are", " connected.");
     }
     for (PeersJson.Side side : peers.sides()) {
-      if (!side.isEnough().orElse(true)) {
+      if (!side.isEnough()) {
         addLine(
             "Too few validators of ",
             chainLabel(side.rsm()),

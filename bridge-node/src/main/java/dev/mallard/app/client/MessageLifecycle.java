@@ -64,10 +64,6 @@ public final class MessageLifecycle {
 
   private static final Duration REMOTE_STATUS_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final Unknown REFUND_UNCONFIRMED =
-      new Unknown(
-          Unknown.REMOTE_SILENT.reason(), "no node of the source chain has confirmed the refund");
-
   private static final Set<MessageStatus> UNPAID =
       Set.of(MessageStatus.FAILED, MessageStatus.EXPIRED, MessageStatus.CANCELLED);
 
@@ -85,21 +81,14 @@ public final class MessageLifecycle {
   private MessageFacts facts = MessageFacts.NONE;
   private Optional<Unknown> gap = Optional.empty();
   private boolean isReportedFinal;
-  private boolean isRefundObserved;
-  private boolean isReceiptObserved;
   private Optional<String> untakenAnswer = Optional.empty();
 
   MessageLifecycle(String id) {
     this.id = id;
   }
 
-  /**
-   * A node's report of a stage.
-   *
-   * @param clock absent for nodes up to 0.3.0
-   * @param isRelayed whether such a node has the time only from the other chain's nodes
-   */
-  private record Reached(long millis, String node, Optional<String> clock, boolean isRelayed) {
+  /** A node's report of a stage. */
+  private record Reached(long millis, String node, Optional<String> clock) {
     boolean isBlockTime() {
       return clock.equals(Optional.of("block"));
     }
@@ -107,9 +96,6 @@ public final class MessageLifecycle {
     Reached preferred(Reached other) {
       if (isBlockTime() != other.isBlockTime()) {
         return isBlockTime() ? this : other;
-      }
-      if (isRelayed != other.isRelayed) {
-        return isRelayed ? other : this;
       }
       return millis <= other.millis ? this : other;
     }
@@ -203,10 +189,8 @@ public final class MessageLifecycle {
     boolean isReceiptKnown =
         !hasDiverged
             && reports.values().stream()
-                .anyMatch(json ->
-                    hasReceipt(json)
-                        && OlderNodes.observesRefund(json)
-                        && new ReportedMessage(json).gap().isEmpty());
+                .anyMatch(json -> hasReceipt(json) && new ReportedMessage(json).gap().isEmpty());
+
     reports.forEach((node, json) -> {
       Optional<Unknown> reported = new ReportedMessage(json).gap();
       // A destination node learns of a response's retry only after the next read.
@@ -272,10 +256,6 @@ public final class MessageLifecycle {
     if (message.has("untakenAnswer")) {
       untakenAnswer = Optional.of(message.path("untakenAnswer").asString(""));
     }
-    if (OlderNodes.observesRefund(message)) {
-      isRefundObserved = true;
-      isReceiptObserved |= reported.has(MessageStage.RECEIPT);
-    }
     waits.add(node, message);
   }
 
@@ -287,10 +267,9 @@ public final class MessageLifecycle {
       if (STAGES.contains(name)) {
         Optional<String> clock =
             stage.optional("clock").map(word -> Printable.of(word.asString("")));
-        boolean isRelayed = clock.isEmpty() && OlderNodes.relayedStages(message).contains(name);
         stages.merge(
             STAGES.indexOf(name),
-            new Reached(stage.path("millis").asLong(0), node, clock, isRelayed),
+            new Reached(stage.path("millis").asLong(0), node, clock),
             Reached::preferred);
       }
     }
@@ -341,15 +320,8 @@ public final class MessageLifecycle {
   }
 
   private MessageVerdict verdict() {
-    boolean isRefundAutomatic =
-        EnumSet.of(MessageStatus.REFUND_PENDING, MessageStatus.REFUNDED)
-            .contains(new MessageVerdict(facts, MessageGaps.NONE).status());
-    boolean isObserved = facts.has(MessageStage.RECEIPT) ? isReceiptObserved : isRefundObserved;
-    Optional<Unknown> source =
-        gap.or(() -> Optional.of(REFUND_UNCONFIRMED).filter(_ -> isRefundAutomatic && !isObserved));
     return new MessageVerdict(
-        facts.with(MessageFacts.Flag.RESPONSE_UNSEEN, source.isPresent()),
-        new MessageGaps(source, gap));
+        facts.with(MessageFacts.Flag.RESPONSE_UNSEEN, gap.isPresent()), new MessageGaps(gap, gap));
   }
 
   String state() {
@@ -360,7 +332,7 @@ public final class MessageLifecycle {
     return gap.isEmpty() && new MessageVerdict(facts, MessageGaps.NONE).isSettled();
   }
 
-  /** Older destination nodes cannot tell a response that needs a retry from a receipt in flight. */
+  /** A response that needs a retry explains the delay better than another node's wait for it. */
   private boolean showsWaits() {
     return !isSettled() && untakenAnswer.isEmpty();
   }
@@ -481,8 +453,6 @@ public final class MessageLifecycle {
     }
     if (verdict.status() == MessageStatus.REFUNDED) {
       lines.add("  the tokens were refunded");
-    } else if (!isRefundObserved && verdict.gaps().source().isPresent()) {
-      lines.add(unconfirmedRefundLine(id)); // No node of the source chain has answered.
     }
     if (verdict.claim().isPresent()) {
       lines.add(

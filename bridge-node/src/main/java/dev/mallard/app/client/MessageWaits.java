@@ -14,16 +14,13 @@ final class MessageWaits {
   private record Report(String text, Cause cause, boolean hasSeenExecution) {}
 
   /** A wait for display. Reports of the same wait have the same key. */
-  record Cause(String key, String text) {}
+  private record Cause(String key, String text) {}
 
   void add(String node, JsonNode message) {
     if (message.has("waitsOn")) {
       String text = message.path("waitsOn").asString("");
-      Cause cause =
-          message.has("wait")
-              ? cause(node, text, message.path("wait"))
-              : OlderNodes.cause(node, text);
-      reports.add(new Report(text, cause, message.has("outcome")));
+      reports.add(
+          new Report(text, cause(node, text, message.path("wait")), message.has("outcome")));
     }
   }
 

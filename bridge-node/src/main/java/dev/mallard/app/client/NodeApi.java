@@ -229,11 +229,11 @@ public final class NodeApi implements BundleSource {
   }
 
   /**
-   * Returns the response of {@code /v1/messages/{id}}, or empty if the request fails or the node
-   * does not know the message.
+   * Returns the response of {@code /v1/messages/{id}}, or empty if the request fails, the node does
+   * not know the message, or it is too old to report a status.
    */
   public Optional<JsonNode> message(String id) {
-    return json("/v1/messages/" + id);
+    return json("/v1/messages/" + id).filter(message -> message.has("status"));
   }
 
   /**
@@ -244,8 +244,13 @@ public final class NodeApi implements BundleSource {
   public Optional<Unknown> whyMissing(String id) throws IOException {
     try {
       String body = send(node, "/v1/messages/" + id, JSON_MEDIA_TYPE);
-      if (parse(body).filter(message -> message.at("/stages/0").has("stage")).isEmpty()) {
-        throw new IOException("sends a malformed response: check the URL");
+      JsonNode message =
+          parse(body)
+              .filter(json -> json.at("/stages/0").has("stage"))
+              .orElseThrow(() -> new IOException("sends a malformed response: check the URL"));
+      if (!message.has("status")) {
+        throw new IOException(
+            "is too old to report a message's status: ask a node of release 0.5.0 or later");
       }
       return Optional.empty();
     } catch (HttpStatusException refusal) {

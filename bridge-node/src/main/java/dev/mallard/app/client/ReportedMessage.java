@@ -76,7 +76,11 @@ record ReportedMessage(JsonNode json) {
 
   /** Returns why the node does not know the message's status, if it does not. */
   Optional<Unknown> gap() {
-    return unknownIn(json).filter(_ -> OlderNodes.status(json) == MessageStatus.UNKNOWN);
+    return unknownIn(json).filter(_ -> status() == MessageStatus.UNKNOWN);
+  }
+
+  private MessageStatus status() {
+    return MessageStatus.parse(json.path("status").asString("")).orElse(MessageStatus.UNKNOWN);
   }
 
   boolean hasDiverged() {

@@ -84,8 +84,7 @@ public record NodeStatus(
    * @param detail the finding, with the relevant values
    * @param remedy what an operator can do; empty for a passing check unless {@code isNotice} is set
    * @param isNotice whether the check passes but still needs an operator's attention
-   * @param code the id of a {@link HealthCode}. In another node's status it may be unknown, or
-   *     empty up to release 0.3.0
+   * @param code the id of a {@link HealthCode}. In another node's status it may be unknown
    * @param chain the chain that {@code component} names, if any
    * @param stream the stream that {@code component} names, if any
    */

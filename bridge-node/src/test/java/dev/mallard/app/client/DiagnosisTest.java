@@ -54,7 +54,7 @@ final class DiagnosisTest {
         "{"
             + String.format(Locale.ROOT, NODE, "25")
             + """
-            , "health": [{"component": "chain", "ok": false, "detail": "no RPC", "remedy": "start it"}],
+            , "health": [{"code": "chain", "component": "chain", "ok": false, "detail": "no RPC", "remedy": "start it"}],
             "streams": [{"side": "source", "destination": 2, "oldestSeconds": 0, "halted": ""}]}
             """;
     assertEquals(

@@ -111,16 +111,14 @@ final class MessageLifecycleTest {
     String held =
         """
         {"stages": [{"stage": "held", "millis": 1}], "wantsReceipt": true,
-         "waitsOn": "bundle 3 is waiting for this node to submit it"}
+         "waitsOn": "bundle 3", "wait": {"kind": "submission", "bundle": 3}}
         """;
     add("a", held);
-    add("b", held.replace("this node", "2/0"));
-    assertEquals(List.of("  waits: bundle 3 is waiting for a to submit it"), waits());
-    add("c", held.replace("submit it", "submit it; here: no funds"));
-    assertTrue(waits().getLast().endsWith("; on c: no funds"), waits()::toString);
+    add("b", held.replace("bundle 3", "the third bundle"));
+    assertEquals(List.of("  waits: bundle 3"), waits());
     add("d", "{\"outcome\": \"failed\", \"waitsOn\": \"the receipt\"}");
     assertEquals(List.of("  waits: the receipt"), waits());
-    assertEquals(4, lifecycle.summary().waitsOn().size());
+    assertEquals(3, lifecycle.summary().waitsOn().size());
   }
 
   private static JsonNode parse(String json) {
@@ -223,14 +221,6 @@ final class MessageLifecycleTest {
     assertEquals(List.of("  waits: a reports: x", "  waits: c reports: z"), waits());
   }
 
-  @Test
-  void anOlderNodeThatStoppedWaitingDoesNotKnowTheRefund() {
-    String failed =
-        "{'outcome': 'failed', 'transfer': {}, 'stages': [{'stage': 'executed'}], 'isFinal': ";
-    assertEquals("refund-pending", OlderNodes.status(parse(failed + "false}")).word());
-    assertEquals("unknown", OlderNodes.status(parse(failed + "true}")).word());
-  }
-
   private List<String> waits() {
     return lifecycle.lines().stream().filter(line -> line.contains("waits:")).toList();
   }
@@ -248,10 +238,6 @@ final class MessageLifecycleTest {
     assertFalse(readsRefunded(report.replace("receipt", "executed")));
     assertFalse(readsRefunded(report.replace("transfer", "other")));
     assertFalse(readsRefunded(report.replace("\"amount", "\"waits\": {}, \"amount")));
-    assertFalse(readsRefunded(report.replace("finalized", "held")), "relayed");
-    assertFalse(
-        readsRefunded(report.replace("finalized", "executed")),
-        "relayed by a destination node that crashed before it stored the bundle");
     for (String obstacle :
         List.of(
             "\"untakenAnswer\": \"2-1-3\"",
@@ -261,44 +247,10 @@ final class MessageLifecycleTest {
     }
   }
 
-  @Test
-  void aRefundThatOnlyADestinationNodeReportsIsUnconfirmed() {
-    String report =
-        """
-        {"stages": [{"stage": "held"}, {"stage": "receipt", "millis": 1}],
-         "outcome": "failed", "transfer": {"amount": "5"}}
-        """;
-    add("destination", report);
-    String line = lifecycle.lines().getLast();
-    assertTrue(line.startsWith("  refund: not confirmed"), line);
-    assertTrue(line.endsWith("`mallard claim 1-2-7`"), line);
-    add("source", report.replace("held", "finalized").replace("receipt", "executed"));
-    assertFalse(lifecycle.lines().contains(line));
-  }
-
   private static boolean readsRefunded(String report) {
     MessageLifecycle message = new MessageLifecycle("1-2-7");
     message.onMessage("a", JsonMapper.shared().readTree(report));
     return message.lines().contains("  the tokens were refunded");
-  }
-
-  @Test
-  void aBlockTimeFromTheOtherChainDoesNotDisplaceAnObservation() {
-    add(
-        "source",
-        """
-        {"stages": [{"stage": "sent", "millis": 1200}, {"stage": "finalized", "millis": 1500},
-         {"stage": "executed", "millis": 2000}, {"stage": "receipt", "millis": 4300}]}
-        """);
-    add(
-        "destination",
-        """
-        {"stages": [{"stage": "sent", "millis": 1000}, {"stage": "held", "millis": 2100},
-         {"stage": "executed", "millis": 2700}, {"stage": "receipt", "millis": 4000}]}
-        """);
-    assertEquals(
-        List.of("source", "source", "destination", "destination", "source"),
-        lifecycle.summary().stages().stream().map(MessageLifecycle.Stage::node).toList());
   }
 
   @Test

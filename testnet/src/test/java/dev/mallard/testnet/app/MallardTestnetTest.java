@@ -138,9 +138,9 @@ final class MallardTestnetTest {
     byte[] status =
         """
         {"ready": true, "node": {"stake": "1"}, "chain": {"id": 1}, "health": [
-          {"component": "governance 1", "ok": true, "detail": "announced", "isNotice": true},
-          {"component": "governance 2", "ok": true, "detail": "nothing is pending"},
-          {"component": "price 1-2", "ok": true, "detail": "the range moved", "isNotice": true}]}
+          {"code": "governance", "component": "governance 1", "ok": true, "detail": "announced", "isNotice": true},
+          {"code": "governance", "component": "governance 2", "ok": true, "detail": "nothing is pending"},
+          {"code": "price", "component": "price 1-2", "ok": true, "detail": "the range moved", "isNotice": true}]}
         """
             .getBytes(StandardCharsets.UTF_8);
     StubHttpServer api =

@@ -110,8 +110,7 @@ final class RouteGrowthTest {
               "First",
               "--publish",
               webRoot);
-      // The warning names the last release without listings, which later releases do not change.
-      published.prints("release 0.4.0 cannot read it");
+      published.prints("Its readers will trust them");
       assertEquals(listed, ChainFile.read(webRoot.resolve(A + ".toml")).applications());
 
       String sources =

@@ -105,14 +105,12 @@ final class Publication {
             : note + " Never let a web server serve that folder: use --publish FOLDER instead.");
   }
 
-  /** Warns if the file has keys that validators on an earlier release cannot read. */
+  /** Warns if the file lists contracts that its readers will trust. */
   Optional<String> listingNote() {
     return existing
         .filter(chain -> !chain.applications().equals(ListedApplications.NONE))
         .map(_ ->
-            "Note: "
-                + file
-                + " lists token routes or gas pools. Its readers will trust them, and release 0.4.0 cannot read it.");
+            "Note: " + file + " lists token routes or gas pools. Its readers will trust them.");
   }
 
   /** Replaces the copy in the web root atomically, if there is a web root. */

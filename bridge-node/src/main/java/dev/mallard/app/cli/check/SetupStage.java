@@ -1,6 +1,5 @@
 package dev.mallard.app.cli.check;
 
-import dev.mallard.app.client.OlderNodes;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.Printable;
@@ -39,7 +38,6 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
   /** Returns the row for a failing health check of the running node. */
   CheckRow failingHealth(RsmId local, JsonNode health) {
     return Json.read(health, Health.class)
-        .map(OlderNodes::withCode)
         .map(check -> row(local, check).titled("node, " + Printable.of(check.title())))
         .orElseGet(() ->
             CheckRow.fail(

@@ -145,7 +145,7 @@ final class ChainOptions extends CommandSupport {
       }
     }
     println(
-        "Nodes and watchers serve what their own chain files list, a running node after `mallard reload`. Release 0.4.0 cannot read a file with a listing.");
+        "Nodes and watchers serve what their own chain files list, a running node after `mallard reload`.");
     changed.clear();
   }
 }

@@ -11,8 +11,7 @@ import java.util.Optional;
 /**
  * An RPC endpoint, as the OpenAPI schema {@code Endpoint} defines it.
  *
- * @param state the endpoint's state; empty if the connector tracks none, or if an older node sent
- *     the document
+ * @param state the endpoint's state; empty if the connector tracks none
  */
 public record EndpointJson(
     String url,

@@ -15,7 +15,7 @@ public record PeersJson(String version, List<Side> sides, List<Peer> peers) {
   /**
    * The node's connectivity to the peers of one chain.
    *
-   * @param isEnough whether the connected stake suffices for a certificate; older nodes omit it
+   * @param isEnough whether the connected stake suffices for a certificate
    */
   public record Side(
       long rsm,
@@ -25,7 +25,7 @@ public record PeersJson(String version, List<Side> sides, List<Peer> peers) {
       String stake,
       String connectedStake,
       double connectedShare,
-      Optional<Boolean> isEnough) {}
+      boolean isEnough) {}
 
   /** One peer and the state of the connection to it. */
   public record Peer(
@@ -63,7 +63,7 @@ public record PeersJson(String version, List<Side> sides, List<Peer> peers) {
         side.stake().toString(),
         side.connectedStake().toString(),
         side.connectedShare(),
-        Optional.of(side.hasQuorum()));
+        side.hasQuorum());
   }
 
   private static Peer peer(NodeView.Peer peer) {

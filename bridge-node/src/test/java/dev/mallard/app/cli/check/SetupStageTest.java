@@ -16,18 +16,6 @@ final class SetupStageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, starting",
-    "true, StakeRegistry 0x12 of chain 1 has no epoch yet",
-    "true, no contract at 0x12 in the finalized block 0",
-    "false, Address already in use",
-    "false, connection refused"
-  })
-  void aNodeThatCannotStartIsPendingOnlyIfItWaits(boolean isPending, String reason) {
-    assertPending(isPending, failing("start", reason));
-  }
-
-  @ParameterizedTest
-  @CsvSource({
     "true, starting, 0",
     "true, start-no-epoch, 0",
     "true, start-not-deployed, 0",

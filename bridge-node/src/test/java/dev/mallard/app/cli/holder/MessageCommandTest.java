@@ -94,6 +94,17 @@ final class MessageCommandTest {
   }
 
   @Test
+  void aNodeThatSendsNoStatusIsTooOld() throws IOException {
+    CommandRun run =
+        run(exchange ->
+            respond(
+                exchange,
+                "{'stages': [{'stage': 'receipt'}], 'outcome': 'failed', 'transfer': {}}"));
+    assertEquals(1, run.exitCode());
+    assertTrue(run.err().contains("too old"), run.err());
+  }
+
+  @Test
   void aMessageThatTheNodeDoesNotKnowMayHaveAWrongId() throws IOException {
     String text = run(exchange -> exchange.sendResponseHeaders(404, -1)).out();
     assertTrue(text.contains("check the ID"), text);
@@ -117,7 +128,9 @@ final class MessageCommandTest {
           String json =
               exchange.getRequestURI().getPath().endsWith("/details")
                   ? "{'display': {'sender': 'ACCOUNT'}}"
-                  : "{'stages': [{'stage': 'sent', 'millis': 1}], " + fields + "}";
+                  : "{'status': 'pending', 'stages': [{'stage': 'sent', 'millis': 1}], "
+                      + fields
+                      + "}";
           respond(exchange, json);
         });
     assertEquals(0, run.exitCode(), run.err());
