@@ -147,66 +147,6 @@
               <outputFile>${project.build.directory}/mallard.classpath</outputFile>
             </configuration>
           </execution>
-          <execution>
-            <!-- The upgrade tests run past releases, which need the Vert.x and RocksDB that they shipped with. Do not update these. -->
-            <id>libraries-of-past-releases</id>
-            <phase>process-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${maven.test.skip}</skip>
-              <outputDirectory>${project.build.directory}/released-vertx</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-core</artifactId>
-                  <version>5.0.10</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-core-logging</artifactId>
-                  <version>5.0.10</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-web</artifactId>
-                  <version>5.0.10</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-web-common</artifactId>
-                  <version>5.0.10</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-auth-common</artifactId>
-                  <version>5.0.10</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-bridge-common</artifactId>
-                  <version>5.0.10</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-grpc-client</artifactId>
-                  <version>5.0.7</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.vertx</groupId>
-                  <artifactId>vertx-grpc-common</artifactId>
-                  <version>5.0.7</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.rocksdb</groupId>
-                  <artifactId>rocksdbjni</artifactId>
-                  <version>11.8.1</version>
-                  <outputDirectory>${project.build.directory}/released-rocksdb</outputDirectory>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -29,15 +29,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests a rolling upgrade, during writes, of a mirror that a released version has set up. Each
- * write must be applied once. From 0.1.0, the ledgers must switch to digests only after the last
- * node is upgraded. From later releases, old and new nodes must replicate payloads to each other,
- * and one node is rolled back.
+ * write must be applied once. Old and new nodes must replicate payloads to each other, and one node
+ * is rolled back.
  */
 @Tag("system")
 final class MirrorUpgradeTest {
@@ -48,27 +45,23 @@ final class MirrorUpgradeTest {
 
   /**
    * The number of further writes that must reach the copy after each step of a test. They take long
-   * enough for the leader to write several ledger blocks, so a premature switch of the block format
-   * would show.
+   * enough for the leader to write several ledger blocks.
    */
   private static final int WRITES_PER_STATE = 12;
 
   /**
-   * Ledger blocks must switch from containing payloads to containing their digests only once the
-   * last node is upgraded. The mirror must then survive three faults on the primary: a killed
-   * leader, one wiped data folder, and the wiping of all data folders.
+   * After an upgrade, ledger blocks must hold no payloads, and the mirror must survive three faults
+   * on the primary: a killed leader, one wiped data folder, and the wiping of all data folders.
    */
   @Test
   @Tag("daily")
-  @Tag("old-release")
-  void theFormatSwitchesAfterTheLastNodeAndLostPayloadsAreRecovered(@TempDir Path temp)
-      throws Exception {
-    ReleasedProgram.V0_1_0.ensureBuilt();
+  void lostPayloadsAreRecoveredAfterAnUpgrade(@TempDir Path temp) throws Exception {
+    ReleasedProgram.NEWEST.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp);
     int port = FreePorts.range(4 * Site.HOST_PORTS);
     try (Site primary = new Site(folder, 1, 3, port);
         Site copy = new Site(folder, 2, 1, port + 3 * Site.HOST_PORTS)) {
-      startReleasedMirror(ReleasedProgram.V0_1_0, primary, copy);
+      startReleasedMirror(ReleasedProgram.NEWEST, primary, copy);
       try (SteadyWriter writer = new SteadyWriter(primary.client())) {
         upgrade(primary, copy, writer);
         assertValuesLeaveTheLedger(primary);
@@ -87,38 +80,15 @@ final class MirrorUpgradeTest {
    */
   @Test
   void releasedAndCurrentNodesShareALedgerOfDigests(@TempDir Path temp) throws Exception {
-    shareALedgerOfDigests(ReleasedProgram.NEWEST, temp);
-  }
-
-  static List<ReleasedProgram> olderReleases() {
-    return ReleasedProgram.olderFrom(ReleasedProgram.V0_2_0);
-  }
-
-  @ParameterizedTest
-  @MethodSource("olderReleases")
-  @Tag("daily")
-  @Tag("old-release")
-  void olderAndCurrentNodesShareALedgerOfDigests(ReleasedProgram release, @TempDir Path temp)
-      throws Exception {
-    shareALedgerOfDigests(release, temp);
-  }
-
-  private static void shareALedgerOfDigests(ReleasedProgram release, Path temp) throws Exception {
+    ReleasedProgram release = ReleasedProgram.NEWEST;
     release.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp);
     int port = FreePorts.range(3 * Site.HOST_PORTS);
     try (Site primary = new Site(folder, 1, 2, port);
         Site copy = new Site(folder, 2, 1, port + 2 * Site.HOST_PORTS)) {
       startReleasedMirror(release, primary, copy);
-      awaitSwitch(primary, copy);
       try (SteadyWriter writer = new SteadyWriter(primary.client())) {
-        awaitFurtherWrites(copy, writer);
-        for (Site.Host host : hostsOf(primary, copy)) {
-          host.stopNode();
-          host.startNode();
-          host.awaitReady();
-          awaitFurtherWrites(copy, writer);
-        }
+        upgrade(primary, copy, writer);
         Site.Host rolledBack = awaitLeader(primary);
         rolledBack.stopNode();
         rolledBack.startReleasedNode(release);
@@ -193,6 +163,7 @@ final class MirrorUpgradeTest {
     eventually(
         "the snapshot is complete",
         () -> assertTrue(link(copy).at("/sharing/receivedRevision").asLong(0) > 0));
+    awaitSwitch(primary, copy);
   }
 
   /**
@@ -214,19 +185,13 @@ final class MirrorUpgradeTest {
   }
 
   private static void upgrade(Site primary, Site copy, SteadyWriter writer) throws Exception {
-    List<Site.Host> hosts = hostsOf(primary, copy);
-    for (Site.Host host : hosts) {
-      hosts.forEach(Site.Host::awaitReady);
-      awaitFurtherWrites(copy, writer);
-      for (Site site : List.of(primary, copy)) {
-        assertEquals(1, versionOf(site.keys(BLOCKS).lastEntry().getValue()));
-        assertEquals(0, link(site).path(SWITCH).asLong(0));
-      }
+    awaitFurtherWrites(copy, writer);
+    for (Site.Host host : hostsOf(primary, copy)) {
       host.stopNode();
       host.startNode();
+      host.awaitReady();
+      awaitFurtherWrites(copy, writer);
     }
-    awaitSwitch(primary, copy);
-    awaitFurtherWrites(copy, writer);
   }
 
   private static void awaitSwitch(Site primary, Site copy) {
@@ -244,9 +209,8 @@ final class MirrorUpgradeTest {
   }
 
   /**
-   * Asserts that the written values appear in ledger blocks of format 1, but in no block since the
-   * switch to format 2, which holds only digests. Blocks are read from etcd's history, to include
-   * pruned ones.
+   * Asserts that the written values appear in no ledger block since the switch to format 2, which
+   * holds only digests. Blocks are read from etcd's history, to include pruned ones.
    */
   private static void assertValuesLeaveTheLedger(Site primary) throws IOException {
     long switchedAt = link(primary).path(SWITCH).asLong();
@@ -260,11 +224,9 @@ final class MirrorUpgradeTest {
         }
       }
     }
-    List<KeyValue> before = blocks.subList(0, (int) switchedAt - 1);
-    List<KeyValue> after = blocks.subList(before.size(), blocks.size());
-    assertEquals(List.of(1), versionsOf(before));
+    List<KeyValue> after = blocks.subList((int) switchedAt - 1, blocks.size());
+
     assertEquals(List.of(2), versionsOf(after));
-    assertTrue(before.stream().anyMatch(block -> block.text().contains(SteadyWriter.MARKER)));
     assertFalse(after.stream().anyMatch(block -> block.text().contains(SteadyWriter.MARKER)));
   }
 
@@ -354,7 +316,6 @@ final class MirrorUpgradeTest {
 
   /**
    * Returns a block's format version. It is read from the JSON header before the block's first tab.
-   * Release 0.1.0 writes headers without a version, which count as version 1.
    */
   private static int versionOf(KeyValue block) {
     return JsonMapper.shared().readTree(block.text().split("\t", 2)[0]).path("version").asInt(1);

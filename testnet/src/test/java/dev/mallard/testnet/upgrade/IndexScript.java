@@ -36,8 +36,9 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Applies seeded updates to a message index, and records its responses to seeded queries. It uses
- * only methods that release 0.2.0 has too, so that it also runs on that release's jars.
+ * Applies seeded updates to a message index, and records its responses to seeded queries. It also
+ * runs on the newest release's jars. The fixtures hold its results on older releases, so its steps
+ * must not change.
  */
 public final class IndexScript {
   /** No earlier step rewinds a stream. */
@@ -209,13 +210,8 @@ public final class IndexScript {
   }
 
   /** Lists the outcomes whose receipt the index reports although the response needs a retry. */
-  public static final class UnhandledResponses {
+  static final class UnhandledResponses {
     private UnhandledResponses() {}
-
-    /** Takes the store's folder, and the file for the result. */
-    public static void main(String[] args) throws Exception {
-      Files.write(Path.of(args[1]), reported(Path.of(args[0])));
-    }
 
     static List<String> reported(Path folder) throws StoreException {
       List<String> reported = new ArrayList<>();

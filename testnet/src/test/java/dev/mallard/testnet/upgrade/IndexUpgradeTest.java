@@ -5,67 +5,62 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.fixture.Seeds;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageQuery;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.io.InputStream;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the message index with that of release 0.2.0, which has rows for each message. Both must
- * return the same pages and cursors under seeded updates with reorgs, rewinds, pruning and
- * restarts. A rollback and a second upgrade must lose no message.
+ * Continues {@link IndexScript} on indexes that past releases have written. Release 0.2.0 has rows
+ * for each message. Its converted index must return the same pages and cursors under updates with
+ * reorgs, rewinds, pruning and restarts. A rollback and a second upgrade must lose no message.
  */
 @Tag("system")
 final class IndexUpgradeTest {
+  private static final Path FIXTURES = Path.of("src/test/fixtures");
   private static final int FEW = 500;
   private static final int ALL = 100_000;
 
   @TempDir Path temp;
 
-  static LongStream seeds() {
-    return Seeds.range(1, 1);
-  }
-
-  @ParameterizedTest
-  @MethodSource("seeds")
+  @Test
   @Tag("daily")
-  @Tag("old-release")
-  void anUpgradedIndexRespondsAsTheReleaseDoes(long seed) throws Exception {
-    List<String> expected = runRelease(temp.resolve("released"), seed, FEW, 0, 200);
-    Path upgraded = temp.resolve("upgraded");
-
-    List<String> responses = new ArrayList<>(runRelease(upgraded, seed, FEW, 0, 100));
-    responses.addAll(IndexScript.run(upgraded, seed, FEW, 100, 200));
+  void anUpgradedIndexRespondsAsTheReleaseDoes() throws Exception {
+    List<String> expected;
+    try (InputStream text =
+        new GZIPInputStream(Files.newInputStream(FIXTURES.resolve("46f7d67f/responses.txt.gz")))) {
+      expected = new String(text.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    }
 
     assertTrue(expected.size() > 10_000, "the queries find messages");
-    assertIterableEquals(expected, responses);
+    assertIterableEquals(expected, IndexScript.run(unpack("46f7d67f/index.zip"), 1, FEW, 100, 200));
   }
 
   @Test
   @Tag("daily")
-  @Tag("old-release")
   void theMessagesFromBeforeAndDuringARollbackAreKept() throws Exception {
     Path steady = temp.resolve("steady");
-    Path rolledBack = temp.resolve("rolled-back");
+    Path rolledBack = unpack("46f7d67f/rolled-back.zip");
     IndexScript.run(steady, 1, ALL, 0, IndexScript.FIRST_REWIND);
-
-    IndexScript.run(rolledBack, 1, ALL, 0, 20);
-    runRelease(rolledBack, 1, ALL, 20, 40);
     IndexScript.run(rolledBack, 1, ALL, 40, IndexScript.FIRST_REWIND);
 
     List<String> expected = messages(steady);
@@ -74,63 +69,55 @@ final class IndexUpgradeTest {
   }
 
   @Test
-  @Tag("daily")
-  @Tag("old-release")
-  void unlikeTheReleaseItWithholdsTheReceiptOfAFailureWhoseResponseNeedsARetry() throws Exception {
-    Path reported = temp.resolve("reported.txt");
-    ReleasedProgram.V0_2_0.runClass(
-        IndexScript.UnhandledResponses.class, temp, temp.resolve("released"), reported);
-
-    assertEquals(List.of("EXECUTED", "FAILED", "EXPIRED"), Files.readAllLines(reported));
-    assertEquals(
-        List.of("EXECUTED"), IndexScript.UnhandledResponses.reported(temp.resolve("current")));
+  void theReceiptOfAFailureIsWithheldIfItsResponseNeedsARetry() throws Exception {
+    assertEquals(List.of("EXECUTED"), IndexScript.UnhandledResponses.reported(temp));
   }
 
   @Test
   void backfilledMessagesSurviveARollback() throws Exception {
-    rollBackAfterABackfill(ReleasedProgram.NEWEST);
-  }
-
-  static List<ReleasedProgram> olderReleases() {
-    return ReleasedProgram.olderFrom(ReleasedProgram.V0_3_0);
+    Path rolledBack = backfilled("rolled-back");
+    ReleasedProgram.NEWEST.runClass(
+        IndexScript.class, temp, rolledBack, 1, ALL, 10, 25, temp.resolve("responses.txt"));
+    assertContinuesAfterRollback(rolledBack);
   }
 
   @ParameterizedTest
-  @MethodSource("olderReleases")
+  @ValueSource(strings = {"01c387d3", "f25eae4b4"})
   @Tag("daily")
-  @Tag("old-release")
-  void backfilledMessagesSurviveARollbackToAnOlderRelease(ReleasedProgram release)
-      throws Exception {
-    rollBackAfterABackfill(release);
+  void backfilledMessagesSurviveARollbackToAnOlderRelease(String release) throws Exception {
+    assertContinuesAfterRollback(unpack(release + "/rolled-back.zip"));
   }
 
-  private void rollBackAfterABackfill(ReleasedProgram release) throws Exception {
-    StreamId stream = StreamId.parse("3-1");
-    Path steady = temp.resolve("steady");
-    Path rolledBack = temp.resolve("rolled-back");
-    for (Path folder : List.of(steady, rolledBack)) {
-      IndexScript.run(folder, 1, ALL, 0, 10);
-      try (BridgeStore store = IndexScript.open(folder, ALL)) {
-        OutboxEntry entry =
-            new OutboxEntry(1, Bytes.of(1), Bytes.of(2), 0, 0, 0, BigInteger.ONE, Bytes.EMPTY);
-        store.messages().onOlderEntries(stream, 1, 1, List.of(entry), List.of(), 1);
-      }
+  /** Returns a store after the first ten steps and a backfill of one message. */
+  private Path backfilled(String name) throws StoreException {
+    Path folder = temp.resolve(name);
+    IndexScript.run(folder, 1, ALL, 0, 10);
+    try (BridgeStore store = IndexScript.open(folder, ALL)) {
+      OutboxEntry entry =
+          new OutboxEntry(1, Bytes.of(1), Bytes.of(2), 0, 0, 0, BigInteger.ONE, Bytes.EMPTY);
+      store.messages().onOlderEntries(StreamId.parse("3-1"), 1, 1, List.of(entry), List.of(), 1);
     }
+    return folder;
+  }
+
+  /** Checks a {@link #backfilled} store on which a past release has run steps 10 to 24. */
+  private void assertContinuesAfterRollback(Path rolledBack) throws StoreException {
+    Path steady = backfilled("steady");
     IndexScript.run(steady, 1, ALL, 10, 25);
-    release.runClass(
-        IndexScript.class, temp, rolledBack, 1, ALL, 10, 25, temp.resolve("responses.txt"));
 
     assertIterableEquals(
         IndexScript.run(steady, 1, ALL, 25, 40), IndexScript.run(rolledBack, 1, ALL, 25, 40));
     assertTrue(messages(rolledBack).contains("3-1-1 0"));
   }
 
-  private List<String> runRelease(Path store, long seed, int kept, int from, int end)
-      throws Exception {
-    Path responses = temp.resolve("responses.txt");
-    ReleasedProgram.V0_2_0.runClass(
-        IndexScript.class, temp, store, seed, kept, from, end, responses);
-    return Files.readAllLines(responses);
+  private Path unpack(String fixture) throws IOException {
+    Path database = Files.createDirectories(temp.resolve("unpacked/db"));
+    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(FIXTURES.resolve(fixture)))) {
+      for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+        Files.copy(zip, database.resolve(file.getName()));
+      }
+    }
+    return database.getParent();
   }
 
   /** Returns each message's id and number of stages, sorted. */

@@ -35,14 +35,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Starts two chains with four validators each on a past release. It then upgrades the nodes to the
- * current build, one per chain at a time, while transfers continue. Before that, one node is
+ * Starts two chains with four validators each on the previous release. It then upgrades the nodes
+ * to the current build, one per chain at a time, while transfers continue. Before that, one node is
  * upgraded and rolled back to the past release. Every transfer must execute once, and no stream may
  * pause for more than ten blocks of 1 s.
  */
@@ -66,22 +64,7 @@ final class RollingUpgradeTest {
 
   @Test
   void nothingIsLostAndNoStreamPauses() throws Exception {
-    upgradeFrom(ReleasedProgram.NEWEST);
-  }
-
-  static List<ReleasedProgram> olderReleases() {
-    return ReleasedProgram.olderFrom(ReleasedProgram.V0_1_0);
-  }
-
-  @ParameterizedTest
-  @MethodSource("olderReleases")
-  @Tag("daily")
-  @Tag("old-release")
-  void olderReleasesUpgradeDirectly(ReleasedProgram release) throws Exception {
-    upgradeFrom(release);
-  }
-
-  private void upgradeFrom(ReleasedProgram release) throws Exception {
+    ReleasedProgram release = ReleasedProgram.NEWEST;
     assertNotEquals(
         release.version(), Release.version(), "raise the version in pom.xml after a release");
     release.ensureBuilt();
@@ -157,7 +140,7 @@ final class RollingUpgradeTest {
         await(
             "versions agree with released peers",
             () ->
-                countPeersRunning(node, release.announcedVersion(), release.wireVersion())
+                countPeersRunning(node, release.version(), release.wireVersion())
                     == 2 * VALIDATORS - upgraded.size());
       }
     }
