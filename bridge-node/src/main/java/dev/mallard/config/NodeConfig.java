@@ -138,11 +138,6 @@ public record NodeConfig(
     return outgoing().stream().flatMap(stream -> Stream.of(stream, stream.reverse())).toList();
   }
 
-  /** Returns the remote chains of one family. */
-  public List<Remote> remotesOf(String family) {
-    return remotes.stream().filter(remote -> remote.family().equals(family)).toList();
-  }
-
   /** Returns the Inbox address of each remote chain. */
   public Map<RsmId, BridgeAddress> remoteInboxes() {
     return remotes.stream().collect(Collectors.toMap(Remote::id, Remote::inbox));

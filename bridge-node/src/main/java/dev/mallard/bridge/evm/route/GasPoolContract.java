@@ -59,10 +59,6 @@ public final class GasPoolContract implements GasPoolPort {
         .toList();
   }
 
-  public GasPool wrapper() {
-    return contract;
-  }
-
   @Override
   public BridgeAddress address() {
     return address;

@@ -108,8 +108,4 @@ public record RoutePair(End source, End destination) {
   public boolean isDeposit() {
     return !source.link.isLocking();
   }
-
-  public RoutePair reverse() {
-    return new RoutePair(destination, source);
-  }
 }

@@ -148,25 +148,6 @@ public record MessageRecord(
         route);
   }
 
-  /** Returns a copy without the given flag. */
-  public MessageRecord without(int flag) {
-    return new MessageRecord(
-        stream,
-        index,
-        sequence,
-        epoch,
-        sender,
-        recipient,
-        flags & ~flag,
-        deadlineSeconds,
-        payloadBytes,
-        transfer,
-        sourceTransaction,
-        status,
-        accounts,
-        route);
-  }
-
   /** Returns the message's id for display: stream and index, as in {@code 31337-31338-7}. */
   public String id() {
     return stream + "-" + index;

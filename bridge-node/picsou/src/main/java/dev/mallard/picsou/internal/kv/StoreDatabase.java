@@ -221,29 +221,16 @@ public final class StoreDatabase implements RecordStore, AutoCloseable {
   }
 
   /**
-   * Finds the lowest key from {@code from}, inclusive, to {@code to}, exclusive, and returns its
-   * last 8 bytes as a number; empty if the range has no key.
-   */
-  public OptionalLong firstNumber(Family family, byte[] from, byte[] to) throws StoreException {
-    return number(family, from, to, /* isDown= */ false);
-  }
-
-  /**
    * Finds the highest key from {@code from}, inclusive, to {@code to}, exclusive, and returns its
    * last 8 bytes as a number; empty if the range has no key.
    */
   public OptionalLong lastNumber(Family family, byte[] from, byte[] to) throws StoreException {
-    return number(family, from, to, /* isDown= */ true);
-  }
-
-  private OptionalLong number(Family family, byte[] from, byte[] to, boolean isDown)
-      throws StoreException {
     OptionalLong[] found = {OptionalLong.empty()};
     iterate(
         family,
         from,
         to,
-        isDown,
+        /* isDown= */ true,
         row -> {
           found[0] = OptionalLong.of(StoreKeys.numberAtEnd(row.key()));
           return false;

@@ -8,11 +8,7 @@ public record Ranges(List<Range> list) {
   public static final Ranges NONE = new Ranges(List.of());
 
   /** The numbers from {@code first} to {@code last}, inclusive. */
-  public record Range(long first, long last) {
-    public long size() {
-      return last - first + 1;
-    }
-  }
+  public record Range(long first, long last) {}
 
   public Ranges {
     list = List.copyOf(list);
@@ -86,11 +82,6 @@ public record Ranges(List<Range> list) {
 
   public boolean isEmpty() {
     return list.isEmpty();
-  }
-
-  /** Returns how many numbers the set holds. */
-  public long size() {
-    return list.stream().mapToLong(Range::size).sum();
   }
 
   /** Returns the highest number, or 0 if the set is empty. */

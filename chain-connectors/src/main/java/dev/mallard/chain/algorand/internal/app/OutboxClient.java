@@ -45,8 +45,11 @@ public record OutboxClient(long id) {
   private static final AbiMethod NOTE_ACC = AbiMethod.of("note_acc(pay,uint64)void");
   private static final AbiMethod NOTE_FORMER_ACC =
       AbiMethod.of("note_former_acc(pay,uint64,uint64,byte[32],byte[])void");
-  private static final AbiMethod FALSE_ATTESTATION_DIGEST =
+
+  /** Only the StakeRegistry calls this method. */
+  static final AbiMethod FALSE_ATTESTATION_DIGEST =
       AbiMethod.of("false_attestation_digest(" + ATTESTATION + ")byte[32]");
+
   private static final AbiMethod ANNOUNCE_REPLACEMENT =
       AbiMethod.of("announce_replacement(uint64)void");
   private static final AbiMethod WITHDRAW_REPLACEMENT =
@@ -146,11 +149,6 @@ public record OutboxClient(long id) {
     return List.of(paidCall.getFirst(), paidCall.getLast().withSpareBudget(SEND_SPARE_BUDGET));
   }
 
-  /** Returns a read-only call, whose result {@link #CONFIRMED_EPOCH} decodes. */
-  public Transaction confirmedEpoch(Signer sender) {
-    return CONFIRMED_EPOCH.call(sender, id);
-  }
-
   public List<Transaction> addReserve(Signer sender, RsmId chain, long microAlgos) {
     return ADD_RESERVE.payAndCall(sender, id, microAlgos, chain);
   }
@@ -181,11 +179,6 @@ public record OutboxClient(long id) {
         Bytes.concatenate(entryHashes.stream().map(hash -> Bytes.wrap(hash.toBytes())).toList());
     return NOTE_FORMER_ACC.payAndCall(
         sender, id, Deposits.ACCUMULATOR, destination, count, acc, hashes);
-  }
-
-  /** Returns a read-only call that fails unless this chain contradicts the statement. */
-  public Transaction falseAttestationDigest(Signer sender, SignedStatement statement) {
-    return FALSE_ATTESTATION_DIGEST.call(sender, id, attestation(statement));
   }
 
   public Transaction announceReplacement(Signer admin, RsmId chain) {

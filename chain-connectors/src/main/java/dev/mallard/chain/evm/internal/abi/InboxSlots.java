@@ -46,11 +46,6 @@ public record InboxSlots(BigInteger at, BigInteger head) {
     return bitField(COUNT_SHIFT, COUNT_BITS).longValueExact();
   }
 
-  /** Returns the number of the last bundle that the Inbox has accepted. */
-  long sequence() {
-    return bitField(SEQUENCE_SHIFT, SEQUENCE_BITS).longValueExact();
-  }
-
   /**
    * Returns the state overrides, by slot, that make a simulated call see an Inbox that has accepted
    * all entries before the given delivery.

@@ -126,10 +126,6 @@ public final class EndpointState {
     isChainIdChecked = true;
   }
 
-  synchronized State state() {
-    return state;
-  }
-
   /**
    * Returns whether the endpoint is on a fork or on another chain, which makes all its responses
    * unusable.
