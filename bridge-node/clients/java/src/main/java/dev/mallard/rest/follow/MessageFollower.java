@@ -10,8 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * Reads a message's status from a node, and from fallback nodes if that node has a gap, is
- * unreachable or does not serve the route. Every returned message has a status, even from a node up
- * to release 0.3.0. Thread-safe.
+ * unreachable or does not serve the route. Thread-safe.
  */
 public final class MessageFollower {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);

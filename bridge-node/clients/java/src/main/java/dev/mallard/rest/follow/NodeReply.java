@@ -41,7 +41,9 @@ record NodeReply(
       if (message == null || message.getIsFinal() == null) {
         throw new ApiException("the response is not a bridge node's message");
       }
-      LegacyStatus.addTo(message);
+      if (message.getStatus() == null) {
+        throw new ApiException("the node is too old to report a message's status");
+      }
       return new NodeReply(
           Optional.of(message),
           Optional.empty(),

@@ -2,6 +2,7 @@ package dev.mallard.rest.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Named.named;
 
 import com.sun.net.httpserver.HttpServer;
@@ -16,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,16 +38,8 @@ final class MessageFollowerTest {
     servers.forEach(server -> server.stop(0));
   }
 
-  static Stream<Named<JsonNode>> older() {
-    return cases("older");
-  }
-
   static Stream<Named<JsonNode>> following() {
-    return cases("following");
-  }
-
-  private static Stream<Named<JsonNode>> cases(String group) {
-    return SUITE.get(group).propertyStream().map(one -> named(one.getKey(), one.getValue()));
+    return SUITE.get("following").propertyStream().map(one -> named(one.getKey(), one.getValue()));
   }
 
   /** Starts a node that sends the responses in order and repeats the last. Returns its URL. */
@@ -71,11 +65,11 @@ final class MessageFollowerTest {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  @ParameterizedTest
-  @MethodSource("older")
-  void anOlderNodesMessageGetsItsStatus(JsonNode test) throws Exception {
-    MessageFollower follower = MessageFollower.of(List.of(serve(List.of(test.get("message")))));
-    assertEquals(test.get("status").asString(), String.valueOf(follower.now(ID).getStatus()));
+  @Test
+  void aMessageWithoutAStatusIsRefused() throws Exception {
+    JsonNode message = JsonMapper.shared().readTree("{\"isFinal\": true, \"stages\": []}");
+    MessageFollower follower = MessageFollower.of(List.of(serve(List.of(message))));
+    assertThrows(ApiException.class, () -> follower.now(ID));
   }
 
   @ParameterizedTest
