@@ -28,14 +28,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
 /**
- * Tests that nodes of past releases work with the current contracts, including the entries that the
- * contracts add to a stream themselves, such as the announcement of a validator set replacement.
+ * Tests that nodes of the newest release work with the current contracts, including the entries
+ * that the contracts add to a stream themselves, such as the announcement of a validator set
+ * replacement.
  */
 @Tag("system")
 final class ReleasedNodesTest {
@@ -55,22 +54,7 @@ final class ReleasedNodesTest {
 
   @Test
   void aNoticeArrivesAndAFreeBacklogIsReleased(@TempDir Path temp) throws Exception {
-    relayWith(ReleasedProgram.NEWEST, temp);
-  }
-
-  static List<ReleasedProgram> olderReleases() {
-    return ReleasedProgram.olderFrom(ReleasedProgram.V0_2_0);
-  }
-
-  @ParameterizedTest
-  @MethodSource("olderReleases")
-  @Tag("daily")
-  @Tag("old-release")
-  void olderNodesRelayThemToo(ReleasedProgram release, @TempDir Path temp) throws Exception {
-    relayWith(release, temp);
-  }
-
-  private static void relayWith(ReleasedProgram release, Path temp) throws Exception {
+    ReleasedProgram release = ReleasedProgram.NEWEST;
     release.ensureBuilt();
     NetworkFolder folder = new NetworkFolder(temp.resolve("net"));
     String dir = "--dir=" + folder.root();

@@ -116,9 +116,8 @@ final class RouteListingTest {
   }
 
   @Test
-  @Tag("old-release")
-  void aRolledBackNodeShowsPlainMessagesAndItsWorkIsCorrectedAfterTheUpgrade() throws Exception {
-    ReleasedProgram.V0_4_0.ensureBuilt();
+  void theWorkOfARolledBackNodeWithoutTheListingIsCorrectedAfterTheUpgrade() throws Exception {
+    ReleasedProgram.NEWEST.ensureBuilt();
     Route route = nodes.deploy(RECEIVED.multiply(TEN));
     Route closed = nodes.deploy(ZERO);
     ValidatorNode node = nodes.destination;
@@ -136,7 +135,7 @@ final class RouteListingTest {
     nodes.write(node);
     String during;
     try {
-      node.startReleased(ReleasedProgram.V0_4_0);
+      node.startReleased(ReleasedProgram.NEWEST);
       assertFalse(awaitStatus(node, failed, "failed", "refunded").has("transfer"));
       during = route.send();
       assertUnknown(nodes.source, during, "the other chain's nodes do not report");

@@ -110,13 +110,12 @@ final class WaitingReceiptsTest {
 
   @Test
   @Tag("daily")
-  @Tag("old-release")
   void aReleasedNodeDeliversTheReceiptsThatOthersLetWait() throws Exception {
-    ReleasedProgram.V0_4_0.ensureBuilt();
+    ReleasedProgram.NEWEST.ensureBuilt();
     connect(2, 1);
     startWaiting(onA.getFirst());
-    onA.getLast().startReleased(ReleasedProgram.V0_4_0);
-    onB.getFirst().startReleased(ReleasedProgram.V0_4_0);
+    onA.getLast().startReleased(ReleasedProgram.NEWEST);
+    onB.getFirst().startReleased(ReleasedProgram.NEWEST);
     for (int i = 0; i < 2; i++) {
       awaitReceipt(onA.getFirst(), network.transfer(A, B, 1));
     }

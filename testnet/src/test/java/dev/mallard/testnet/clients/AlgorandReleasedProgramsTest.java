@@ -13,13 +13,10 @@ import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,20 +108,6 @@ final class AlgorandReleasedProgramsTest extends ManualBridgeTestBase {
   void aRefusalIsExplainedByTheOldProgram() throws IOException {
     cli.run(OUT + "--amount 1 --deadline 999999999999" + cli.keyOptions(1))
         .fails("Outbox: the deadline is out of range");
-  }
-
-  @Test
-  void release030ServesOnlyItsOwnPrograms() throws IOException {
-    Path folder = Files.createDirectory(temp.resolve("new"));
-    deploySuccessor(folder);
-
-    ReleasedProgram.V0_3_0.run("token", "list", "--dir", temp.toString());
-    CommandResult refused =
-        CommandResult.run(
-            ReleasedProgram.V0_3_0.command("token", "list", "--dir", folder.toString()));
-    assertFalse(refused.isSuccess());
-    assertTrue(
-        refused.output().contains("not one complete deployment of this release"), refused::output);
   }
 
   /** Asserts the quoted and the actual wait of a transfer of the asset's smallest units. */

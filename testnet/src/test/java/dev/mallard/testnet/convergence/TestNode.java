@@ -14,7 +14,6 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -67,12 +66,6 @@ final class TestNode implements AutoCloseable {
       TwoChains.log(this + " starts");
       current = MallardNode.start(config);
     }
-  }
-
-  void start(ReleasedProgram release) throws IOException {
-    TwoChains.log(this + " starts as " + release);
-    release.removeNewKeys(file);
-    startProcess(release.command("node", "--config", file.toString()));
   }
 
   /** Starts the current build as a process, with the slowest backfill. */

@@ -132,9 +132,8 @@ public final class ValidatorNode implements NodeEnvironment {
     stopper = hook.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Starts a release as a process, without the keys that it does not know. */
+  /** Starts a release as a process. */
   public void startReleased(ReleasedProgram release) throws Exception {
-    release.removeNewKeys(config());
     process =
         ChildProcess.start(
             "released", release.command(command("run")), home, home.resolve("node.log"));

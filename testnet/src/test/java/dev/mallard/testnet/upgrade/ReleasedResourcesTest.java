@@ -3,6 +3,7 @@ package dev.mallard.testnet.upgrade;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.evm.code.Compilation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -44,7 +45,8 @@ final class ReleasedResourcesTest {
   private static boolean isKept(Path file) throws IOException {
     byte[] released = read(file.toUri().toURL());
     List<String> suffixes = new ArrayList<>(List.of(""));
-    Stream.of(ReleasedProgram.values()).forEach(release -> suffixes.add("-" + release.version()));
+    Compilation.ALL.forEach(build -> suffixes.add("-" + build.release()));
+    suffixes.add("-" + ReleasedProgram.NEWEST.version());
     for (String suffix : suffixes) {
       URL kept =
           ReleasedResourcesTest.class.getResource(
