@@ -2,7 +2,6 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.bridge.algorand.client.AlgorandWallet;

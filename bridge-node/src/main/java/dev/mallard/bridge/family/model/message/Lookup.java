@@ -1,7 +1,6 @@
 package dev.mallard.bridge.family.model.message;
 
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The result of a search for an event on a chain.
@@ -40,14 +39,5 @@ public sealed interface Lookup<T> {
   /** Returns why an event that has happened could not be read. */
   default Optional<String> obstacle() {
     return this instanceof Unavailable<T>(String why, _) ? Optional.of(why) : Optional.empty();
-  }
-
-  /** Converts the event, if it was found. */
-  default <U> Lookup<U> map(Function<T, U> convert) {
-    return switch (this) {
-      case Found<T>(T value) -> new Found<>(convert.apply(value));
-      case NotYet<T> _ -> new NotYet<>();
-      case Unavailable<T>(String why, boolean mayBeLate) -> new Unavailable<>(why, mayBeLate);
-    };
   }
 }

@@ -155,14 +155,6 @@ public final class RpcPool {
         description, reading, (Collector<T, T>) (endpoint, response) -> Optional.of(response));
   }
 
-  /** Runs one view call through {@link #read} and decodes its result. */
-  <T> T view(String description, RpcCall call, Decoder<T> decoder)
-      throws ChainUnavailableException {
-    return read(
-        description,
-        endpoint -> decoder.from(endpoint.send(call).abi("the contract's return data")));
-  }
-
   /**
    * Runs a read until a quorum of endpoints gives equal results ([OUT-5]). It fails as {@link
    * #read} does.
