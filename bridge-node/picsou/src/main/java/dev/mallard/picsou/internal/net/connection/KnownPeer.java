@@ -11,6 +11,7 @@ import dev.mallard.picsou.internal.wire.MessageSize;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.picsou.internal.wire.WireFormat;
 import dev.mallard.picsou.internal.wire.identity.Introduction;
+import dev.mallard.picsou.internal.wire.identity.SignedContact;
 import dev.mallard.stake.ReplicaId;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -37,6 +38,9 @@ public final class KnownPeer {
   private static final int CONNECTIONS_PER_SECOND = 1;
 
   private static final int CONNECTIONS_MAX = 20;
+
+  static final String NO_OFFER =
+      "the peer offers no wire version, like release 0.1.0: upgrade it to 0.5.0 or later";
 
   private final ReplicaId id;
   private final ConnectionContext context;
@@ -238,9 +242,42 @@ public final class KnownPeer {
     signsFor = introduction.signsFor();
   }
 
-  /** Records the release that the peer has named in its version offer, or "" if it made none. */
-  synchronized void onRelease(String named) {
-    release = named;
+  /**
+   * Reads the frame after the peer's Hello, which must offer this node's wire version ([WIRE-1]).
+   * Returns an error text for the operator if it does not.
+   */
+  synchronized Optional<String> onOffer(List<PeerMessage> frame) {
+    if (frame.size() != 1 || !(frame.getFirst() instanceof PeerMessage.VersionOffer offer)) {
+      release = "";
+      return Optional.of(NO_OFFER);
+    }
+    release = offer.release();
+    if (offer.includes(WireFormat.VERSION)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("the peer runs " + release)
+            + (" with wire versions " + offer.lowest() + " to " + offer.highest())
+            + (", this node " + WireFormat.VERSION)
+            + (offer.highest() < WireFormat.VERSION
+                ? ": upgrade the peer"
+                : ": upgrade this node"));
+  }
+
+  /** Verifies and adds contacts that the peer has sent, off the event loop. */
+  void importContacts(List<SignedContact> contacts, Runnable processed) {
+    if (contacts.isEmpty()) {
+      processed.run();
+      return;
+    }
+    context
+        .blocking()
+        .accept(() -> {
+          if (!context.contacts().verifyAndAdd(contacts)) {
+            onFault(PeerFault.BAD_SIGNATURE, "a gossiped peer address with an invalid signature");
+          }
+          processed.run();
+        });
   }
 
   void onSeen() {

@@ -54,9 +54,6 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
    */
   static final int RECORDS_PER_WORK_UNIT = 64;
 
-  private static final String NO_OFFER =
-      "the peer offers no wire version, like release 0.1.0: upgrade it to 0.5.0 or later";
-
   /** The phases of a connection. A connection never returns to an earlier phase. */
   private enum State {
     /** The connection waits for the peer's Hello. The dialing side sends its Hello first. */
@@ -237,7 +234,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
       close(
           switch (state) {
             case VISIT -> "the peer discovery exchange timed out";
-            case AWAITING_OFFER -> NO_OFFER;
+            case AWAITING_OFFER -> KnownPeer.NO_OFFER;
             default -> "no Hello within " + deadlines.helloMillis() + " ms";
           });
     } else if (isLonger(reader.partialNanos(nowNanos), deadlines.partialFrameMillis())) {
@@ -333,7 +330,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
   @Override
   public void onBadLength(int lengthBytes) {
     if (state == State.AWAITING_OFFER) {
-      close(NO_OFFER);
+      close(KnownPeer.NO_OFFER);
     } else {
       fault(PeerFault.BAD_FRAME, "a frame of " + Integer.toUnsignedString(lengthBytes) + " bytes");
     }
@@ -448,7 +445,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
       }
       contacts.addAll(received);
     }
-    importContacts(context.contacts().selectNewer(contacts), () -> {});
+    knownPeer().importContacts(context.contacts().selectNewer(contacts), () -> {});
     close("");
   }
 
@@ -457,23 +454,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
    * without blaming the peer ([WIRE-1]).
    */
   private void onOfferFrame(List<PeerMessage> messages) {
-    if (messages.size() != 1 || !(messages.getFirst() instanceof PeerMessage.VersionOffer offer)) {
-      knownPeer().onRelease("");
-      close(NO_OFFER);
-      return;
-    }
-    knownPeer().onRelease(offer.release());
-    if (offer.includes(WireFormat.VERSION)) {
-      onUp();
-    } else {
-      close(
-          ("the peer runs " + offer.release())
-              + (" with wire versions " + offer.lowest() + " to " + offer.highest())
-              + (", this node " + WireFormat.VERSION)
-              + (offer.highest() < WireFormat.VERSION
-                  ? ": upgrade the peer"
-                  : ": upgrade this node"));
-    }
+    knownPeer().onOffer(messages).ifPresentOrElse(this::close, this::onUp);
   }
 
   private void onUp() {
@@ -484,23 +465,6 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
     context.gossip().onConnected(knownPeer().id(), readNanos);
     throttledUntilNanos = readNanos + knownPeer().reserveNanos(0, readNanos);
     pauseIfBusy();
-  }
-
-  private void importContacts(List<SignedContact> contacts, Runnable processed) {
-    if (contacts.isEmpty()) {
-      processed.run();
-      return;
-    }
-    KnownPeer from = knownPeer();
-    context
-        .blocking()
-        .accept(() -> {
-          if (!context.contacts().verifyAndAdd(contacts)) {
-            from.onFault(
-                PeerFault.BAD_SIGNATURE, "a gossiped peer address with an invalid signature");
-          }
-          processed.run();
-        });
   }
 
   private void onMessages(List<PeerMessage> messages, int sizeBytes) {
@@ -517,7 +481,7 @@ final class PeerConnection implements FrameReader.Sink, PartialFrameBudget.Recei
         case PeerMessage.ContactsMessage(var received) -> {
           List<SignedContact> newer = context.contacts().selectNewer(received);
           work += newer.size();
-          importContacts(newer, pressure.add(MessageSize.bytes(message), newer.size()));
+          knownPeer().importContacts(newer, pressure.add(MessageSize.bytes(message), newer.size()));
         }
         default -> content.add(message);
       }
