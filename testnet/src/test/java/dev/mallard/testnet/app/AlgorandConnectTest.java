@@ -561,7 +561,7 @@ final class AlgorandConnectTest {
   private void assertComplete(Deployment other) throws IOException {
     List<Finding> streams =
         Comparison.compare(algorand.view, other).stream()
-            .filter(finding -> finding.part().startsWith("stream"))
+            .filter(finding -> finding.name().startsWith("stream"))
             .toList();
     assertEquals(
         List.of(Severity.OK, Severity.OK),

@@ -4,6 +4,8 @@ import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ConfigOptions;
 import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.chain.Mistake;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
@@ -58,13 +60,13 @@ public final class CheckCommand extends BaseCommand {
       String config,
       List<Mistake> errors,
       List<String> warnings,
-      List<CheckRow> checks) {}
+      List<Finding> checks) {}
 
   @Override
   public Integer call() throws InterruptedException {
     ConfigResult reading = withFolderWarning(options.read());
     Optional<NodeConfig> config = options.report(reading);
-    List<CheckRow> rows = List.of();
+    List<Finding> rows = List.of();
     int code = ExitCode.CONFIG;
     if (config.isPresent()) {
       json.printText("ok    configuration: " + options.file());
@@ -89,10 +91,10 @@ public final class CheckCommand extends BaseCommand {
         config, Stream.concat(warnings.stream(), folder.stream()).toList(), fixed);
   }
 
-  private int show(List<CheckRow> rows) {
+  private int show(List<Finding> rows) {
     rows.forEach(row -> row.lines().forEach(json::printText));
-    long failed = rows.stream().filter(row -> row.result() == CheckRow.Result.FAILURE).count();
-    long warned = rows.stream().filter(row -> row.result() == CheckRow.Result.WARNING).count();
+    long failed = rows.stream().filter(Finding::fails).count();
+    long warned = rows.stream().filter(row -> row.severity() == Severity.WARNING).count();
     if (failed > 0) {
       json.printText(failed + " of " + (rows.size() + 1) + " checks failed.");
     } else if (warned > 0) {

@@ -4,6 +4,7 @@ import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.Currency;
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.bridge.family.model.traits.FamilyTexts;
 import dev.mallard.chain.ChainConnector;
@@ -38,8 +39,8 @@ record InboxChecks(
     Currency currency,
     BigInteger fundWei) {
 
-  List<CheckRow> run(Optional<BridgeAddress> key) {
-    List<CheckRow> rows = new ArrayList<>();
+  List<Finding> run(Optional<BridgeAddress> key) {
+    List<Finding> rows = new ArrayList<>();
     try (ChainConnector chain = dependencies.connect(config)) {
       if (key.isPresent()) {
         int chains = Math.max(1, config.remotes().size());
@@ -47,25 +48,25 @@ record InboxChecks(
             .ifPresent(funds -> rows.add(checkBalance(funds, chain.payee(funds.account()))));
       }
       for (NodeConfig.Remote remote : config.remotes()) {
-        for (CheckRow row : run(chain, remote.id())) {
+        for (Finding row : run(chain, remote.id())) {
           rows.add(row.is(Code.INBOX) ? row.titled(chainLabel(remote.id())) : row);
         }
       }
     } catch (IOException unreachable) {
-      rows.add(CheckRow.fail(Code.INBOX, "contracts", unreachable, seeEndpoints()));
+      rows.add(Finding.error(Code.INBOX, "contracts", unreachable, seeEndpoints()));
     }
     return rows;
   }
 
-  private List<CheckRow> run(ChainConnector chain, RsmId source) {
+  private List<Finding> run(ChainConnector chain, RsmId source) {
     String part = "chain " + source;
     StreamId incoming = new StreamId(source, config.chain().id());
-    List<CheckRow> rows = new ArrayList<>();
+    List<Finding> rows = new ArrayList<>();
     boolean areAddressesChecked = false;
     try {
       for (Mistake error : confirmingFailure(() -> chain.mistakes(incoming.reverse()))) {
         rows.add(
-            CheckRow.fail(
+            Finding.error(
                 Code.CHAIN_SETTING, "chain." + error.key(), error.value(), error.remedy()));
       }
       areAddressesChecked = true;
@@ -74,7 +75,7 @@ record InboxChecks(
       int validators =
           confirmingFailure(() -> chain.remoteStakeTable(source, state.epoch())).size();
       rows.add(
-          CheckRow.ok(
+          Finding.ok(
               Code.INBOX,
               part,
               String.format(
@@ -87,11 +88,11 @@ record InboxChecks(
       if (areAddressesChecked
           && (stage.unconnected().contains(source)
               || (stage.isSetup() && awaitsFinality(chain, incoming)))) {
-        rows.add(CheckRow.pending(Code.INBOX, part, SetupStage.AWAITS_CONNECT));
+        rows.add(Finding.pending(Code.INBOX, part, SetupStage.AWAITS_CONNECT));
         return rows;
       }
       rows.add(
-          CheckRow.fail(
+          Finding.error(
               Code.INBOX,
               part,
               unknown,
@@ -130,15 +131,15 @@ record InboxChecks(
     }
   }
 
-  private CheckRow checkBalance(Funds funds, String payee) {
+  private Finding checkBalance(Funds funds, String payee) {
     String unit = currency.label();
     Funds toppedUp =
         new Funds(funds.account(), funds.chains(), funds.balance().max(fundWei), funds.delivery());
     if (toppedUp.isEnoughFor(Funds.DELIVERIES_MIN)) {
-      return CheckRow.ok(Code.BALANCE, "coins", funds.describe(payee, unit));
+      return Finding.ok(Code.BALANCE, "coins", funds.describe(payee, unit));
     }
     String remedy = funds.remedy(payee, unit);
-    return CheckRow.fail(
+    return Finding.error(
         Code.BALANCE,
         "coins",
         funds.describe(payee, unit),

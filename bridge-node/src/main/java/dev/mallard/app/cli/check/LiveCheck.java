@@ -7,7 +7,9 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
+import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.traits.FamilyTexts;
 import dev.mallard.bridge.family.model.validator.KeyStatus;
 import dev.mallard.bridge.flow.node.ContractFacts;
@@ -44,7 +46,7 @@ final class LiveCheck {
   private final Chains chains;
   private final SetupStage stage;
 
-  private final List<CheckRow> rows = new ArrayList<>();
+  private final List<Finding> rows = new ArrayList<>();
 
   /** The local chain's family; empty for a chain without contracts. */
   private final Optional<Family> family;
@@ -62,15 +64,15 @@ final class LiveCheck {
   }
 
   /** Checks the local chain's RPC endpoints. */
-  List<CheckRow> endpoints() {
-    List<CheckRow> results = new ArrayList<>();
-    family.ifPresent(own ->
-        own.checkEndpoints(config.chain()).forEach(found -> results.add(CheckRow.of(found))));
+  List<Finding> endpoints() {
+    List<Finding> results = new ArrayList<>();
+    family.ifPresent(own -> results.addAll(own.checkEndpoints(config.chain())));
     for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
+      // A connector warns with a check that passes and has a remedy.
+      Severity passed = check.remedy().isEmpty() ? Severity.OK : Severity.WARNING;
+      Severity severity = check.ok() ? passed : Severity.ERROR;
       results.add(
-          check.ok()
-              ? CheckRow.warning(Code.CONNECTOR, check.component(), check.detail(), check.remedy())
-              : CheckRow.fail(Code.CONNECTOR, check.component(), check.detail(), check.remedy()));
+          new Finding(Code.CONNECTOR, severity, check.component(), check.detail(), check.remedy()));
     }
     return results;
   }
@@ -78,7 +80,7 @@ final class LiveCheck {
   /**
    * Checks the contracts of all chains, and the key's balance after a top-up to {@code fundWei}.
    */
-  List<CheckRow> beforeJoining(BridgeAddress key, List<ChainDescriptor> files, BigInteger fundWei) {
+  List<Finding> beforeJoining(BridgeAddress key, List<ChainDescriptor> files, BigInteger fundWei) {
     Optional<Registry> _ = localRegistry();
     rows.addAll(inbox(Optional.of(key), files, fundWei));
     rows.addAll(new RemoteChecks(config, files, stage, chains).run());
@@ -89,12 +91,12 @@ final class LiveCheck {
     return rows;
   }
 
-  List<CheckRow> run() throws InterruptedException {
+  List<Finding> run() throws InterruptedException {
     return run(Optional.empty());
   }
 
   /** Runs all checks, with the bridge key if the caller has opened it already. */
-  List<CheckRow> run(Optional<BridgeSigner> opened) throws InterruptedException {
+  List<Finding> run(Optional<BridgeSigner> opened) throws InterruptedException {
     rows.addAll(endpoints());
     List<ChainDescriptor> files = ConfiguredChains.valid(config);
     Optional<Registry> local = localRegistry();
@@ -115,7 +117,7 @@ final class LiveCheck {
     return rows;
   }
 
-  private List<CheckRow> inbox(
+  private List<Finding> inbox(
       Optional<BridgeAddress> key, List<ChainDescriptor> files, BigInteger fundWei) {
     return new InboxChecks(
             config, dependencies, stage, ConfiguredChains.currency(config.chain(), files), fundWei)
@@ -123,7 +125,7 @@ final class LiveCheck {
   }
 
   /** Compares the configuration with the local contracts. */
-  private List<CheckRow> contractFacts(List<ChainDescriptor> files) {
+  private List<Finding> contractFacts(List<ChainDescriptor> files) {
     ContractFacts facts = ContractFacts.NONE;
     try {
       // The second pass opens the TokenBridge that the first has found.
@@ -133,7 +135,7 @@ final class LiveCheck {
       }
     } catch (IOException unreadable) {
       return List.of(
-          CheckRow.warning(
+          Finding.warning(
               Code.NOT_COMPARED,
               "connected chains",
               "could not read them: " + unreadable.getMessage(),
@@ -147,12 +149,12 @@ final class LiveCheck {
         .toList();
   }
 
-  private static CheckRow row(Code code, String name, ContractFacts.Difference found) {
-    return CheckRow.warning(code, name, found.detail(), found.remedy()).about(found.chain());
+  private static Finding row(Code code, String name, ContractFacts.Difference found) {
+    return Finding.warning(code, name, found.detail(), found.remedy()).about(found.chain());
   }
 
-  private List<CheckRow> priceFeeds(List<ChainDescriptor> files) {
-    List<CheckRow> results = new ArrayList<>();
+  private List<Finding> priceFeeds(List<ChainDescriptor> files) {
+    List<Finding> results = new ArrayList<>();
     config.routine().feed().ifPresent(feed -> results.add(priceFeed("price feed", feed, files)));
     for (NodeConfig.Remote remote : config.remotes()) {
       Optional.ofNullable(config.routine().prices().get(remote.id()))
@@ -164,17 +166,17 @@ final class LiveCheck {
   }
 
   /** An unusable feed is only a warning, because the node delivers messages without it. */
-  private CheckRow priceFeed(String name, BridgeAddress feed, List<ChainDescriptor> files) {
+  private Finding priceFeed(String name, BridgeAddress feed, List<ChainDescriptor> files) {
     try {
       Deployment chain = NodeChain.requireLocal(config.chain(), files).openUnchecked(chains);
       BigDecimal price =
           chain.feed(feed).usableValue(feed, chain.time(), config.routine().feedAgeMax());
-      return CheckRow.ok(
+      return Finding.ok(
           Code.PRICE_FEED,
           name,
           feed.toHex() + " gives " + price.stripTrailingZeros().toPlainString());
     } catch (IOException unusable) {
-      return CheckRow.warning(
+      return Finding.warning(
           Code.PRICE_FEED,
           name,
           String.valueOf(unusable.getMessage()),
@@ -186,11 +188,11 @@ final class LiveCheck {
   private Optional<BridgeSigner> bridgeKey() {
     try {
       BridgeSigner opened = dependencies.bridgeKey(config);
-      rows.add(CheckRow.ok(Code.BRIDGE_KEY, "bridge key", "can sign, address " + opened.address()));
+      rows.add(Finding.ok(Code.BRIDGE_KEY, "bridge key", "can sign, address " + opened.address()));
       return Optional.of(opened);
     } catch (IOException locked) {
       rows.add(
-          CheckRow.fail(
+          Finding.error(
               Code.BRIDGE_KEY,
               "bridge key",
               locked,
@@ -200,23 +202,23 @@ final class LiveCheck {
     }
   }
 
-  private CheckRow membership(Registry registry, BridgeAddress own, List<ChainDescriptor> files) {
+  private Finding membership(Registry registry, BridgeAddress own, List<ChainDescriptor> files) {
     OptionalInt index = registry.table().indexOf(own);
     if (index.isEmpty() && hasLostStake(own, files)) {
-      return CheckRow.fail(
+      return Finding.error(
           Code.MEMBERSHIP,
           "registry",
           own + " is not in the StakeRegistry's validator set: " + KeyStatus.LOST_STAKE,
           "become an active validator of the chain again, then see `mallard validator status`");
     }
     if (index.isEmpty() && stage.isSetup()) {
-      return CheckRow.pending(
+      return Finding.pending(
           Code.MEMBERSHIP,
           "registry",
           own + " is registered, and enters the validator set in a later epoch");
     }
     return index.isPresent()
-        ? CheckRow.ok(
+        ? Finding.ok(
             Code.MEMBERSHIP,
             "registry",
             String.format(
@@ -227,7 +229,7 @@ final class LiveCheck {
                     registry.table().stakeOf(index.getAsInt()).units(),
                     registry.table().total().units()),
                 registry.entry(index.getAsInt()).endpoint()))
-        : CheckRow.fail(
+        : Finding.error(
             Code.MEMBERSHIP,
             "registry",
             own + " is not in the StakeRegistry's validator set",
@@ -244,7 +246,7 @@ final class LiveCheck {
    * facts from its peers that no local file or chain reveals, above all whether {@code
    * remote.inbox} is correct.
    */
-  private List<CheckRow> runningNode() {
+  private List<Finding> runningNode() {
     Optional<JsonNode> status;
     try {
       status = NodeApi.of(config.api()).status();
@@ -253,17 +255,17 @@ final class LiveCheck {
     }
     if (status.isEmpty() && stage.isSetup()) {
       return List.of(
-          CheckRow.pending(Code.NODE, "node", "is not running here, or its status cannot be read"));
+          Finding.pending(Code.NODE, "node", "is not running here, or its status cannot be read"));
     }
     if (status.isEmpty()) {
       return List.of(
-          CheckRow.ok(
+          Finding.ok(
               Code.NODE,
               "node",
               "is not running here, or its status cannot be read. Check again once it responds: it"
                   + " learns from its peers whether remote.inbox is correct"));
     }
-    List<CheckRow> failed =
+    List<Finding> failed =
         status
             .get()
             .path("health")
@@ -272,11 +274,11 @@ final class LiveCheck {
             .map(row -> stage.failingHealth(config.chain().id(), row))
             .toList();
     return failed.isEmpty()
-        ? List.of(CheckRow.ok(Code.NODE, "node", "is running and healthy"))
+        ? List.of(Finding.ok(Code.NODE, "node", "is running and healthy"))
         : failed;
   }
 
-  private List<CheckRow> peers(Registry local, BridgeSigner key) throws InterruptedException {
+  private List<Finding> peers(Registry local, BridgeSigner key) throws InterruptedException {
     BridgeAddress self = key.address();
     List<PeerChecks.Target> targets = new ArrayList<>(PeerChecks.Target.of(local, self));
     for (NodeConfig.Remote remote : config.remotes()) {
@@ -300,7 +302,7 @@ final class LiveCheck {
     try {
       Registry registry = InboxChecks.confirmingFailure(() -> dependencies.localRegistry(config));
       rows.add(
-          CheckRow.ok(
+          Finding.ok(
               Code.REGISTRY,
               "registry",
               String.format(
@@ -312,8 +314,8 @@ final class LiveCheck {
     } catch (IOException unreadable) {
       rows.add(
           stage.awaitsEpoch(config.chain().id(), unreadable)
-              ? CheckRow.pending(Code.REGISTRY, "registry", SetupStage.AWAITS_EPOCH)
-              : CheckRow.fail(
+              ? Finding.pending(Code.REGISTRY, "registry", SetupStage.AWAITS_EPOCH)
+              : Finding.error(
                   Code.REGISTRY,
                   "registry",
                   unreadable,
@@ -359,10 +361,10 @@ final class LiveCheck {
       return Optional.of(
           InboxChecks.confirmingFailure(() -> dependencies.remoteRegistry(remote.id(), registry)));
     } catch (IOException unreadable) {
-      CheckRow row =
+      Finding row =
           stage.awaitsEpoch(remote.id(), unreadable)
-              ? CheckRow.pending(Code.REGISTRY, "registry of", SetupStage.AWAITS_EPOCH)
-              : CheckRow.fail(
+              ? Finding.pending(Code.REGISTRY, "registry of", SetupStage.AWAITS_EPOCH)
+              : Finding.error(
                   Code.REGISTRY,
                   "registry of",
                   unreadable,

@@ -3,6 +3,7 @@ package dev.mallard.app.cli.check;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.bridge.family.chain.ChainNames;
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.picsou.internal.net.PeerProbe;
 import dev.mallard.stake.BridgeAddress;
@@ -33,7 +34,7 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
    */
   record Target(String name, RsmId rsm, Optional<BridgeAddress> key, Optional<Endpoint> endpoint) {
     /** Adds the chain to the name of a contact, which has no key by which to name it. */
-    CheckRow complete(CheckRow row) {
+    Finding complete(Finding row) {
       return key.isEmpty() ? row.about(rsm) : row;
     }
 
@@ -51,13 +52,13 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
     }
   }
 
-  List<CheckRow> run(List<Target> targets) throws InterruptedException {
-    List<Future<CheckRow>> futures = new ArrayList<>();
-    List<CheckRow> rows = new ArrayList<>();
+  List<Finding> run(List<Target> targets) throws InterruptedException {
+    List<Future<Finding>> futures = new ArrayList<>();
+    List<Finding> rows = new ArrayList<>();
     try (ExecutorService executor = Executors.newFixedThreadPool(CONCURRENT_PROBES_MAX)) {
       targets.forEach(target ->
           futures.add(executor.submit(ChainNames.inherit(() -> target.complete(check(target))))));
-      for (Future<CheckRow> future : futures) {
+      for (Future<Finding> future : futures) {
         rows.add(future.get());
       }
     } catch (ExecutionException bug) {
@@ -66,9 +67,9 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
     return rows;
   }
 
-  private CheckRow check(Target target) {
+  private Finding check(Target target) {
     if (target.endpoint().isEmpty()) {
-      return CheckRow.fail(
+      return Finding.error(
           Code.PEER,
           target.name(),
           "its registry entry names no host and port",
@@ -79,7 +80,7 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
       PeerProbe.ProbeResult response = probe.probe(endpoint, target.rsm());
       if (!response.replica().rsm().equals(target.rsm())
           || !target.key().map(response.replica().key()::equals).orElse(true)) {
-        return CheckRow.fail(
+        return Finding.error(
             Code.PEER,
             target.name(),
             endpoint
@@ -91,18 +92,18 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
             "its endpoint belongs to another node: ask its operator");
       }
       return response.isCompatible()
-          ? CheckRow.ok(Code.PEER, target.name(), endpoint + " accepts this node")
-          : CheckRow.fail(
+          ? Finding.ok(Code.PEER, target.name(), endpoint + " accepts this node")
+          : Finding.error(
               Code.PEER,
               target.name(),
               endpoint + " signs for " + response.signsFor(),
               "correct chain.inbox or the inbox of its [[remote]], or ask its operator to");
     } catch (IOException unreachable) {
       if (stage.isSetup() && isSilence(unreachable)) {
-        return CheckRow.pending(
+        return Finding.pending(
             Code.PEER, target.name(), endpoint + ": " + unreachable.getMessage());
       }
-      return CheckRow.fail(
+      return Finding.error(
           Code.PEER,
           target.name(),
           endpoint + ": " + unreachable.getMessage(),

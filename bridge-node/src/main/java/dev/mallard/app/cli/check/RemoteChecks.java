@@ -32,7 +32,7 @@ final class RemoteChecks {
    * The check results. A set removes duplicates, because the local contracts are checked once for
    * each remote chain.
    */
-  private final Set<CheckRow> rows = new LinkedHashSet<>();
+  private final Set<Finding> rows = new LinkedHashSet<>();
 
   RemoteChecks(NodeConfig config, List<ChainDescriptor> files, SetupStage stage, Chains chains) {
     this.chains = chains;
@@ -41,17 +41,17 @@ final class RemoteChecks {
     this.config = config;
   }
 
-  List<CheckRow> run() {
+  List<Finding> run() {
     for (NodeConfig.Remote remote : config.remotes()) {
       try {
         compare(remote);
       } catch (MismatchException.TooNew newer) {
         rows.add(
-            CheckRow.fail(Code.CONTRACTS_VERSION, "contracts of", newer, "upgrade Mallard")
+            Finding.error(Code.CONTRACTS_VERSION, "contracts of", newer, "upgrade Mallard")
                 .about(newer.chain()));
       } catch (MismatchException wrong) {
         rows.add(
-            CheckRow.fail(
+            Finding.error(
                     wrong instanceof MismatchException.WrongChain
                         ? Code.RPC_CHAIN_ID
                         : Code.DEPLOYMENT,
@@ -112,18 +112,18 @@ final class RemoteChecks {
 
   private void add(List<Finding> findings) {
     for (Finding finding : findings) {
-      boolean isPending = stage.isSetup() && finding.code() == Code.CONNECT_UNFINISHED;
+      boolean isPending = stage.isSetup() && finding.is(Code.CONNECT_UNFINISHED);
       rows.add(
           isPending
-              ? CheckRow.pending(finding.code(), finding.part(), SetupStage.AWAITS_CONNECT)
+              ? Finding.pending(Code.CONNECT_UNFINISHED, finding.name(), SetupStage.AWAITS_CONNECT)
                   .titled(finding.title())
-              : CheckRow.of(finding));
+              : finding);
     }
   }
 
   private void notCompared(NodeConfig.Remote remote, String reason, String remedy) {
     rows.add(
-        CheckRow.warning(
+        Finding.warning(
                 Code.NOT_COMPARED,
                 "connection to",
                 "could not compare the two sides: " + reason,

@@ -4,6 +4,7 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.bridge.flow.connect.Comparison;
 import dev.mallard.bridge.flow.node.NodeChain;
@@ -36,24 +37,24 @@ public record SetupChecks(
    *
    * @param fund the balance, in tokens, to which the key's account will be topped up
    */
-  public List<CheckRow> beforeJoining(BigDecimal fund) throws IOException {
-    List<CheckRow> endpoints = new LiveCheck(config, dependencies, chains).endpoints();
-    if (endpoints.stream().anyMatch(CheckRow::fails)) {
+  public List<Finding> beforeJoining(BigDecimal fund) throws IOException {
+    List<Finding> endpoints = new LiveCheck(config, dependencies, chains).endpoints();
+    if (endpoints.stream().anyMatch(Finding::fails)) {
       // On the wrong chain, the missing contracts are only a consequence.
-      List<CheckRow> wrongChain =
+      List<Finding> wrongChain =
           endpoints.stream().filter(row -> row.fails() && row.is(Code.RPC_CHAIN_ID)).toList();
       return wrongChain.isEmpty() ? endpoints : wrongChain;
     }
     BigDecimal spendable =
         fund.subtract(Families.require(config.chain()).minimumBalance()).max(BigDecimal.ZERO);
-    List<CheckRow> contracts =
+    List<Finding> contracts =
         new LiveCheck(config, dependencies, chains, readStage())
             .beforeJoining(key.address(), files, Amounts.toWei(spendable));
     return Stream.concat(endpoints.stream(), contracts.stream()).toList();
   }
 
   /** Runs all checks. The key must be registered. */
-  public List<CheckRow> afterJoining() throws IOException, InterruptedException {
+  public List<Finding> afterJoining() throws IOException, InterruptedException {
     return new LiveCheck(config, dependencies, chains, readStage()).run(Optional.of(key));
   }
 

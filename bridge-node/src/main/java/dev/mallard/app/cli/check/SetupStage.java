@@ -1,6 +1,8 @@
 package dev.mallard.app.cli.check;
 
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
+import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.Printable;
 import dev.mallard.node.api.json.Json;
@@ -36,21 +38,23 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
   }
 
   /** Returns the row for a failing health check of the running node. */
-  CheckRow failingHealth(RsmId local, JsonNode health) {
+  Finding failingHealth(RsmId local, JsonNode health) {
     return Json.read(health, Health.class)
-        .map(check -> row(local, check).titled("node, " + Printable.of(check.title())))
+        .map(check -> row(local, check))
         .orElseGet(() ->
-            CheckRow.fail(
+            Finding.error(
                 Code.NODE, "node", "a failing health check is malformed", "see its /v1/status"));
   }
 
-  private CheckRow row(RsmId local, Health check) {
-    String code = check.code().isEmpty() ? Code.NODE.id() : "health-" + check.code();
-    String name = "node, " + check.component();
-    String detail = Printable.of(check.detail());
-    return explains(local, check)
-        ? new CheckRow(code, name, CheckRow.Result.PENDING, detail, "")
-        : new CheckRow(code, name, CheckRow.Result.FAILURE, detail, Printable.of(check.remedy()));
+  private Finding row(RsmId local, Health check) {
+    boolean isPending = explains(local, check);
+    return new Finding(
+        check.code().isEmpty() ? Code.NODE.id() : "health-" + check.code(),
+        isPending ? Severity.PENDING : Severity.ERROR,
+        "node, " + check.component(),
+        Printable.of(check.detail()),
+        isPending ? "" : Printable.of(check.remedy()),
+        "node, " + Printable.of(check.title()));
   }
 
   /** Returns whether a failing health check of the running node only waits for a later step. */

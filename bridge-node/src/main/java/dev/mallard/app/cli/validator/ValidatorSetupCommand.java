@@ -7,7 +7,6 @@ import dev.mallard.app.cli.HttpOptions;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.TransactionOptions;
 import dev.mallard.app.cli.check.CheckCommand;
-import dev.mallard.app.cli.check.CheckRow;
 import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.app.cli.check.SetupChecks;
 import dev.mallard.app.cli.node.InitOptions;
@@ -18,6 +17,8 @@ import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.Family;
 import dev.mallard.bridge.family.RegistryPlanner;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
@@ -83,7 +84,7 @@ final class ValidatorSetupCommand extends BaseCommand {
 
   /** The JSON output. {@code joined} is false if the command ended before its transactions. */
   record Report(
-      boolean ok, boolean joined, BridgeAddress bridgeKey, String config, List<CheckRow> checks) {}
+      boolean ok, boolean joined, BridgeAddress bridgeKey, String config, List<Finding> checks) {}
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -102,12 +103,12 @@ final class ValidatorSetupCommand extends BaseCommand {
     NodeConfig node = draft.get();
     say("Checking the bridge key, the RPC endpoints and the contracts...");
     BridgeSigner key = dependencies.bridgeKey(node);
-    List<CheckRow> checks =
+    List<Finding> checks =
         new SetupChecks(node, files.chains(), key, dependencies, openChains())
             .beforeJoining(join.fund());
     // Warnings about the contracts matter most before a bond is posted.
     show(checks.stream().filter(row -> !row.remedy().isEmpty()).toList());
-    if (checks.stream().anyMatch(CheckRow::fails)) {
+    if (checks.stream().anyMatch(Finding::fails)) {
       say(
           "Nothing was sent. Correct the options, such as --rpc, --chain or --fund, and repeat the command.");
       return finish(new Report(false, false, key.address(), path.toString(), checks));
@@ -216,13 +217,13 @@ final class ValidatorSetupCommand extends BaseCommand {
   private int verify(InitOptions.NodeFiles files, ValidatorContext context)
       throws IOException, InterruptedException {
     Path path = files.folder().config();
-    List<CheckRow> checks =
+    List<Finding> checks =
         new SetupChecks(load(path), files.chains(), context.key(), dependencies, openChains())
             .afterJoining();
     show(checks);
     boolean isOk =
-        checks.stream().noneMatch(CheckRow::fails) && !context.planner().hasUnrecordedLoss();
-    if (checks.stream().anyMatch(row -> row.result() == CheckRow.Result.PENDING)) {
+        checks.stream().noneMatch(Finding::fails) && !context.planner().hasUnrecordedLoss();
+    if (checks.stream().anyMatch(row -> row.severity() == Severity.PENDING)) {
       say(
           "The node can start before `mallard connect` has finished. Once both have happened, repeat the pending checks with `mallard check --live`.");
     }
@@ -253,7 +254,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     return report.ok() ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private void show(List<CheckRow> checks) {
+  private void show(List<Finding> checks) {
     checks.forEach(row -> row.lines().forEach(this::say));
   }
 

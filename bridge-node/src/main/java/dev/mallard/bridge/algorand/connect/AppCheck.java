@@ -3,7 +3,6 @@ package dev.mallard.bridge.algorand.connect;
 import dev.mallard.bridge.algorand.client.AlgorandChain;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
-import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import java.io.IOException;
@@ -20,40 +19,32 @@ public final class AppCheck {
     String title = "contracts of " + chain.file().label();
     if (chain.reader().registryState().isEmpty()) {
       return List.of(
-          new Finding(
-              Code.DEPLOYMENT_UNFINISHED,
-              Severity.ERROR,
-              part,
-              "the deployment is unfinished",
-              "repeat `mallard deploy`",
-              title));
+          Finding.error(
+                  Code.DEPLOYMENT_UNFINISHED,
+                  part,
+                  "the deployment is unfinished",
+                  "repeat `mallard deploy`")
+              .titled(title));
     }
     BridgeApps apps = chain.apps();
     BridgeReader.Globals globals = chain.reader().globals();
     List<Finding> findings = new ArrayList<>();
     findings.add(
-        new Finding(
+        Finding.ok(
             Code.DEPLOYMENT,
-            Severity.OK,
             part,
             ("Outbox " + apps.outbox().id() + ", Inbox " + apps.inbox().id())
                 + (" and StakeRegistry "
                     + apps.registry().id()
                     + " have programs that this release serves;")
-                + (" their administrator is " + globals.admin()),
-            ""));
+                + (" their administrator is " + globals.admin())));
     String remedy =
         "deploy a successor bridge, and move to it as docs/operate/ALGORAND.md describes";
     AlgorandChain.oldContracts(globals)
         .ifPresent(old -> findings.addAll(Finding.weaknesses(part, old, remedy)));
     for (String shortened : ShortenedDelays.describe(globals.settings())) {
       findings.add(
-          new Finding(
-              Code.SHORTENED_DELAY,
-              Severity.WARNING,
-              part,
-              shortened,
-              "do not bridge assets of value"));
+          Finding.warning(Code.SHORTENED_DELAY, part, shortened, "do not bridge assets of value"));
     }
     return findings.stream().map(finding -> finding.titled(title)).toList();
   }

@@ -6,7 +6,6 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
-import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.connect.SourceLimits;
 import dev.mallard.bridge.family.model.stream.Opening;
 import dev.mallard.chain.algorand.AlgorandProvider;
@@ -86,9 +85,8 @@ public final class SourceRules {
           remedy);
     } else {
       findings.add(
-          new Finding(
+          Finding.warning(
               Code.FREE_MESSAGES,
-              Severity.WARNING,
               stream,
               "messages are free, so senders can drain the ALGO of the validators that deliver them",
               remedy));

@@ -77,8 +77,7 @@ public final class GatewayLink {
   public static GatewayLink check(OpenedChain one, OpenedChain other) throws IOException {
     for (Finding finding : Comparison.compareBindings(one, other)) {
       if (finding.severity() == Severity.ERROR) {
-        return new GatewayLink(
-            State.BROKEN, finding.title() + ": " + finding.detail() + "; " + finding.remedy());
+        return new GatewayLink(State.BROKEN, finding.summaryAndRemedy());
       }
     }
     List<GatewayContract> gateways = new ArrayList<>();

@@ -112,7 +112,7 @@ public final class KnownChains {
                 + "; unless the source's RPC is behind, see `mallard recover status`");
       }
       if (finding.severity() == Severity.WARNING) {
-        onWarning.accept(finding.title() + ": " + finding.detail());
+        onWarning.accept(finding.summary());
       }
     }
     return Optional.empty();

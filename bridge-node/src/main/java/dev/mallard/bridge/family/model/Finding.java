@@ -1,24 +1,35 @@
 package dev.mallard.bridge.family.model;
 
+import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.mallard.bridge.family.model.guide.OldContracts;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * The result of one check or comparison.
+ * The result of one check or comparison. In JSON, it is an element of {@code checks} in the output
+ * of {@code mallard check}.
  *
- * @param part the stream, contracts, files or endpoint that it concerns; the check's name
- * @param remedy the action that resolves the finding; empty if the severity is {@code OK}
- * @param title the part in a sentence, which may have its chain's name
+ * @param code the id of a {@link Code}, or {@code health-} and a code that a running node reports
+ * @param name the stream, contracts, files or endpoint that was checked
+ * @param remedy the action that resolves the finding; empty if it is {@code OK} or {@code PENDING}
+ * @param title the name as people see it, which may have the name of its chain
  */
+@JsonPropertyOrder({"code", "name", "result", "detail", "remedy"})
 public record Finding(
-    Code code, Severity severity, String part, String detail, String remedy, String title) {
-  public Finding(Code code, Severity severity, String part, String detail, String remedy) {
-    this(code, severity, part, detail, remedy, part);
-  }
-
-  public Finding titled(String text) {
-    return new Finding(code, severity, part, detail, remedy, text);
+    String code,
+    @JsonIgnore Severity severity,
+    String name,
+    String detail,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy,
+    @JsonIgnore String title) {
+  public Finding(Code code, Severity severity, String name, String detail, String remedy) {
+    this(code.id(), severity, name, detail, remedy, name);
   }
 
   /**
@@ -78,20 +89,77 @@ public record Finding(
     }
   }
 
-  public static Finding ok(Code code, String part, String detail) {
-    return new Finding(code, Severity.OK, part, detail, "");
+  public static Finding ok(Code code, String name, String detail) {
+    return new Finding(code, Severity.OK, name, detail, "");
+  }
+
+  public static Finding pending(Code code, String name, String detail) {
+    return new Finding(code, Severity.PENDING, name, detail, "");
+  }
+
+  public static Finding warning(Code code, String name, String detail, String remedy) {
+    return new Finding(code, Severity.WARNING, name, detail, remedy);
+  }
+
+  public static Finding error(Code code, String name, String detail, String remedy) {
+    return new Finding(code, Severity.ERROR, name, detail, remedy);
+  }
+
+  public static Finding error(Code code, String name, IOException cause, String remedy) {
+    return error(code, name, String.valueOf(cause.getMessage()), remedy);
   }
 
   /** Returns a warning for each known weakness of the contracts. */
-  public static List<Finding> weaknesses(String part, OldContracts old, String remedy) {
+  public static List<Finding> weaknesses(String name, OldContracts old, String remedy) {
     String prefix = "in version " + old.version() + ", ";
     return old.weaknesses().stream()
-        .map(weakness ->
-            new Finding(Code.KNOWN_WEAKNESS, Severity.WARNING, part, prefix + weakness, remedy))
+        .map(weakness -> warning(Code.KNOWN_WEAKNESS, name, prefix + weakness, remedy))
         .toList();
   }
 
-  public static Finding error(Code code, String part, String detail, String remedy) {
-    return new Finding(code, Severity.ERROR, part, detail, remedy);
+  public Finding titled(String text) {
+    return new Finding(code, severity, name, detail, remedy, text);
+  }
+
+  /**
+   * Completes a name such as "registry of" with a chain: by its id in JSON, and by its label in
+   * text.
+   */
+  public Finding about(Object chain) {
+    return new Finding(
+        code, severity, name + " chain " + chain, detail, remedy, name + " " + chainLabel(chain));
+  }
+
+  public boolean is(Code check) {
+    return code.equals(check.id());
+  }
+
+  /** Returns whether the finding makes {@code mallard check} fail, which no warning does. */
+  public boolean fails() {
+    return severity == Severity.INCOMPLETE || severity == Severity.ERROR;
+  }
+
+  @JsonProperty
+  String result() {
+    return fails() ? "failure" : severity.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the title and the detail. */
+  public String summary() {
+    return title + ": " + detail;
+  }
+
+  public String summaryAndRemedy() {
+    return summary() + "; " + remedy;
+  }
+
+  /** Returns the summary in a list of checks, followed by the remedy of a warning or failure. */
+  public List<String> lines() {
+    return switch (severity) {
+      case OK -> List.of("ok    " + summary());
+      case PENDING -> List.of("pending " + summary());
+      case WARNING -> List.of("WARN  " + summary(), "      -> " + remedy);
+      case INCOMPLETE, ERROR -> List.of("FAIL  " + summary(), "      -> " + remedy);
+    };
   }
 }

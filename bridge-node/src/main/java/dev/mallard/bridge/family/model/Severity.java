@@ -2,12 +2,14 @@ package dev.mallard.bridge.family.model;
 
 /** The severity of a finding, from the least to the most severe. */
 public enum Severity {
-  /** The compared values match. */
+  /** The check has passed. */
   OK,
-  /** The bridge may work, but has a weakness that holders should know about. */
+  /** The check waits for a later step of the set-up. Only {@code validator setup} reports this. */
+  PENDING,
+  /** The bridge may work, but has a weakness, or something could not be checked. */
   WARNING,
   /** Messages cannot pass until {@code mallard connect} has finished. */
   INCOMPLETE,
-  /** The two chains disagree, or a chain file disagrees with its chain. */
+  /** Something is wrong: for example, two chains disagree, or a file disagrees with its chain. */
   ERROR
 }

@@ -194,11 +194,10 @@ public final class Audit {
   }
 
   private void addFinding(Finding finding) {
-    String text = finding.title() + ": " + finding.detail();
     switch (finding.severity()) {
-      case OK -> {}
-      case WARNING, INCOMPLETE -> findings.warnings().add(text);
-      case ERROR -> findings.mismatches().add(text + "; " + finding.remedy());
+      case OK, PENDING -> {}
+      case WARNING, INCOMPLETE -> findings.warnings().add(finding.summary());
+      case ERROR -> findings.mismatches().add(finding.summaryAndRemedy());
     }
   }
 }

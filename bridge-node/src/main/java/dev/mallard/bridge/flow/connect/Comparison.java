@@ -73,9 +73,8 @@ public final class Comparison {
     findings.addAll(other.check());
     if (one.id().equals(other.id())) {
       findings.add(
-          new Finding(
+          Finding.error(
               Code.SAME_CHAIN,
-              Severity.ERROR,
               "chain files",
               "both describe chain " + one.id(),
               "name the files of two different chains"));
@@ -94,7 +93,7 @@ public final class Comparison {
   public static void requireNoError(List<Finding> findings) throws IOException {
     for (Finding finding : findings) {
       if (finding.severity() == Severity.ERROR) {
-        throw new Refusal(finding.title() + ": " + finding.detail() + "; " + finding.remedy());
+        throw new Refusal(finding.summaryAndRemedy());
       }
     }
   }

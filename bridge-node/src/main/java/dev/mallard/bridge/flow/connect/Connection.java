@@ -534,9 +534,8 @@ public final class Connection {
    */
   private void printWarnings(List<Finding> findings) {
     for (Finding finding : findings) {
-      if (finding.severity() == Severity.WARNING
-          && finding.code() != Finding.Code.CONNECT_UNFINISHED) {
-        dialog.println("Warning: " + finding.title() + ": " + finding.detail() + ".");
+      if (finding.severity() == Severity.WARNING && !finding.is(Finding.Code.CONNECT_UNFINISHED)) {
+        dialog.println("Warning: " + finding.summary() + ".");
       }
     }
   }

@@ -58,12 +58,13 @@ public record ConnectionTerms(
     for (Side checked : List.of(side, side.opposite())) {
       for (Finding finding : checked.chain().check()) {
         boolean isRisk =
-            finding.code() == Finding.Code.DEPLOYMENT_UNFINISHED
-                || (finding.code() == Finding.Code.SHORTENED_DELAY && !checked.planner().isAdmin());
-        if (isRisk && !acceptsRisk.test(finding.code().id())) {
+            finding.is(Finding.Code.DEPLOYMENT_UNFINISHED)
+                || (finding.is(Finding.Code.SHORTENED_DELAY) && !checked.planner().isAdmin());
+        if (isRisk && !acceptsRisk.test(finding.code())) {
           throw new Refusal(
-              (finding.title() + ": " + finding.detail() + "; " + finding.remedy())
-                  + (". To connect at your own risk, add --accept " + finding.code().id()));
+              finding.summaryAndRemedy()
+                  + ". To connect at your own risk, add --accept "
+                  + finding.code());
         }
       }
     }

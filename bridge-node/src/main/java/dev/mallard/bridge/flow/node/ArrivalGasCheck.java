@@ -4,7 +4,6 @@ import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.GasPoolPort;
 import dev.mallard.bridge.family.RoutePort;
 import dev.mallard.bridge.family.model.Finding;
-import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.bridge.family.model.price.GasNeeds;
 import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.transfer.Carrier;
@@ -187,9 +186,8 @@ public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
           Finding.ok(Finding.Code.ARRIVAL_GAS, part, "covers the destination's costs"));
     }
     return Optional.of(
-        new Finding(
+        Finding.warning(
             Finding.Code.ARRIVAL_GAS,
-            Severity.WARNING,
             part,
             "payouts can run out of gas on the destination, now or after a fork that is scheduled there: "
                 + low.stream().map(Reading::text).collect(Collectors.joining("; ")),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.app.cli.FakeNodeDependencies;
 import dev.mallard.bridge.family.Access;
 import dev.mallard.bridge.family.Chains;
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
@@ -81,12 +82,12 @@ final class PluginFamilyTest {
 
   @Test
   void aPluginsChecksAppearInTheLiveCheck() throws Exception {
-    List<CheckRow> rows =
+    List<Finding> rows =
         new LiveCheck(
                 config(), FakeNodeDependencies.withRegisteredKey(), new Chains(Access.COMMAND))
             .run();
     assertTrue(
-        rows.contains(CheckRow.fail(Code.CONNECTOR, "licence", "expired", "renew it")),
+        rows.contains(Finding.error(Code.CONNECTOR, "licence", "expired", "renew it")),
         rows::toString);
   }
 

@@ -2,6 +2,9 @@ package dev.mallard.app.cli.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Severity;
+import dev.mallard.node.api.json.Json;
 import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +42,24 @@ final class SetupStageTest {
         SetupStage.COMPLETE.failingHealth(LOCAL, check).lines());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "OK, ok, ''",
+    "PENDING, pending, ''",
+    "WARNING, warning, r",
+    "INCOMPLETE, failure, r",
+    "ERROR, failure, r"
+  })
+  void aFindingHasTheDocumentedJson(Severity severity, String result, String remedy) {
+    Finding finding = new Finding(Finding.Code.RPC_HEAD, severity, "n", "d", remedy).titled("t");
+    assertEquals(
+        "{'code':'rpc-head','name':'n','result':'"
+            + result
+            + "','detail':'d'"
+            + (remedy.isEmpty() ? "}" : ",'remedy':'r'}"),
+        Json.writePretty(finding).replaceAll("\\s", "").replace('"', '\''));
+  }
+
   private static ObjectNode failing(String component, String detail) {
     return JsonNodeFactory.instance
         .objectNode()
@@ -50,8 +71,8 @@ final class SetupStageTest {
   private static void assertPending(boolean isPending, ObjectNode check) {
     SetupStage stage = new SetupStage(true, Set.of(LOCAL), Set.of(new RsmId(2)));
     assertEquals(
-        isPending ? CheckRow.Result.PENDING : CheckRow.Result.FAILURE,
-        stage.failingHealth(LOCAL, check).result());
-    assertEquals(CheckRow.Result.FAILURE, SetupStage.COMPLETE.failingHealth(LOCAL, check).result());
+        isPending ? Severity.PENDING : Severity.ERROR,
+        stage.failingHealth(LOCAL, check).severity());
+    assertEquals(Severity.ERROR, SetupStage.COMPLETE.failingHealth(LOCAL, check).severity());
   }
 }
