@@ -51,16 +51,10 @@ record LiveConfig(
     List<Health> checks = new ArrayList<>();
     facts
         .unserved(written)
-        .forEach(found ->
-            checks.add(
-                HealthCode.REMOTE_MISSING
-                    .of(found.chain())
-                    .notice(found.detail(), found.remedy())));
+        .forEach((chain, found) -> checks.add(HealthCode.REMOTE_MISSING.of(chain).advising(found)));
     facts
         .contradictions(written, files)
-        .forEach(found ->
-            checks.add(
-                HealthCode.SETTINGS.of(found.chain()).notice(found.detail(), found.remedy())));
+        .forEach((chain, found) -> checks.add(HealthCode.SETTINGS.of(chain).advising(found)));
     return checks;
   }
 

@@ -116,10 +116,7 @@ public final class ArrivalGasWatch implements MetricSource {
     List<Health> checks = new ArrayList<>();
     for (StreamId stream : streams) {
       ArrivalGasCheck.finding(stream, readings.getOrDefault(stream, List.of()))
-          .map(found ->
-              HealthCode.ARRIVAL_GAS
-                  .of(stream)
-                  .result(true, found.detail(), found.remedy(), found.severity() != Severity.OK))
+          .map(HealthCode.ARRIVAL_GAS.of(stream)::advising)
           .ifPresent(checks::add);
     }
     return checks;

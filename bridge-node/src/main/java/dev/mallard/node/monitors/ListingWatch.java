@@ -41,11 +41,7 @@ public final class ListingWatch {
       boolean isGenuine = true;
       for (Finding found : chain.read(ListingCheck::check)) {
         isGenuine = found.severity() == Severity.OK;
-        checks.put(
-            chain.id(),
-            isGenuine
-                ? HealthCode.ROUTES.of(chain.id()).passing(found.detail())
-                : HealthCode.ROUTES.of(chain.id()).notice(found.detail(), found.remedy()));
+        checks.put(chain.id(), HealthCode.ROUTES.of(chain.id()).advising(found));
       }
       return isGenuine;
     } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.

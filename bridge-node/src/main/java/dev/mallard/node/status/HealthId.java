@@ -1,5 +1,7 @@
 package dev.mallard.node.status;
 
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -19,6 +21,11 @@ public record HealthId(
   /** Returns a result that passes, but needs an operator's attention. */
   public Health notice(String detail, String remedy) {
     return result(true, detail, remedy, true);
+  }
+
+  /** Returns a result that passes whatever the finding is, as a notice unless the finding is OK. */
+  public Health advising(Finding found) {
+    return result(true, found.detail(), found.remedy(), found.severity() != Severity.OK);
   }
 
   /** Returns a result with the fields that {@link Health} describes. */

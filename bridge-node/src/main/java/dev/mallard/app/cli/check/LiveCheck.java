@@ -142,15 +142,9 @@ final class LiveCheck {
               "check again when the chain's RPC responds"));
     }
     return Stream.concat(
-            facts.unserved(config).stream()
-                .map(found -> row(Code.REMOTE_MISSING, "connection to", found)),
-            facts.contradictions(config, files).stream()
-                .map(found -> row(Code.CHAIN_SETTING, "settings of", found)))
+            facts.unserved(config).values().stream(),
+            facts.contradictions(config, files).values().stream())
         .toList();
-  }
-
-  private static Finding row(Code code, String name, ContractFacts.Difference found) {
-    return Finding.warning(code, name, found.detail(), found.remedy()).about(found.chain());
   }
 
   private List<Finding> priceFeeds(List<ChainDescriptor> files) {

@@ -77,9 +77,7 @@ public final class DeploymentCheck {
       if (version.protectsHolders()) {
         checkSafeguards();
       }
-      for (StakeModuleCheck.Warning warning : StakeModuleCheck.run(deployment)) {
-        add(Code.STAKE_MODULE, Severity.WARNING, warning.detail(), warning.remedy());
-      }
+      findings.addAll(new StakeModuleCheck(part()).run(deployment));
     }
   }
 

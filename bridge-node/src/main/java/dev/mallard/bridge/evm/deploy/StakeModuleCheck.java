@@ -8,6 +8,7 @@ import dev.mallard.bridge.evm.stake.CoverageReader;
 import dev.mallard.bridge.evm.stake.Source;
 import dev.mallard.bridge.evm.stake.SourceTrial;
 import dev.mallard.bridge.evm.stake.StakeModule;
+import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.bridge.family.model.deploy.RuleText;
 import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.contracts.StakeRegistry;
@@ -26,34 +27,36 @@ final class StakeModuleCheck {
   private static final Duration PERMISSIONED_TRUST =
       RegistryRules.permissioned(BigInteger.ONE).trustingPeriod();
 
-  private StakeModuleCheck() {}
+  /** The name of every finding. */
+  private final String name;
 
-  /** A finding's detail and remedy. */
-  record Warning(String detail, String remedy) {}
+  StakeModuleCheck(String name) {
+    this.name = name;
+  }
 
   @FunctionalInterface
   private interface Check {
-    Optional<Warning> run() throws IOException;
+    Optional<Finding> run() throws IOException;
   }
 
   /** Returns the warnings; none if the validators post bonds. */
-  static List<Warning> run(DeployedChain deployment) throws IOException {
+  List<Finding> run(DeployedChain deployment) throws IOException {
     StakeRegistry registry = deployment.registry();
     Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
     if (module.isEmpty()) {
       return List.of();
     }
     Source source = module.get().source();
-    List<Warning> warnings = new ArrayList<>();
+    List<Finding> warnings = new ArrayList<>();
     if (source.kind() == StakeSource.CUSTOM) {
       warnings.add(
-          new Warning(
+          warning(
               "the validators' weights come from " + source.describe(),
               "read its source code, and find out who can change it"));
     }
     if (module.get().countsCompromisedKeys()) {
       warnings.add(
-          new Warning(
+          warning(
               "with the Sonic adapter of release 0.3.0, a key that the SFC marks as compromised"
                   + " keeps its validator's weight",
               "deploy a new bridge, and see `mallard migrate`"));
@@ -62,7 +65,7 @@ final class StakeModuleCheck {
     Duration evidence = DeploymentCheck.seconds(callView(registry.evidenceSeconds()));
     if (trusting.compareTo(PERMISSIONED_TRUST) < 0) {
       warnings.add(
-          new Warning(
+          warning(
               "the trusting period is only "
                   + RuleText.duration(trusting)
                   + ", as for an unbonding period under "
@@ -91,12 +94,12 @@ final class StakeModuleCheck {
    * Runs a check, and turns its failure into a warning. The checks only advise, so a failure must
    * stop neither the other checks nor the command.
    */
-  private static Optional<Warning> attempt(String subject, Check check) {
+  private Optional<Finding> attempt(String subject, Check check) {
     try {
       return check.run();
     } catch (IOException failed) {
       return Optional.of(
-          new Warning(
+          warning(
               "could not check " + subject + ": " + failed.getMessage(),
               "try again, or with another RPC"));
     }
@@ -106,8 +109,7 @@ final class StakeModuleCheck {
    * Queries the module for a few members' stake. Real operators are needed, because an adapter
    * answers for an unknown one without reading its source.
    */
-  private static Optional<Warning> silence(StakeModule module, StakeRegistry registry)
-      throws IOException {
+  private Optional<Finding> silence(StakeModule module, StakeRegistry registry) throws IOException {
     List<BridgeAddress> operators = new ArrayList<>();
     for (String key : CoverageReader.members(registry).stream().limit(SAMPLES).toList()) {
       operators.add(callAddressView(registry.ownerOf(key)));
@@ -116,7 +118,7 @@ final class StakeModuleCheck {
       Optional<String> failure = SourceTrial.failureOf(module, operator);
       if (failure.isPresent()) {
         return Optional.of(
-            new Warning(
+            warning(
                 module.source().describe()
                     + " does not answer a query with 190,000 gas ("
                     + failure.get()
@@ -127,28 +129,28 @@ final class StakeModuleCheck {
     return Optional.empty();
   }
 
-  private static Optional<Warning> staleness(StakeModule module) throws IOException {
+  private Optional<Finding> staleness(StakeModule module) throws IOException {
     Optional<String> discrepancy = module.source().discrepancy(module.address());
     if (discrepancy.isEmpty()) {
       return module
           .source()
           .caveat()
-          .map(doubt -> new Warning(doubt, "compare with the genesis file and its `transitions`"));
+          .map(doubt -> warning(doubt, "compare with the genesis file and its `transitions`"));
     }
     return discrepancy.map(problem ->
-        new Warning(
+        warning(
             problem,
             "if that lasts for more than a few blocks, the bridge no longer follows the"
                 + " chain's validators: see docs/operate/STAKE.md"));
   }
 
   /** Warns if the set of a chain on which nothing is staked is trusted for longer than usual. */
-  private static Optional<Warning> longTrust(Duration trusting) {
+  private Optional<Finding> longTrust(Duration trusting) {
     if (trusting.compareTo(PERMISSIONED_TRUST) <= 0) {
       return Optional.empty();
     }
     return Optional.of(
-        new Warning(
+        warning(
             ("other chains trust a set of its permissioned validators for up to "
                     + RuleText.duration(trusting))
                 + ", longer than the default, so removed validators, who have no stake to lose, can"
@@ -161,13 +163,13 @@ final class StakeModuleCheck {
    *
    * @param liable the sum of the trusting and evidence periods
    */
-  private static Optional<Warning> shortUnbonding(Duration period, Duration liable) {
+  private Optional<Finding> shortUnbonding(Duration period, Duration liable) {
     boolean endsEarly = period.compareTo(liable) <= 0;
     if (!endsEarly && period.compareTo(RegistryRules.UNBONDING_MIN) >= 0) {
       return Optional.empty();
     }
     return Optional.of(
-        new Warning(
+        warning(
             "the chain's unbonding period is only "
                 + RuleText.duration(period)
                 + (endsEarly
@@ -175,5 +177,9 @@ final class StakeModuleCheck {
                         + " may have withdrawn its stake"
                     : RuleText.TESTS_ONLY),
             AVOID));
+  }
+
+  private Finding warning(String detail, String remedy) {
+    return Finding.warning(Finding.Code.STAKE_MODULE, name, detail, remedy);
   }
 }

@@ -3,6 +3,8 @@ package dev.mallard.bridge.flow.node;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Finding;
+import dev.mallard.bridge.family.model.Finding.Code;
 import dev.mallard.bridge.family.model.stream.Opening;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.stake.BridgeAddress;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,9 +30,6 @@ import java.util.Optional;
 public record ContractFacts(
     Map<RsmId, BridgeAddress> bridges, Map<RsmId, BridgeAddress> inboxes, List<RsmId> connected) {
   public static final ContractFacts NONE = new ContractFacts(Map.of(), Map.of(), List.of());
-
-  /** A difference between the contracts and the configuration, with regard to one chain. */
-  public record Difference(RsmId chain, String detail, String remedy) {}
 
   public ContractFacts {
     bridges = Map.copyOf(bridges);
@@ -94,25 +94,28 @@ public record ContractFacts(
             .orElse(List.of()));
   }
 
-  /** Returns each connected chain that the configuration lacks. */
-  public List<Difference> unserved(NodeConfig config) {
-    return connected.stream()
-        .filter(chain -> !config.remoteInboxes().containsKey(chain))
-        .map(chain ->
-            new Difference(
-                chain,
-                ("chain " + chain + " is connected to this chain, but this node does not serve it")
-                    + ". Its messages wait until enough validators do",
-                "run `mallard remote add FILE` with the file of chain " + chain))
-        .toList();
+  /** Returns a warning for each connected chain that the configuration lacks. */
+  public Map<RsmId, Finding> unserved(NodeConfig config) {
+    Map<RsmId, Finding> found = new LinkedHashMap<>();
+    for (RsmId chain : connected) {
+      if (!config.remoteInboxes().containsKey(chain)) {
+        String detail =
+            ("chain " + chain + " is connected to this chain, but this node does not serve it")
+                + ". Its messages wait until enough validators do";
+        String remedy = "run `mallard remote add FILE` with the file of chain " + chain;
+        found.put(
+            chain,
+            Finding.warning(Code.REMOTE_MISSING, "connection to", detail, remedy).about(chain));
+      }
+    }
+    return found;
   }
 
   /**
-   * Returns one difference for each chain about which a setting or a file contradicts the
-   * contracts.
+   * Returns one warning for each chain about which a setting or a file contradicts the contracts.
    */
-  public List<Difference> contradictions(NodeConfig config, List<ChainDescriptor> files) {
-    List<Difference> found = new ArrayList<>();
+  public Map<RsmId, Finding> contradictions(NodeConfig config, List<ChainDescriptor> files) {
+    Map<RsmId, Finding> found = new LinkedHashMap<>();
     RsmId own = config.chain().id();
     contradiction(
             own,
@@ -120,14 +123,15 @@ public record ContractFacts(
             config,
             files,
             Families.of(config.chain()).map(family -> family.traits().name()).orElse(""))
-        .ifPresent(found::add);
+        .ifPresent(warning -> found.put(own, warning));
     for (NodeConfig.Remote remote : config.remotes()) {
-      contradiction(remote.id(), "remote", config, files, remote.family()).ifPresent(found::add);
+      contradiction(remote.id(), "remote", config, files, remote.family())
+          .ifPresent(warning -> found.put(remote.id(), warning));
     }
     return found;
   }
 
-  private Optional<Difference> contradiction(
+  private Optional<Finding> contradiction(
       RsmId chain, String table, NodeConfig config, List<ChainDescriptor> files, String family) {
     List<String> details = new ArrayList<>();
     List<String> remedies = new ArrayList<>();
@@ -156,10 +160,12 @@ public record ContractFacts(
     return details.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Difference(
-                chain,
-                "chain " + chain + ": " + String.join("; ", details),
-                String.join(", and ", remedies) + ", then run `mallard reload`"));
+            Finding.warning(
+                    Code.CHAIN_SETTING,
+                    "settings of",
+                    "chain " + chain + ": " + String.join("; ", details),
+                    String.join(", and ", remedies) + ", then run `mallard reload`")
+                .about(chain));
   }
 
   private static String shown(String family, BridgeAddress address) {
