@@ -10,6 +10,7 @@ import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.bridge.evm.code.DeployedCode;
 import dev.mallard.bridge.family.model.Refusal;
+import dev.mallard.bridge.flow.audit.Findings;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenRoute;
@@ -41,12 +42,12 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
   }
 
   /** Returns a route contract's creation, or adds the reason why it is not proven. */
-  static Optional<Creation> check(RouteEnd end, StatusFindings findings) {
+  static Optional<Creation> check(RouteEnd end, Findings findings) {
     return Subject.of(end).check(findings);
   }
 
   /** Returns a pool's creation, or adds the reason why it is not proven. */
-  static Optional<Creation> check(PoolEnd pool, StatusFindings findings) {
+  static Optional<Creation> check(PoolEnd pool, Findings findings) {
     return Subject.of(pool).check(findings);
   }
 
@@ -77,14 +78,15 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
       };
     }
 
-    Optional<Creation> check(StatusFindings findings) {
+    Optional<Creation> check(Findings findings) {
       String unverified = label() + " could not be verified: ";
       try {
         switch (search()) {
           case Sent sent -> {
             return Optional.of(from(sent));
           }
-          case Gap gap when gap == Gap.OTHER_CODE -> findings.problems().add(describeUnproven(gap));
+          case Gap gap when gap == Gap.OTHER_CODE ->
+              findings.mismatches().add(describeUnproven(gap));
           case Gap gap -> findings.unverified().add(unverified + explain(gap));
         }
       } catch (IOException failure) {

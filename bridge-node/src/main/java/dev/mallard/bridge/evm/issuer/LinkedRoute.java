@@ -12,6 +12,7 @@ import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.route.RouteRoles;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
+import dev.mallard.bridge.flow.audit.Findings;
 import dev.mallard.bridge.flow.route.RouteTrust;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.stake.BridgeAddress;
@@ -278,13 +279,13 @@ public record LinkedRoute(
    * @param warnings gets a sentence for each contract whose issuer has changed
    */
   public List<String> unproven(Consumer<String> warnings) {
-    StatusFindings findings = checkCreations();
+    Findings findings = checkCreations();
     findings.warnings().forEach(warnings);
-    return Stream.concat(findings.problems().stream(), findings.unverified().stream()).toList();
+    return Stream.concat(findings.mismatches().stream(), findings.unverified().stream()).toList();
   }
 
-  StatusFindings checkCreations() {
-    StatusFindings findings = new StatusFindings();
+  Findings checkCreations() {
+    Findings findings = new Findings();
     for (RouteEnd end : ends()) {
       Creation.check(end, findings)
           .filter(creation -> !creation.firstOwner().equals(end.roles().issuer()))

@@ -7,6 +7,7 @@ import dev.mallard.bridge.evm.price.MessageGas;
 import dev.mallard.bridge.evm.route.GasPoolContract;
 import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.family.model.transfer.Carrier;
+import dev.mallard.bridge.flow.audit.Findings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -63,8 +64,8 @@ public record PoolReport(
   /** Like {@link #read(KnownChains, PoolEnd)}, for the links with some chains. */
   static PoolReport read(KnownChains chains, PoolEnd pool, Predicate<RsmId> isMeant)
       throws IOException {
-    StatusFindings findings = new StatusFindings();
-    List<String> problems = findings.problems();
+    Findings findings = new Findings();
+    List<String> problems = findings.mismatches();
     List<String> warnings = findings.warnings();
     Creation.check(pool, findings)
         .filter(creation -> !creation.firstOwner().equals(pool.sponsor()))
@@ -197,7 +198,7 @@ public record PoolReport(
   }
 
   /** Checks that a pool can pay the purchases that its peer sells. */
-  private static void checkPayouts(PoolEnd pool, PoolEnd seller, StatusFindings findings)
+  private static void checkPayouts(PoolEnd pool, PoolEnd seller, Findings findings)
       throws IOException {
     if (seller.offer(pool.id()).isEmpty()) {
       return;
@@ -205,12 +206,12 @@ public record PoolReport(
     String sale = describeSale(seller, pool);
     PoolEnd.Caps payouts = pool.caps(seller.id());
     if (payouts.isZero()) {
-      findings.problems().add(describeZeroCap(pool, seller, sale));
+      findings.mismatches().add(describeZeroCap(pool, seller, sale));
     }
     BigInteger funds = pool.available();
     if (funds.compareTo(payouts.purchaseMax()) < 0) {
       boolean isEmpty = funds.signum() == 0;
-      (isEmpty ? findings.problems() : findings.warnings())
+      (isEmpty ? findings.mismatches() : findings.warnings())
           .add(
               ("the pool " + pool.label() + (isEmpty ? " is empty, and" : ""))
                   + (" cannot pay the largest purchase of "

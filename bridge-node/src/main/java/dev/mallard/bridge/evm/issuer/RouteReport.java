@@ -13,6 +13,7 @@ import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.bridge.family.model.token.TokenMetadata;
 import dev.mallard.bridge.family.model.transfer.Carrier;
 import dev.mallard.bridge.family.model.transfer.LimitBucket;
+import dev.mallard.bridge.flow.audit.Findings;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -105,8 +106,8 @@ public record RouteReport(
 
   /** Reads and checks a route. A chain that fails leaves it unverified. */
   public static RouteReport read(KnownChains chains, LinkedRoute route) throws IOException {
-    StatusFindings findings = route.checkCreations();
-    List<String> problems = findings.problems();
+    Findings findings = route.checkCreations();
+    List<String> problems = findings.mismatches();
     List<String> unverified = findings.unverified();
     List<String> warnings = findings.warnings();
     boolean isProven = problems.isEmpty() && unverified.isEmpty();
@@ -290,9 +291,8 @@ public record RouteReport(
   }
 
   private static void checkPeers(
-      KnownChains chains, LinkedRoute route, RouteEnd end, StatusFindings findings)
-      throws IOException {
-    List<String> problems = findings.problems();
+      KnownChains chains, LinkedRoute route, RouteEnd end, Findings findings) throws IOException {
+    List<String> problems = findings.mismatches();
     List<String> warnings = findings.warnings();
     for (RsmId remote : end.links().keySet()) {
       chains.expiredSet(end.id(), remote).ifPresent(problems::add);
