@@ -3,7 +3,6 @@ package dev.mallard.app.client;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 import static dev.mallard.bridge.family.chain.ChainNames.chainTitle;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.mallard.chain.Printable;
 import dev.mallard.node.api.json.EndpointJson;
 import dev.mallard.node.api.json.Json;
@@ -12,7 +11,8 @@ import dev.mallard.node.api.json.PeersJson;
 import dev.mallard.node.api.json.StatusJson;
 import dev.mallard.node.api.json.StreamJson;
 import dev.mallard.node.status.HealthCode;
-import dev.mallard.node.status.NodeStatus;
+import dev.mallard.node.status.HealthId;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.text.Percent;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -33,63 +33,35 @@ public final class Diagnosis {
 
   private final List<String> lines = new ArrayList<>();
 
-  /**
-   * A problem that does not affect the node's readiness, with the affected component and a remedy,
-   * which may be empty.
-   */
-  public record Warning(
-      String code, String component, String detail, String remedy, @JsonIgnore String title) {
-    Warning(String code, String component, String detail, String remedy) {
-      this(code, component, detail, remedy, component);
-    }
-  }
-
   private Diagnosis() {}
 
   /**
    * Extracts warnings from a response of {@code /v1/status}: streams whose messages have waited too
    * long, faulty RPC endpoints, and informational health checks about governance, prices and fees.
-   * Returns an empty list if the response is malformed.
+   * Returns an empty list if the response is malformed. The texts may have control characters.
    */
-  public static List<Warning> warnings(JsonNode status) {
+  public static List<Health> warnings(JsonNode status) {
     return Json.read(status, StatusJson.class).map(Diagnosis::warnings).orElse(List.of());
   }
 
-  private static List<Warning> warnings(StatusJson status) {
-    List<Warning> warnings = new ArrayList<>();
+  private static List<Health> warnings(StatusJson status) {
+    List<Health> warnings = new ArrayList<>();
     for (OverdueJson late : status.overdue()) {
       String text =
           "a message has waited for "
               + formatDuration(late.waitedSeconds())
               + reasonSuffix(late.summary());
-      warnings.add(
-          new Warning(
-              HealthCode.OVERDUE.id(),
-              "overdue " + late.stream(),
-              Printable.of(text + reasonSuffix(late.detail())),
-              late.remedy()));
+      HealthId check = HealthCode.OVERDUE.named("overdue " + late.stream());
+      warnings.add(check.notice(text + reasonSuffix(late.detail()), late.remedy()));
     }
     for (EndpointJson rpc : status.chain().endpoints()) {
       if (rpc.isFaulty()) {
-        warnings.add(
-            new Warning(
-                HealthCode.RPC.id(),
-                "rpc " + rpc.url(),
-                Printable.of(rpc.state().orElseThrow() + reasonSuffix(rpc.detail().orElse(""))),
-                "if this lasts, repair that endpoint or replace it in chain.rpc-urls"));
+        String detail = rpc.state().orElseThrow() + reasonSuffix(rpc.detail().orElse(""));
+        String remedy = "if this lasts, repair that endpoint or replace it in chain.rpc-urls";
+        warnings.add(HealthCode.RPC.named("rpc " + rpc.url()).notice(detail, remedy));
       }
     }
-    for (NodeStatus.Health check : status.health()) {
-      if (isShownAsWarning(check)) {
-        warnings.add(
-            new Warning(
-                check.code(),
-                check.component(),
-                Printable.of(check.detail()),
-                check.remedy(),
-                check.title()));
-      }
-    }
+    status.health().stream().filter(Diagnosis::isShownAsWarning).forEach(warnings::add);
     return warnings;
   }
 
@@ -97,7 +69,7 @@ public final class Diagnosis {
    * Returns whether a health check is shown as a warning. Overdue messages and endpoints have their
    * own.
    */
-  static boolean isShownAsWarning(NodeStatus.Health check) {
+  static boolean isShownAsWarning(Health check) {
     return check.isNotice() && !check.is(HealthCode.OVERDUE, HealthCode.RPC);
   }
 
@@ -146,7 +118,7 @@ public final class Diagnosis {
     addLine(
         "Node ", node.id(), " has run for ", formatDuration(status.uptimeSeconds()), ". ", role);
     int number = 0;
-    for (NodeStatus.Health check : status.health()) {
+    for (Health check : status.health()) {
       if (!check.ok()) {
         number++;
         addLine("");
@@ -154,8 +126,8 @@ public final class Diagnosis {
         addLine("   What to do: ", check.remedy());
       }
     }
-    List<Warning> warnings = warnings(status);
-    for (Warning warning : warnings) {
+    List<Health> warnings = warnings(status);
+    for (Health warning : warnings) {
       addLine("");
       addLine("Warning: ", warning.title(), ": ", warning.detail());
       if (!warning.remedy().isEmpty()) {

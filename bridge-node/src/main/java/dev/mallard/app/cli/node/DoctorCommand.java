@@ -7,6 +7,8 @@ import dev.mallard.app.cli.JsonOption;
 import dev.mallard.app.cli.NodeOptions;
 import dev.mallard.app.client.Diagnosis;
 import dev.mallard.app.client.NodeApi;
+import dev.mallard.chain.Printable;
+import dev.mallard.node.status.NodeStatus.Health;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +39,15 @@ public final class DoctorCommand extends BaseCommand {
       boolean reachable,
       boolean ready,
       List<JsonNode> problems,
-      List<Diagnosis.Warning> warnings,
+      List<Warning> warnings,
       List<String> diagnosis) {}
+
+  /** A notice in JSON, which has fewer fields here than in a node's status. */
+  record Warning(String code, String component, String detail, String remedy) {
+    Warning(Health notice) {
+      this(notice.code(), notice.component(), Printable.of(notice.detail()), notice.remedy());
+    }
+  }
 
   @Override
   public Integer call() throws IOException {
@@ -67,7 +76,8 @@ public final class DoctorCommand extends BaseCommand {
             .filter(row -> !row.path("ok").asBoolean(false))
             .toList();
     List<String> sentences = diagnosis.stream().filter(line -> !line.isEmpty()).toList();
-    List<Diagnosis.Warning> warnings = status.map(Diagnosis::warnings).orElse(List.of());
+    List<Warning> warnings =
+        status.map(Diagnosis::warnings).orElse(List.of()).stream().map(Warning::new).toList();
     return new Node(
         name, node.url(), status.isPresent(), node.isReady(), failed, warnings, sentences);
   }

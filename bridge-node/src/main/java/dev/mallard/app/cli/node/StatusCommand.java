@@ -12,6 +12,7 @@ import dev.mallard.app.client.NodeApi;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.bridge.family.model.stream.InboxStream;
 import dev.mallard.chain.Printable;
+import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;
@@ -142,8 +143,8 @@ public final class StatusCommand extends BaseCommand {
     // unreachable, and this request would then time out just as the readiness request did.
     Optional<JsonNode> status =
         json.isChosen() || problem.isEmpty() ? node.status() : Optional.empty();
-    for (Diagnosis.Warning warning : status.map(Diagnosis::warnings).orElse(List.of())) {
-      json.printText("  warning: " + Printable.of(warning.title()) + ": " + warning.detail());
+    for (Health warning : status.map(Diagnosis::warnings).orElse(List.of())) {
+      json.printText("  warning: " + Printable.of(warning.title() + ": " + warning.detail()));
     }
     return new Node(name, node.url(), problem.isEmpty(), problem, status);
   }
