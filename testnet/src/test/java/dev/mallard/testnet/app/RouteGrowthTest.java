@@ -139,10 +139,10 @@ final class RouteGrowthTest {
       network.asAdmin(
           "transfer --dir " + folder + " --from " + A + " --to " + B + " --token RT --amount 4");
       IssuerTokens.Token minted = IssuerTokens.erc7802(network.file(C), 18);
-      minted.mint(BridgeAddress.fromHex(GUARDIAN), Accounts.tokens(4));
+      minted.mint(BridgeAddress.fromHex(GUARDIAN), Accounts.tokens(3));
 
       String third = deploy + "--route RT --mint " + C + "=" + minted.address().toHex();
-      fail(folder, third).prints("the transfer " + A + "-" + B + "-");
+      fail(folder, third).prints("backs 3.");
       assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
     }
   }

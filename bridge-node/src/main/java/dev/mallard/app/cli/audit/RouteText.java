@@ -45,7 +45,7 @@ final class RouteText {
               + (link.paused() ? ", PAUSED" : "")
               + (link.audited() ? "; rate limit: " + route.describeLimit() : "; not audited"));
     }
-    list(lines, route.inFlight(), id -> id + " is in flight");
+    list(lines, route.inFlight(), one -> one.transfer() + " is in flight");
     list(lines, route.waiting(), one -> waiting(one, token));
     list(
         lines,

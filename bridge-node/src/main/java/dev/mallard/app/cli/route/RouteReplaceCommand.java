@@ -99,6 +99,7 @@ final class RouteReplaceCommand extends BaseCommand {
         RouteSuccession.read(chains, target(), files.account(options), first, created);
     requireReadable(state.route());
     files.requireWritable(state.route().byChain().keySet());
+    files.requireWritable(state.route().unread().keySet());
     try {
       return (isAborting ? abort(state) : replace(state)) ? ExitCode.OK : exitCode;
     } finally {
@@ -211,7 +212,8 @@ final class RouteReplaceCommand extends BaseCommand {
     requireAccepted(
         "audit-incomplete", "is incomplete, so transfers may be open", open.unverified());
     requireAccepted("audit-failed", "has failed", open.mismatches());
-    List<String> ids = open.ids().stream().filter(id -> !abandoned.contains(id)).toList();
+    List<String> ids =
+        open.amounts().keySet().stream().filter(id -> !abandoned.contains(id)).toList();
     if (!ids.isEmpty()) {
       return postpone(
           "The tokens were not handed over, because these transfers are neither paid nor refunded: "
@@ -220,7 +222,8 @@ final class RouteReplaceCommand extends BaseCommand {
               + ". `mallard message ID` shows how to finish one. Then repeat this command."
               + CLOSED);
     }
-    open.ids()
+    open.amounts()
+        .keySet()
         .forEach(id -> warn("the abandoned transfer " + id + " will never be paid or refunded"));
     return open.notFinal().isEmpty()
         || postpone(

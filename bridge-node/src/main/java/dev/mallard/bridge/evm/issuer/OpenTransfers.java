@@ -8,28 +8,33 @@ import dev.mallard.bridge.family.Chains;
 import dev.mallard.bridge.family.chain.ListedApplications;
 import dev.mallard.bridge.family.model.audit.AuditReport;
 import dev.mallard.bridge.family.model.audit.RouteBounds;
+import dev.mallard.bridge.family.model.audit.RouteReport;
 import dev.mallard.bridge.family.model.audit.RouteVerdict;
+import dev.mallard.bridge.family.model.route.RouteLink;
 import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.bridge.flow.audit.SnapshotSeries;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
  * A route's unfinished transfers, according to the audits of all its connections.
  *
- * @param ids the transfers that are neither paid nor refunded
+ * @param amounts the whole tokens of each transfer that is neither paid nor refunded, by its ID
  * @param mismatches the losses and wrong links that the audits have found
  * @param unverified the checks that they could not decide, which may hide open transfers
  * @param notFinal the chains on which a reorg could still add an open transfer
  */
 public record OpenTransfers(
-    SequencedSet<String> ids,
+    SequencedMap<String, BigDecimal> amounts,
     SequencedSet<String> mismatches,
     SequencedSet<String> unverified,
     SequencedSet<String> notFinal) {
@@ -46,7 +51,7 @@ public record OpenTransfers(
       throws IOException {
     OpenTransfers open =
         new OpenTransfers(
-            new LinkedHashSet<>(),
+            new LinkedHashMap<>(),
             new LinkedHashSet<>(),
             new LinkedHashSet<>(),
             new LinkedHashSet<>());
@@ -54,7 +59,7 @@ public record OpenTransfers(
     for (RouteEnd one : route.ends()) {
       for (RouteEnd other : route.ends()) {
         if (one.id().value() < other.id().value()
-            && (one.links().containsKey(other.id()) || other.links().containsKey(one.id()))) {
+            && (hasCarried(one, other) || hasCarried(other, one))) {
           open.add(
               Audit.run(
                   series(chains, one, other, bounds),
@@ -79,6 +84,11 @@ public record OpenTransfers(
     }
   }
 
+  private static boolean hasCarried(RouteEnd end, RouteEnd peer) {
+    RouteLink link = end.links().get(peer.id());
+    return link != null && link.isPermanent();
+  }
+
   private static SnapshotSeries series(
       Chains chains, RouteEnd end, RouteEnd other, RouteBounds bounds) throws IOException {
     var file = end.chain().file().with(ListedApplications.NONE.withRoute(end.address()));
@@ -86,7 +96,11 @@ public record OpenTransfers(
   }
 
   private void add(AuditReport report) {
-    report.routes().forEach(route -> ids.addAll(route.openTransfers()));
+    for (RouteReport route : report.routes()) {
+      route
+          .openTransfers()
+          .forEach((id, units) -> amounts.put(id, new BigDecimal(units, route.decimals())));
+    }
     for (RouteVerdict verdict : report.routeVerdicts()) {
       mismatches.addAll(verdict.mismatches());
       unverified.addAll(verdict.unverified());

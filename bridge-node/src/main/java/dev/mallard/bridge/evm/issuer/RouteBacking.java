@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,34 +40,36 @@ final class RouteBacking {
     if (lock.isEmpty() && route.lockingChains().isEmpty()) {
       return;
     }
-    boolean isJoining = lock.filter(end -> isUnused(route, end)).isPresent();
-    BigDecimal supply = BigDecimal.ZERO;
-    List<String> holding = new ArrayList<>();
-    for (WantedEnd end : planned) {
-      BigInteger units = end.locks() ? BigInteger.ZERO : supplyOf(chains, route, end);
-      if (units.signum() > 0) {
-        supply = supply.add(new BigDecimal(units, end.custody().decimals()));
-        holding.add(chainLabel(end.chain()));
-        isJoining |= isUnused(route, end);
-      }
-    }
-    if (!isJoining) {
+    SequencedMap<WantedEnd, BigDecimal> supplies = supplies(chains, route, planned);
+    if (Stream.concat(lock.stream(), supplies.keySet().stream())
+        .noneMatch(end -> isUnused(route, end))) {
       return;
     }
     if (!route.unverified().isEmpty()) {
       throw new Refusal(UNCHECKED + route.unverified().getFirst());
     }
-    if (route.ends().stream().anyMatch(RouteEnd::isUsed)) {
-      requireNoOpenTransfer(chains, route);
-    }
     WantedEnd locking = lock.orElseThrow();
     RouteEnd deployed = route.byChain().get(locking.chain());
+    BigInteger balance = balanceOf(deployed);
+    // An open transfer's tokens are in no chain's supply, but the lock must back them too.
+    OpenTransfers open = OpenTransfers.of(chains.all(), route, RouteBounds.ALL);
+    if (!open.unverified().isEmpty()) {
+      throw new Refusal(UNCHECKED + open.unverified().getFirst());
+    }
+    if (!supplies.equals(supplies(chains, route, planned))
+        || !balance.equals(balanceOf(deployed))) {
+      throw new Refusal(
+          UNCHECKED
+              + "tokens have moved meanwhile. Repeat this command, if need be during a `mallard route pause`");
+    }
     int decimals = locking.custody().decimals();
     BigInteger missing =
-        supply
+        Stream.concat(supplies.values().stream(), open.amounts().values().stream())
+            .reduce(BigDecimal.ZERO, BigDecimal::add)
             .setScale(decimals, RoundingMode.UP)
             .unscaledValue()
-            .subtract(deployed == null ? BigInteger.ZERO : deployed.contract().balance());
+            .subtract(balance);
+    List<String> holding = supplies.keySet().stream().map(end -> chainLabel(end.chain())).toList();
     if (missing.signum() > 0) {
       throw new Refusal(
           ("the token on " + String.join(" and ", holding) + " already has a supply, of which no")
@@ -75,18 +79,21 @@ final class RouteBacking {
     }
   }
 
-  /** An open transfer's tokens are in no chain's supply, but the lock must back them too. */
-  private static void requireNoOpenTransfer(KnownChains chains, LinkedRoute route)
-      throws IOException {
-    OpenTransfers open = OpenTransfers.of(chains.all(), route, RouteBounds.ALL);
-    if (!open.unverified().isEmpty()) {
-      throw new Refusal(UNCHECKED + open.unverified().getFirst());
+  /** Returns the whole tokens that circulate on each chain that has some, apart from the lock's. */
+  private static SequencedMap<WantedEnd, BigDecimal> supplies(
+      KnownChains chains, LinkedRoute route, Collection<WantedEnd> planned) throws IOException {
+    SequencedMap<WantedEnd, BigDecimal> supplies = new LinkedHashMap<>();
+    for (WantedEnd end : planned) {
+      BigInteger units = end.locks() ? BigInteger.ZERO : supplyOf(chains, route, end);
+      if (units.signum() > 0) {
+        supplies.put(end, new BigDecimal(units, end.custody().decimals()));
+      }
     }
-    if (!open.ids().isEmpty()) {
-      throw new Refusal(
-          (UNCHECKED + "the transfer " + open.ids().getFirst() + " is neither paid nor refunded.")
-              + " `mallard audit` lists all such transfers: repeat this command once they have finished");
-    }
+    return supplies;
+  }
+
+  private static BigInteger balanceOf(@Nullable RouteEnd lock) throws IOException {
+    return lock == null ? BigInteger.ZERO : lock.contract().balance();
   }
 
   private static boolean isUnused(LinkedRoute route, WantedEnd end) {

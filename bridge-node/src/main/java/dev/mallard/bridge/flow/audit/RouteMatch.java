@@ -90,22 +90,27 @@ record RouteMatch(RouteAccounts own, RouteAccounts peer) {
    * @param delivered the last entry that the peer's Inbox has accepted
    * @param received the last entry that this chain's Inbox has accepted
    */
-  List<RouteReport.Failed> awaitingRejection(long delivered, long received) {
+  List<RouteReport.Unsettled> awaitingRejection(long delivered, long received) {
     return unsettled()
         .filter(sent -> hasArrived(sent, delivered, received))
-        .map(Sent::transfer)
-        .map(one -> new RouteReport.Failed(one.id().toString(), one.refundTo(), one.amount()))
+        .map(RouteMatch::describe)
         .toList();
   }
 
   /**
    * Returns the unsettled transfers that do not {@linkplain #awaitingRejection await a rejection}.
    */
-  List<String> inFlight(long delivered, long received) {
+  List<RouteReport.Unsettled> inFlight(long delivered, long received) {
     return unsettled()
         .filter(sent -> !hasArrived(sent, delivered, received))
-        .map(sent -> sent.transfer().id().toString())
+        .map(RouteMatch::describe)
         .toList();
+  }
+
+  private static RouteReport.Unsettled describe(Sent sent) {
+    var transfer = sent.transfer();
+    return new RouteReport.Unsettled(
+        transfer.id().toString(), transfer.refundTo(), transfer.amount());
   }
 
   private boolean hasArrived(Sent sent, long delivered, long received) {

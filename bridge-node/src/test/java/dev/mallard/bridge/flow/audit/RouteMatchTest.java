@@ -63,7 +63,7 @@ final class RouteMatchTest {
 
   private static List<String> failed(Omitted own, Omitted peer) {
     return new RouteMatch(route(SENT, List.of(), own), route(Map.of(), List.of(), peer))
-        .awaitingRejection(2, 2).stream().map(RouteReport.Failed::transfer).toList();
+        .awaitingRejection(2, 2).stream().map(RouteReport.Unsettled::transfer).toList();
   }
 
   @Test
@@ -82,7 +82,9 @@ final class RouteMatchTest {
             new Payment(1, false, ACCOUNT, ONE, Optional.empty()),
             new Payment(2, false, ACCOUNT, ONE.add(ONE), Optional.empty()));
     var match = new RouteMatch(route(SENT, List.of(), NONE), route(Map.of(), payouts, NONE));
-    assertEquals(List.of("1-2-2"), match.inFlight(0, 0));
+    assertEquals(
+        List.of("1-2-2"),
+        match.inFlight(0, 0).stream().map(RouteReport.Unsettled::transfer).toList());
   }
 
   @Test

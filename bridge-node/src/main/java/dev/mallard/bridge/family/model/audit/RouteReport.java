@@ -6,10 +6,11 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
+import java.util.SequencedMap;
 
 /**
  * The audit of a listed route's contract, for one connection. Amounts are in this chain's unit.
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
  *     zero
  * @param holding empty unless the contract is a lock or a reserve
  * @param waiting the payouts and refunds that the other chain has caused
- * @param awaitingRejection the transfers to the other chain that have failed there
+ * @param awaitingRejection the transfers to the other chain that have failed there, and are
+ *     refunded only once an account has that chain send a rejection
  * @param inFlight the transfers to the other chain that are on their way, or whose rejections are
  */
 public record RouteReport(
@@ -34,8 +36,8 @@ public record RouteReport(
     Optional<Limit> limit,
     Optional<RouteAccounts.Holding> holding,
     List<Waiting> waiting,
-    List<Failed> awaitingRejection,
-    List<String> inFlight) {
+    List<Unsettled> awaitingRejection,
+    List<Unsettled> inFlight) {
 
   /**
    * A link with another chain.
@@ -68,17 +70,18 @@ public record RouteReport(
       Optional<Instant> readyAt,
       boolean forged) {}
 
-  /** A transfer that is refunded only once an account has its destination send a rejection. */
-  public record Failed(String transfer, BridgeAddress refundTo, BigInteger amount) {}
+  /** A transfer that is neither paid nor refunded. */
+  public record Unsettled(String transfer, BridgeAddress refundTo, BigInteger amount) {}
 
-  /** Returns the genuine transfers that this report shows as neither paid nor refunded. */
-  public List<String> openTransfers() {
-    return Stream.of(
-            inFlight.stream(),
-            waiting.stream().filter(one -> !one.forged()).map(Waiting::transfer),
-            awaitingRejection.stream().map(Failed::transfer))
-        .flatMap(ids -> ids)
-        .toList();
+  /** Returns the amounts of the genuine transfers that are neither paid nor refunded, by ID. */
+  public SequencedMap<String, BigInteger> openTransfers() {
+    SequencedMap<String, BigInteger> amounts = new LinkedHashMap<>();
+    inFlight.forEach(one -> amounts.put(one.transfer(), one.amount()));
+    waiting.stream()
+        .filter(one -> !one.forged())
+        .forEach(one -> amounts.put(one.transfer(), one.amount()));
+    awaitingRejection.forEach(one -> amounts.put(one.transfer(), one.amount()));
+    return amounts;
   }
 
   public TokenMetadata metadata() {
