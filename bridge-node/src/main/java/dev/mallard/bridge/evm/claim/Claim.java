@@ -3,6 +3,7 @@ package dev.mallard.bridge.evm.claim;
 import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.bridge.evm.client.ContractState;
 import dev.mallard.bridge.evm.client.EntryProof;
 import dev.mallard.bridge.evm.client.SentSearch;
@@ -16,12 +17,14 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
@@ -111,9 +114,16 @@ final class Claim {
   }
 
   /** Says whether a transaction has paid or delayed the refund of a transfer. */
-  static List<String> describeRefund(MessageId id, TransactionReceipt receipt) throws IOException {
+  static List<String> describeRefund(ChainFile chain, MessageId id, TransactionReceipt receipt)
+      throws IOException {
+    // The token and the refund's recipient can log events of the same form.
+    var logs =
+        receipt.getLogs().stream()
+            .filter(log ->
+                chain.tokenBridge().equals(Optional.of(BridgeAddress.fromHex(log.getAddress()))))
+            .toList();
     List<String> lines = new ArrayList<>();
-    for (var event : PayoutEvent.decodeAll(receipt.getLogs(), Kind.REFUNDED, Kind.DELAYED)) {
+    for (var event : PayoutEvent.decodeAll(logs, Kind.REFUNDED, Kind.DELAYED)) {
       lines.add(
           event instanceof PayoutEvent.Paid refund
               ? ClaimText.refunded(id, refund.recipient().toHex())
@@ -123,7 +133,7 @@ final class Claim {
   }
 
   private List<String> nextSteps(TransactionReceipt receipt) throws IOException {
-    List<String> lines = new ArrayList<>(describeRefund(sent.id(), receipt));
+    List<String> lines = new ArrayList<>(describeRefund(deployment.file(), sent.id(), receipt));
     RsmId other = sent.stream().destination();
     for (Sent followUp : SentSearch.in(receipt.getLogs(), deployment.file(), remote)) {
       lines.add(ClaimText.deliverNext(followUp.id()));

@@ -201,7 +201,9 @@ public record KeptEntries(WritableChain deployment) {
             call ->
                 next.addAll(
                     Claim.describeRefund(
-                        id, gas.send(deployment.wallet(), deployment.inbox(), call, id))));
+                        deployment.file(),
+                        id,
+                        gas.send(deployment.wallet(), deployment.inbox(), call, id))));
     return Optional.of(
         retry.obstacle().isPresent()
             ? new Claimable.Blocked(

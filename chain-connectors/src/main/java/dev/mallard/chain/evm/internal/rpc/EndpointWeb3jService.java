@@ -10,6 +10,7 @@ import org.web3j.protocol.ObjectMapperFactory;
 import org.web3j.protocol.Service;
 import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.Response;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -33,7 +34,13 @@ public abstract class EndpointWeb3jService extends Service {
   @Override
   @SuppressWarnings("rawtypes") // web3j's interface has raw types.
   public <T extends Response> T send(Request request, Class<T> type) throws IOException {
-    return SHARED.readValue(performIO(SHARED.writeValueAsString(request)), type);
+    InputStream response = performIO(SHARED.writeValueAsString(request));
+    try {
+      return SHARED.readValue(response, type);
+    } catch (JacksonException malformed) {
+      throw new IOException(
+          "the RPC's response to " + request.getMethod() + " is malformed", malformed);
+    }
   }
 
   @Override
