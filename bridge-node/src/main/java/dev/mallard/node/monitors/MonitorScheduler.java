@@ -81,12 +81,18 @@ public final class MonitorScheduler implements AutoCloseable {
 
   private void run(String name, Step step, UnaryOperator<Duration> retry, Semaphore wakeUps) {
     Duration delay = Duration.ZERO;
+    boolean hasWarned = false;
     try {
       while (!isClosed) {
         try {
           delay = step.run(delay);
-        } catch (IOException | RuntimeException e) { // Malformed RPC data throws RuntimeException.
-          LOG.debug("monitor {}: the poll failed, will retry: {}", name, e.toString());
+        } catch (IOException | RuntimeException e) {
+          if (e instanceof RuntimeException && !hasWarned && !isClosed) {
+            hasWarned = true;
+            LOG.warn("monitor {}: unexpected error, will retry", name, e);
+          } else {
+            LOG.debug("monitor {}: the poll failed, will retry: {}", name, e.toString());
+          }
           delay = retry.apply(delay);
         }
         if (wakeUps.tryAcquire(delay.toMillis(), TimeUnit.MILLISECONDS)) {

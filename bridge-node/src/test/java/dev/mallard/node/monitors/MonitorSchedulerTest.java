@@ -9,6 +9,7 @@ import dev.mallard.picsou.internal.kv.Family;
 import dev.mallard.picsou.internal.kv.RecordBatch;
 import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.net.LogLines;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
@@ -100,17 +101,20 @@ final class MonitorSchedulerTest {
   }
 
   @Test
-  void aFailedPollIsRetried() {
-    scheduler.start(
-        "failing",
-        SOON,
-        () ->
-            switch (polls.incrementAndGet()) {
-              case 1 -> throw new IOException("connection refused");
-              case 2 -> throw new IllegalStateException("malformed response");
-              default -> NEVER;
-            });
-    waitFor("the third poll", () -> polls.get() == 3);
+  void aFailedPollIsRetriedAndTheFirstBugIsLogged() {
+    try (LogLines log = new LogLines(MonitorScheduler.class)) {
+      scheduler.start(
+          "failing",
+          SOON,
+          () ->
+              switch (polls.incrementAndGet()) {
+                case 1 -> throw new IOException("connection refused");
+                case 2, 3 -> throw new IllegalStateException("a bug");
+                default -> NEVER;
+              });
+      waitFor("the fourth poll", () -> polls.get() == 4);
+      assertEquals(1, log.written().size());
+    }
   }
 
   @Test
