@@ -51,6 +51,26 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <dependency>
+      <!-- The upgrade tests run release 0.5.0 on the tests' libraries, and it needs this one too. -->
+      <groupId>io.consensys.tuweni</groupId>
+      <artifactId>tuweni-toml</artifactId>
+      <version>2.7.2</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.antlr</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- For tuweni-toml, which declares the whole parser generator. -->
+      <groupId>org.antlr</groupId>
+      <artifactId>antlr4-runtime</artifactId>
+      <version>4.13.0</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
