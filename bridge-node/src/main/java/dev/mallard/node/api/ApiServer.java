@@ -101,8 +101,8 @@ public final class ApiServer implements AutoCloseable {
   /**
    * Returns the action that applies a reloaded token, origins and chains to later requests.
    *
-   * @param guide the guide of other chain files, if they have changed. The caller must close it
-   *     unless it runs the action
+   * @param guide a new guide, if the chain files have changed. The caller must close it unless it
+   *     runs the action
    * @throws IOException if the token is unusable
    */
   public Runnable prepare(NodeConfig.Api next, Optional<BridgeGuide> guide) throws IOException {

@@ -1,13 +1,16 @@
 package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Runs the conformance kit on deployments that share one algod. */
 @Tag("clients")
@@ -30,6 +33,12 @@ final class AlgorandConformanceTest extends FamilyConformance {
             "--yes")
         .succeeds();
     return apps.path;
+  }
+
+  @Test
+  @Order(5)
+  void noTokenIsRegisteredForAnUnconnectedChain() {
+    assertThrows(IOException.class, this::requireCanRegister);
   }
 
   @AfterAll

@@ -207,6 +207,11 @@ abstract class FamilyConformance {
     assertEquals(Optional.empty(), bridge.quoteSending(request, family.traits().accountBytes()));
   }
 
+  /** Fails on a family whose TokenBridge registers no token for a chain that is not connected. */
+  void requireCanRegister() throws IOException {
+    a.chain.tokenBridge().requireCanRegister(b.chain.file());
+  }
+
   @Test
   @Order(6)
   void theFirstEpochHasTheValidatorThatJoined() throws IOException {

@@ -318,7 +318,7 @@ public final class ReleaseCommand extends BaseCommand {
    */
   private Set<Payout> unconfirmed(ClaimChains chains, Deployment chain, List<Payout> payouts)
       throws IOException {
-    if (transfer.isPresent() && !namesOnePayout(transfer.get().toString(), chain.file())) {
+    if (transfer.isPresent() && chain.family().tickets().isEmpty()) {
       return Set.of();
     }
     List<Payout> others = payouts.stream().filter(payout -> !chains.isOwn(payout)).toList();

@@ -167,7 +167,7 @@ public record AlgorandChainFile(
     return AlgorandProvider.FAMILY;
   }
 
-  /** Algorand's wallets only sign. */
+  /** Algorand's wallets only sign, so the web UI calls algod itself. */
   @Override
   public Optional<URI> browserRpc() {
     return Optional.of(publicRpc());

@@ -40,7 +40,7 @@ public final class SnapshotSeries {
     return chain;
   }
 
-  /** Scans the logs since the deployment, unless that is done or the chain cannot. */
+  /** Scans the logs since the deployment, unless that is done or the family needs no logs. */
   private void scan() throws IOException {
     if (last == null) {
       last = chain.scan(remote).orElse(null);

@@ -72,7 +72,7 @@ public final class ClaimChains {
           .toList();
     }
     TokenBridgePort bridge = get(chain).tokenBridge();
-    return Families.of(file(chain)).payoutNameError(id.toString()).isEmpty()
+    return Families.of(file(chain)).tickets().isPresent()
         ? bridge.payoutsOf(Payout.Selection.of(chain, id))
         : payouts(chain, transfer(id));
   }

@@ -152,7 +152,8 @@ public record TransferJson(
             : family(traits)
                 .tickets()
                 .map(names -> names.ofPayout(new MessageId(message.stream(), message.index()))),
-        // A transfer's record has this state if the payment of its refund has failed.
+        // A ticket names a stored record, whose state is PAUSE if the payment of its refund has
+        // failed.
         isRefund && delay.state() == TransferDelay.State.PAUSE && ticket.isPresent());
   }
 

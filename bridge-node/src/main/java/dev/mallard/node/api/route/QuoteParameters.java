@@ -127,6 +127,7 @@ final class QuoteParameters {
                 bytes,
                 account,
                 recipient,
+                // Only an account in another notation says more than the 20 bytes above.
                 sender.map(AccountAddress::text).filter(text -> !text.startsWith("0x")))
             : new TransferRequest(
                 from.orElseThrow(),

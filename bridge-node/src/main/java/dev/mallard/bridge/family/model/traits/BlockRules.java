@@ -3,9 +3,10 @@ package dev.mallard.bridge.family.model.traits;
 /**
  * The bounds within which a chain's nodes usually serve its blocks.
  *
- * @param blocksPerQuery the most blocks whose events one request should cover
+ * @param blocksPerQuery the most blocks whose events one request should cover. If it is 1, a bridge
+ *     node does not monitor fees
  * @param blocksKept how many recent blocks a chain node keeps, unless it is an archive node
- * @param lookupsMax how many transactions a node may look up at once for third parties
+ * @param lookupsMax how many transactions a bridge node may look up at once for third parties
  * @param catchUpRate the seconds of block time per second above which timestamps are catching up
  *     after a halt. It is infinite if the first block after a halt has the present time
  */

@@ -33,10 +33,11 @@ public record FamilyTexts(
     KEY_REUSE_SEARCH,
     FEE_HISTORY,
     FEES_WITHOUT_CHAIN_FILE,
-    /** A transfer from or to the family that calls its recipient. */
+    /** A transfer that calls its recipient, with this family at either end. */
     RECIPIENT_CALLS,
     /** Printing the contract calls of a transfer, for another wallet to make. */
     PRINTED_CALLS,
+    /** Opting in to a token. The refusal says what the family's accounts do instead. */
     OPT_IN,
     /** {@code mallard recover}. The refusal only names the instructions to follow instead. */
     RECOVERY
