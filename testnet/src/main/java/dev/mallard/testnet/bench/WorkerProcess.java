@@ -1,11 +1,11 @@
 package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.bench.network.Network;
-import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.process.Await;
 import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.localnet.process.ShutdownHook;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.BufferedReader;
 import java.io.IOException;

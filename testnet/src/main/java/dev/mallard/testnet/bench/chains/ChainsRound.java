@@ -1,6 +1,5 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.bench.report.BenchReport;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.DeliveryLatency;
@@ -12,6 +11,7 @@ import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.process.ShutdownHook;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.process.ShutdownHook;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;

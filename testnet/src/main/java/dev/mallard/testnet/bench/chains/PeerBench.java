@@ -1,6 +1,5 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -10,6 +9,7 @@ import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.process.ChildProcess;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.process.Progress;
+import dev.mallard.testnet.localnet.process.ShutdownHook;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.toolchain.HyperlanePrograms;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.testnet.bench.network.ShutdownHook;
 import dev.mallard.testnet.localnet.node.JvmOptions;
 import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.localnet.process.ShutdownHook;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;

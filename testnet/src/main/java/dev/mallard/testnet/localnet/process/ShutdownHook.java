@@ -1,4 +1,4 @@
-package dev.mallard.testnet.bench.network;
+package dev.mallard.testnet.localnet.process;
 
 /** Runs a cleanup task if the JVM shuts down before this object is closed. */
 public final class ShutdownHook implements AutoCloseable {
