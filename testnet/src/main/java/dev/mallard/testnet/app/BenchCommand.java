@@ -131,19 +131,10 @@ final class BenchCommand {
         parseOrUsageError(() -> bench.resume(saved));
       }
       BenchReport report =
-          bench.run(includesLatency -> measureChains(chosen.transfers(), includesLatency));
+          bench.run(includesLatency ->
+              ChainsRound.ofCheckout(chosen.transfers(), includesLatency, this::println, runner()));
       BenchText.print(report, out());
       return exitCode(report.failures().isEmpty());
-    }
-
-    private BenchReport.RealPath measureChains(int transfers, boolean includesLatency)
-        throws IOException {
-      NetworkShutdownHook hook = new NetworkShutdownHook(err());
-      try {
-        return ChainsRound.ofCheckout(transfers, includesLatency, this::println, hook::guard);
-      } finally {
-        hook.release();
-      }
     }
 
     private void write(BenchReport report) throws IOException {
@@ -406,14 +397,9 @@ final class BenchCommand {
       var bench =
           new PeerBench(
               contenders.stream().distinct().toList(), rounds, stakes, transfers, singles);
-      NetworkShutdownHook hook = new NetworkShutdownHook(err());
-      try {
-        PackageReport report = bench.run(this::println, this::save, hook::guard);
-        report.print(out());
-        return exitCode(report.failures().isEmpty());
-      } finally {
-        hook.release();
-      }
+      PackageReport report = bench.run(this::println, this::save, runner());
+      report.print(out());
+      return exitCode(report.failures().isEmpty());
     }
 
     private void save(PackageReport report) throws IOException {

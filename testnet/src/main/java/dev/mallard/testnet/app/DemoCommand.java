@@ -2,10 +2,12 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.demo.CometDemo;
 import dev.mallard.testnet.demo.DemoScript;
+import dev.mallard.testnet.demo.ScenarioRunner;
 import dev.mallard.testnet.demo.forgery.ForgeryDemo;
 import dev.mallard.testnet.demo.forgery.RouteDemo;
 import dev.mallard.testnet.demo.message.MessageOrder;
 import dev.mallard.testnet.demo.message.MessageWorkload;
+import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.demo.workload.DemoTraffic;
 import dev.mallard.testnet.demo.workload.TransferOrder;
 import dev.mallard.testnet.demo.workload.TransferWorkload;
@@ -14,6 +16,7 @@ import dev.mallard.testnet.etcd.ContractDemo;
 import dev.mallard.testnet.etcd.MirrorDemo;
 import dev.mallard.testnet.etcd.ReconcileDemo;
 import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.state.ChainFamily;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
@@ -163,8 +166,9 @@ final class DemoCommand extends DevCommand {
       }
     }
     checkWritable("--json", json);
-    ScenarioRunner run = new ScenarioRunner(out(), err(), json, keep);
-    return run.finish(run.play(keep ? plan : plan.shortLived(), scenario));
+    ScenarioRunner runner = runner();
+    Report report = runner.play(keep ? plan : plan.shortLived(), JavaCommand.MAIN, keep, scenario);
+    return exitCode(runner.finish(report, json));
   }
 
   /** Checks the options of a demo that has its own script, on a fixed number of anvil chains. */

@@ -2,6 +2,7 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.app.cli.BaseCommand;
 import dev.mallard.app.cli.ExitCode;
+import dev.mallard.testnet.demo.ScenarioRunner;
 import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,11 @@ abstract class DevCommand extends BaseCommand {
     require(
         Files.isWritable(Files.exists(file) ? file : folder),
         errorPrefix + "permission denied; choose another path");
+  }
+
+  /** Returns a new runner that prints to this command's output. */
+  final ScenarioRunner runner() {
+    return new ScenarioRunner(out(), err(), isTerminal());
   }
 
   static int exitCode(boolean isOk) {

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.picsou.internal.certify.Protection;
+import dev.mallard.testnet.demo.ScenarioRunner;
 import dev.mallard.testnet.demo.report.Scorecard;
 import dev.mallard.testnet.etcd.MirrorBench;
 import dev.mallard.testnet.etcd.SnapshotBench;
@@ -96,7 +97,7 @@ final class EtcdBenchCommand extends DevCommand {
     check("--keys", keys, KEYS_MAX, Part.THROUGHPUT);
     List<Integer> sizes = members == null ? List.of(1, 3) : List.of(members);
     checkWritable("--json", json);
-    ScenarioRunner run = new ScenarioRunner(out(), err(), json, /* isKept= */ false);
+    ScenarioRunner run = runner();
     Scorecard report = new Scorecard();
     if (part != Part.SNAPSHOT) {
       Duration each = Duration.ofSeconds(seconds);
@@ -107,6 +108,7 @@ final class EtcdBenchCommand extends DevCommand {
         run.play(
             plan(size),
             JavaCommand.INSTALLED,
+            /* isKept= */ false,
             (network, view) -> new MirrorBench(network, view, report, each, rounds, loads).play());
       }
     }
@@ -114,9 +116,10 @@ final class EtcdBenchCommand extends DevCommand {
       run.play(
           plan(sizes.getFirst()),
           JavaCommand.INSTALLED,
+          /* isKept= */ false,
           (network, view) -> new SnapshotBench(network, view, report, keys).play());
     }
-    return run.finish(report);
+    return exitCode(run.finish(report, json));
   }
 
   private void check(String option, List<Integer> values, int max, Part unusedBy) {

@@ -89,15 +89,10 @@ final class PackagesBenchCommand extends DevCommand {
     var settings =
         new ChainsRound.Settings(
             Set.copyOf(parts), stakes, transfers, windows, /* includesLatency= */ false);
-    NetworkShutdownHook hook = new NetworkShutdownHook(err());
-    try {
-      PackageReport report =
-          new PackageBench(settings, rounds, this::println, this::save).run(packages, hook::guard);
-      report.print(out());
-      return exitCode(report.failures().isEmpty());
-    } finally {
-      hook.release();
-    }
+    PackageReport report =
+        new PackageBench(settings, rounds, this::println, this::save).run(packages, runner());
+    report.print(out());
+    return exitCode(report.failures().isEmpty());
   }
 
   private void save(PackageReport report) throws IOException {

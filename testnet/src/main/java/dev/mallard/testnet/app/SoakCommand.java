@@ -1,7 +1,10 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.bench.soak.Soak;
+import dev.mallard.testnet.demo.ScenarioRunner;
+import dev.mallard.testnet.demo.report.Report;
 import dev.mallard.testnet.localnet.node.JavaCommand;
+import dev.mallard.testnet.localnet.state.NetworkPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -51,18 +54,15 @@ final class SoakCommand extends DevCommand {
     requireInRange("--retention-bundles", retention, 0, RETENTION_MAX);
     checkWritable("--json", json);
     checkWritable("--samples", samples);
-    ScenarioRunner runner = new ScenarioRunner(out(), err(), json, /* isKept= */ false);
-
-    return runner.finish(
+    NetworkPlan plan = Soak.plan(retention);
+    Path csv = samples != null ? samples : plan.folder().logs().resolve("samples.csv");
+    ScenarioRunner runner = runner();
+    Report report =
         runner.play(
-            Soak.plan(retention),
+            plan,
             JavaCommand.INSTALLED,
-            (network, view) ->
-                Soak.run(
-                    network,
-                    messages,
-                    retention,
-                    samples != null ? samples : network.folder().logs().resolve("samples.csv"),
-                    view)));
+            /* isKept= */ false,
+            (network, view) -> Soak.run(network, messages, retention, csv, view));
+    return exitCode(runner.finish(report, json));
   }
 }

@@ -5,7 +5,6 @@ import dev.mallard.app.cli.ExitCode;
 import dev.mallard.app.cli.JsonOption;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkProcesses;
-import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.chain.CometChain;
 import dev.mallard.testnet.localnet.chain.EtcdChain;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
@@ -52,15 +51,7 @@ final class TestnetCommand extends DevCommand {
       mixinStandardHelpOptions = true)
   int up(@Mixin FolderOption folder, @Mixin StartOptions start) throws IOException {
     NetworkPlan plan = parseOrUsageError(() -> start.plan(folder.folder()));
-    NetworkShutdownHook hook = new NetworkShutdownHook(err());
-    LocalNetwork network;
-    try {
-      network = NetworkStarter.start(plan, out()::println, hook::guard);
-    } finally {
-      // Release the shutdown hook after a failed start too: the network is then already stopped,
-      // and the hook would delete its logs.
-      hook.release();
-    }
+    LocalNetwork network = runner().up(plan);
     new NetworkTable(NetworkStatus.of(network, Duration.ZERO)).lines().forEach(out()::println);
     println("");
     if (network.state().ledgers().isEmpty()) {

@@ -3,6 +3,7 @@ package dev.mallard.testnet.bench.chains;
 import dev.mallard.testnet.bench.report.BenchReport;
 import dev.mallard.testnet.bench.report.Spread;
 import dev.mallard.testnet.demo.DeliveryLatency;
+import dev.mallard.testnet.demo.ScenarioRunner;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.node.JavaCommand;
@@ -11,7 +12,6 @@ import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.Parallel;
 import dev.mallard.testnet.localnet.process.Progress;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import dev.mallard.testnet.localnet.state.NetworkPlan;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -25,7 +25,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** One round of one program: starts a temporary network, measures it, and removes it. */
 public final class ChainsRound {
@@ -59,13 +58,9 @@ public final class ChainsRound {
     this.progress = progress;
   }
 
-  /**
-   * Measures this checkout's nodes for {@code bench quick} and {@code bench full}.
-   *
-   * @param onCreated receives the network before it starts, so that a shutdown hook can stop it
-   */
+  /** Measures this checkout's nodes for {@code bench quick} and {@code bench full}. */
   public static BenchReport.RealPath ofCheckout(
-      int transfers, boolean includesLatency, Progress progress, Consumer<LocalNetwork> onCreated)
+      int transfers, boolean includesLatency, Progress progress, ScenarioRunner runner)
       throws IOException {
     progress.onStep(
         "\nEnd to end: two chains, eight nodes, " + transfers + " transfers each way at once");
@@ -75,7 +70,7 @@ public final class ChainsRound {
             new NodeProgram.MainClass(JavaCommand.INSTALLED),
             new Settings(Set.of(Part.BARE), StakeSpec.defaults(2), transfers, 0, includesLatency),
             progress,
-            onCreated);
+            runner);
     return new BenchReport.RealPath(
         figures.getOrDefault(Figure.BURST_RATE, 0.0),
         figures.getOrDefault(Figure.BARE_RATE, 0.0),
@@ -87,36 +82,26 @@ public final class ChainsRound {
 
   /** Runs a round. A failed round keeps its folder for the logs. */
   static Map<Figure, Double> measure(
-      NodeProgram program, Settings settings, Progress progress, Consumer<LocalNetwork> onCreated)
+      NodeProgram program, Settings settings, Progress progress, ScenarioRunner runner)
       throws IOException {
-    NetworkFolder folder = NetworkFolder.temporary();
-    ChainsRound round;
-    try (LocalNetwork network =
-        NetworkStarter.start(
-            NetworkPlan.of(folder, settings.stakes()), program, _ -> {}, onCreated)) {
-      round = new ChainsRound(network, progress);
-      if (settings.parts().contains(Part.START)) {
-        round.measureStarts(program);
-      }
-      if (settings.parts().contains(Part.COMMANDS)
-          && program instanceof NodeProgram.Launcher launcher) {
-        round.measureCommands(launcher);
-      }
-      round.measureLoads(settings);
-    } catch (IOException failed) {
-      throw withLogs(failed, folder);
-    }
-    folder.remove();
-    return round.figures;
+    NetworkPlan plan = NetworkPlan.of(NetworkFolder.temporary(), settings.stakes());
+    return runner.measure(
+        plan.folder(),
+        onCreated -> NetworkStarter.start(plan, program, _ -> {}, onCreated),
+        network -> new ChainsRound(network, progress).measureParts(program, settings));
   }
 
-  /** Adds the logs' location to a round's failure, unless the shutdown hook is removing them. */
-  static IOException withLogs(IOException failed, NetworkFolder folder) {
-    return new IOException(
-        ShutdownHook.isShuttingDown()
-            ? "stopped"
-            : failed.getMessage() + "; the logs are in " + folder.logs(),
-        failed);
+  private Map<Figure, Double> measureParts(NodeProgram program, Settings settings)
+      throws IOException {
+    if (settings.parts().contains(Part.START)) {
+      measureStarts(program);
+    }
+    if (settings.parts().contains(Part.COMMANDS)
+        && program instanceof NodeProgram.Launcher launcher) {
+      measureCommands(launcher);
+    }
+    measureLoads(settings);
+    return figures;
   }
 
   private void measureStarts(NodeProgram program) throws IOException {

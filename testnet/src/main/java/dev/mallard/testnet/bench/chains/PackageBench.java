@@ -1,6 +1,6 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.testnet.demo.ScenarioRunner;
 import dev.mallard.testnet.localnet.node.NodeProgram;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.Parallel;
@@ -16,43 +16,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
 
-/** Compares packages on real chains, in interleaved rounds. */
-public final class PackageBench {
+/**
+ * Compares packages on real chains, in interleaved rounds.
+ *
+ * @param saver receives the results so far after each package's round
+ */
+public record PackageBench(
+    ChainsRound.Settings settings,
+    int rounds,
+    Progress progress,
+    Parallel.Job<PackageReport> saver) {
   private static final String LAUNCHER = "bin/mallard";
   private static final List<String> OPTION_VARIABLES =
       List.of("MALLARD_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-  private final ChainsRound.Settings settings;
-  private final int rounds;
-  private final Progress progress;
-  private final Parallel.Job<PackageReport> saver;
-
-  /**
-   * Creates a comparison.
-   *
-   * @param saver receives the results so far after each package's round
-   */
-  public PackageBench(
-      ChainsRound.Settings settings,
-      int rounds,
-      Progress progress,
-      Parallel.Job<PackageReport> saver) {
-    this.settings = settings;
-    this.rounds = rounds;
-    this.progress = progress;
-    this.saver = saver;
-  }
-
   /**
    * Measures tarballs or unpacked packages. A failed round is recorded, and the others continue.
    *
-   * @param onCreated receives each network before it starts, so that a shutdown hook can stop it
    * @throws IOException before the first round, if a package cannot be unpacked or run
    */
-  public PackageReport run(List<Path> packages, Consumer<LocalNetwork> onCreated)
-      throws IOException {
+  public PackageReport run(List<Path> packages, ScenarioRunner runner) throws IOException {
     Path temporary = Files.createTempDirectory("mallard-packages-");
     try (ShutdownHook _ = new ShutdownHook(() -> delete(temporary))) {
       List<NodeProgram> programs = new ArrayList<>();
@@ -64,7 +48,7 @@ public final class PackageBench {
         names.add(version.lines().findFirst().orElse("") + " (" + given.getFileName() + ")");
       }
       return compare(
-          names, index -> ChainsRound.measure(programs.get(index), settings, progress, onCreated));
+          names, index -> ChainsRound.measure(programs.get(index), settings, progress, runner));
     } finally {
       delete(temporary);
     }

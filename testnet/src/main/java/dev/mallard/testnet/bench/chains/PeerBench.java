@@ -1,6 +1,7 @@
 package dev.mallard.testnet.bench.chains;
 
 import dev.mallard.testnet.bench.report.Spread;
+import dev.mallard.testnet.demo.ScenarioRunner;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
@@ -22,7 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 
 /**
  * Compares Mallard with Hyperlane in interleaved rounds. Every turn has two new anvil chains.
@@ -50,10 +50,9 @@ public record PeerBench(
    * Installs Hyperlane on first use, and runs all rounds.
    *
    * @param saver receives the results so far after each turn
-   * @param onCreated receives each network before it starts, so that a shutdown hook can stop it
    */
   public PackageReport run(
-      Progress progress, Parallel.Job<PackageReport> saver, Consumer<LocalNetwork> onCreated)
+      Progress progress, Parallel.Job<PackageReport> saver, ScenarioRunner runner)
       throws IOException {
     HyperlanePrograms programs = install(progress);
     return new InterleavedRounds(rounds, progress, saver)
@@ -61,7 +60,7 @@ public record PeerBench(
             contenders.stream().map(contender -> contender.title(transfers)).toList(),
             conditions(programs.nodeVersion()),
             index -> {
-              Map<Figure, Double> figures = turn(contenders.get(index), programs, onCreated);
+              Map<Figure, Double> figures = turn(contenders.get(index), programs, runner);
               figures.forEach((figure, value) ->
                   progress.onStep("  " + figure.title() + ": " + Spread.number(value)));
               return figures;
@@ -94,32 +93,25 @@ public record PeerBench(
   }
 
   private Map<Figure, Double> turn(
-      PeerContender contender, HyperlanePrograms programs, Consumer<LocalNetwork> onCreated)
+      PeerContender contender, HyperlanePrograms programs, ScenarioRunner runner)
       throws IOException {
     NetworkPlan plan = NetworkPlan.of(NetworkFolder.temporary(), stakes);
-    Map<Figure, Double> figures;
-    try {
-      if (contender == PeerContender.MALLARD) {
-        try (LocalNetwork network =
-                NetworkStarter.start(plan, JavaCommand.INSTALLED, _ -> {}, onCreated);
-            var client = new TokenBridgeClient(network.state(), /* knowsPast= */ false)) {
-          figures =
-              measure(
-                  contender,
-                  network,
-                  new MallardBridge(network, client, transfers <= EXACT_TRANSFERS_MAX));
-        }
-      } else {
-        try (LocalNetwork network = NetworkStarter.startChains(plan, onCreated)) {
-          figures =
-              measure(contender, network, HyperlaneBridge.start(network, programs, contender));
-        }
-      }
-    } catch (IOException failed) {
-      throw ChainsRound.withLogs(failed, plan.folder());
+    if (contender != PeerContender.MALLARD) {
+      return runner.measure(
+          plan.folder(),
+          onCreated -> NetworkStarter.startChains(plan, onCreated),
+          network ->
+              measure(contender, network, HyperlaneBridge.start(network, programs, contender)));
     }
-    plan.folder().remove();
-    return figures;
+    return runner.measure(
+        plan.folder(),
+        onCreated -> NetworkStarter.start(plan, JavaCommand.INSTALLED, _ -> {}, onCreated),
+        network -> {
+          try (var client = new TokenBridgeClient(network.state(), /* knowsPast= */ false)) {
+            boolean paysExactly = transfers <= EXACT_TRANSFERS_MAX;
+            return measure(contender, network, new MallardBridge(network, client, paysExactly));
+          }
+        });
   }
 
   private Map<Figure, Double> measure(

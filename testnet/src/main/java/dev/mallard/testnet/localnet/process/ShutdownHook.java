@@ -6,7 +6,7 @@ public final class ShutdownHook implements AutoCloseable {
 
   /** Registers the task as a shutdown hook. */
   public ShutdownHook(Runnable cleanup) {
-    this.hook = new Thread(cleanup, "bench-exit");
+    this.hook = new Thread(cleanup, "cleanup");
     Runtime.getRuntime().addShutdownHook(hook);
   }
 

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.demo.ScenarioRunner;
 import dev.mallard.testnet.localnet.node.JavaCommand;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.state.NetworkState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +28,10 @@ import tools.jackson.databind.json.JsonMapper;
 final class PackageBenchTest {
   private static final ChainsRound.Settings SMALL =
       new ChainsRound.Settings(Set.of(Part.values()), "1/1", 40, 1, false);
+
+  private final ScenarioRunner runner =
+      new ScenarioRunner(
+          new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()), false);
 
   @TempDir private Path temp;
 
@@ -116,7 +122,7 @@ final class PackageBenchTest {
     writeLauncher(
         "exec '" + java + "' -XX:TieredStopAtLevel=1 " + JavaCommand.INSTALLED + " \"$@\"");
     PackageReport report =
-        new PackageBench(SMALL, 1, _ -> {}, _ -> {}).run(List.of(temp.resolve("home")), _ -> {});
+        new PackageBench(SMALL, 1, _ -> {}, _ -> {}).run(List.of(temp.resolve("home")), runner);
     assertEquals(List.of(), report.failures());
     assertEquals(
         EnumSet.range(Figure.BURST_CPU, Figure.TRANSFER_ELAPSED).stream()

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.demo.ScenarioRunner;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -14,6 +17,9 @@ import org.junit.jupiter.api.Timeout;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 final class PeerBenchTest {
+  private final ScenarioRunner runner =
+      new ScenarioRunner(
+          new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()), false);
   private final PeerBench small =
       new PeerBench(List.of(PeerContender.MALLARD, PeerContender.HYPERLANE), 1, "1/1", 5, 1);
 
@@ -54,7 +60,7 @@ final class PeerBenchTest {
   @Tag("clients")
   @Timeout(value = 15, unit = TimeUnit.MINUTES)
   void bothBridgesPayOutEveryTransfer() throws IOException {
-    PackageReport report = small.run(_ -> {}, _ -> {}, _ -> {});
+    PackageReport report = small.run(_ -> {}, _ -> {}, runner);
     assertEquals(List.of(), report.failures());
     assertEquals(10, report.rows().size());
     for (PackageReport.Row row : report.rows()) {
@@ -71,7 +77,7 @@ final class PeerBenchTest {
   void hyperlanesMultisigAcceptsTheBenchmarksSignatures() throws IOException {
     PackageReport report =
         new PeerBench(List.of(PeerContender.HYPERLANE_MULTISIG), 1, "1/1", 2, 1)
-            .run(_ -> {}, _ -> {}, _ -> {});
+            .run(_ -> {}, _ -> {}, runner);
     assertEquals(List.of(), report.failures());
     assertEquals(
         List.of("single_source_gas", "single_destination_gas", "single_gas", "arrived"),
