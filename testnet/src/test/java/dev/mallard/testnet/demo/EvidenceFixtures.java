@@ -5,13 +5,14 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.demo.evidence.BundleCounts;
 import dev.mallard.testnet.demo.evidence.DemoEvidence;
-import dev.mallard.testnet.demo.evidence.DemoEvidence.FaultWindow;
 import dev.mallard.testnet.demo.evidence.DemoTransfer;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Asset;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Purpose;
 import dev.mallard.testnet.demo.evidence.FaultFreePhase;
 import dev.mallard.testnet.demo.evidence.NodeEvidence;
+import dev.mallard.testnet.demo.evidence.ScriptEvidence;
+import dev.mallard.testnet.demo.evidence.ScriptEvidence.FaultWindow;
 import dev.mallard.testnet.demo.evidence.StreamEvidence;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.evidence.StreamEvidence.Execution;
@@ -69,11 +70,15 @@ public final class EvidenceFixtures {
                 List.of(delivery(901, 1, 1)),
                 List.of(new Execution(1, Outcome.EXECUTED)))),
         List.of(supply(100, 100, 7, 7)),
-        List.of(node("node-31337-0", true, true, true), node("node-31338-0", true, false, false)),
-        new FaultFreePhase(new BundleCounts(3, 3, 0)),
-        new BundleCounts(4, 5, 1),
-        WINDOW,
-        new ValidatorChange(List.of(EPOCH), List.of(), List.of()));
+        new ScriptEvidence(
+            List.of(
+                node("node-31337-0", true, true, true), node("node-31338-0", true, false, false)),
+            new FaultFreePhase(new BundleCounts(3, 3, 0)),
+            new BundleCounts(4, 5, 1),
+            WINDOW,
+            new ValidatorChange(List.of(EPOCH), List.of(), List.of()),
+            List.of("node-31337-0"),
+            Map.of("start", 12_300L)));
   }
 
   public static TransferResult settled(long index, Purpose purpose, TransferState state) {
@@ -136,79 +141,44 @@ public final class EvidenceFixtures {
   }
 
   public static DemoEvidence withTransfers(DemoEvidence e, List<TransferResult> transfers) {
-    return new DemoEvidence(
-        transfers,
-        e.streams(),
-        e.supplies(),
-        e.nodes(),
-        e.faultFree(),
-        e.all(),
-        e.faultWindow(),
-        e.change());
+    return new DemoEvidence(transfers, e.streams(), e.supplies(), e.script());
   }
 
   public static DemoEvidence withStream(StreamEvidence stream) {
     DemoEvidence e = good();
     return new DemoEvidence(
-        e.transfers(),
-        List.of(stream, e.streams().get(1)),
-        e.supplies(),
-        e.nodes(),
-        e.faultFree(),
-        e.all(),
-        e.faultWindow(),
-        e.change());
+        e.transfers(), List.of(stream, e.streams().get(1)), e.supplies(), e.script());
   }
 
   public static DemoEvidence withSupply(SupplyEvidence supply) {
     DemoEvidence e = good();
-    return new DemoEvidence(
-        e.transfers(),
-        e.streams(),
-        List.of(supply),
-        e.nodes(),
-        e.faultFree(),
-        e.all(),
-        e.faultWindow(),
-        e.change());
+    return new DemoEvidence(e.transfers(), e.streams(), List.of(supply), e.script());
   }
 
   public static DemoEvidence withNodes(NodeEvidence... nodes) {
-    DemoEvidence e = good();
-    return new DemoEvidence(
-        e.transfers(),
-        e.streams(),
-        e.supplies(),
-        List.of(nodes),
-        e.faultFree(),
-        e.all(),
-        e.faultWindow(),
-        e.change());
+    ScriptEvidence s = good().script();
+    return withScript(List.of(nodes), s.faultFree(), s.change());
   }
 
   public static DemoEvidence withFaultFree(BundleCounts counts) {
-    DemoEvidence e = good();
-    return new DemoEvidence(
-        e.transfers(),
-        e.streams(),
-        e.supplies(),
-        e.nodes(),
-        new FaultFreePhase(counts),
-        e.all(),
-        e.faultWindow(),
-        e.change());
+    ScriptEvidence s = good().script();
+    return withScript(s.nodes(), new FaultFreePhase(counts), s.change());
   }
 
   public static DemoEvidence withChange(ValidatorChange change) {
+    ScriptEvidence s = good().script();
+    return withScript(s.nodes(), s.faultFree(), change);
+  }
+
+  private static DemoEvidence withScript(
+      List<NodeEvidence> nodes, FaultFreePhase faultFree, ValidatorChange change) {
     DemoEvidence e = good();
+    ScriptEvidence s = e.script();
     return new DemoEvidence(
         e.transfers(),
         e.streams(),
         e.supplies(),
-        e.nodes(),
-        e.faultFree(),
-        e.all(),
-        e.faultWindow(),
-        change);
+        new ScriptEvidence(
+            nodes, faultFree, s.all(), s.faultWindow(), change, s.killed(), s.phaseMillis()));
   }
 }

@@ -31,10 +31,10 @@ public final class Checks {
         checks.supplyConserved(),
         checks.oneDeliveryPerRange(),
         checks.noFailedDeliveries(),
-        ScriptChecks.crossedOnce(evidence.faultFree()),
-        ScriptChecks.killedCaughtUp(evidence.nodes()),
+        ScriptChecks.crossedOnce(evidence.script().faultFree()),
+        ScriptChecks.killedCaughtUp(evidence.script().nodes()),
         checks.validatorsChanged(),
-        ScriptChecks.allReady(evidence.nodes()));
+        ScriptChecks.allReady(evidence.script().nodes()));
   }
 
   /**
@@ -230,14 +230,14 @@ public final class Checks {
       List<DeliveryTransaction> lost =
           stream.lostRaces().stream().filter(this::isDuringFaults).toList();
       lostInAll += lost.size();
-      if (lost.size() > evidence.nodes().size()) {
+      if (lost.size() > evidence.script().nodes().size()) {
         violations.add(
             String.format(
                 Locale.ROOT,
                 "%s: %d lost races, more than the %d allowed",
                 stream.stream(),
                 lost.size(),
-                evidence.nodes().size()));
+                evidence.script().nodes().size()));
       }
       for (DeliveryTransaction delivery : stream.deliveries()) {
         if (!delivery.successful() && !lost.contains(delivery)) {
@@ -260,11 +260,11 @@ public final class Checks {
   }
 
   private boolean isDuringFaults(DeliveryTransaction delivery) {
-    return evidence.faultWindow().contains(delivery.blockSeconds());
+    return evidence.script().faultWindow().contains(delivery.blockSeconds());
   }
 
   private Check validatorsChanged() {
-    ValidatorChange change = evidence.change();
+    ValidatorChange change = evidence.script().change();
     List<String> violations = new ArrayList<>(change.failed());
     if (change.epochs().isEmpty()) {
       violations.add("no epoch has begun");

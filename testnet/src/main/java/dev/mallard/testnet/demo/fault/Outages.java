@@ -1,7 +1,7 @@
 package dev.mallard.testnet.demo.fault;
 
 import dev.mallard.app.client.NodeFigures;
-import dev.mallard.testnet.demo.evidence.DemoEvidence.FaultWindow;
+import dev.mallard.testnet.demo.evidence.ScriptEvidence.FaultWindow;
 import dev.mallard.testnet.demo.monitor.NodeMonitor;
 import dev.mallard.testnet.demo.report.ProgressView;
 import dev.mallard.testnet.localnet.LocalNetwork;

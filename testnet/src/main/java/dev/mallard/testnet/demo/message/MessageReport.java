@@ -116,11 +116,6 @@ record MessageReport(
   }
 
   @Override
-  public boolean isHeld() {
-    return checks.stream().allMatch(Check::held);
-  }
-
-  @Override
   public List<String> lines() {
     TextTable rows = new TextTable(List.of("id", "what", "phase", "outcome", "answer", "rounds"));
     table.forEach(row ->
@@ -154,7 +149,7 @@ record MessageReport(
               each.samples()));
     }
     lines.addAll(List.of("  time        " + ReportText.phases(script.phaseMillis()), ""));
-    lines.addAll(ReportText.closingSections(script.change(), script.nodes(), checks));
+    lines.addAll(ReportText.closingSections(script, checks));
     return lines;
   }
 

@@ -8,23 +8,13 @@ import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.evidence.TransferResult;
 import dev.mallard.testnet.demo.evidence.TransferResult.Stage;
 import dev.mallard.testnet.demo.evidence.TransferState;
-import java.util.Collections;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The demo's final report: its evidence, check results and timings.
- *
- * @param killed the names of the nodes that were killed
- * @param phaseMillis the duration of each phase of the script, in order
- */
-public record DemoReport(
-    DemoEvidence evidence, List<Check> checks, List<String> killed, Map<String, Long> phaseMillis)
-    implements Report {
+/** The final report of a demo with transfers. */
+public record DemoReport(DemoEvidence evidence, List<Check> checks) implements Report {
   private static final Set<Phase> FAULT_FREE_PHASES = EnumSet.of(Phase.FAULT_FREE, Phase.RECOVERED);
 
   /**
@@ -34,14 +24,11 @@ public record DemoReport(
 
   public DemoReport {
     checks = List.copyOf(checks);
-    killed = List.copyOf(killed);
-    phaseMillis = Collections.unmodifiableMap(new LinkedHashMap<>(phaseMillis));
   }
 
   /** Runs the checks on the evidence and returns the report. */
-  public static DemoReport of(
-      DemoEvidence evidence, List<String> killed, Map<String, Long> phaseMillis) {
-    return new DemoReport(evidence, Checks.of(evidence), killed, phaseMillis);
+  public static DemoReport of(DemoEvidence evidence) {
+    return new DemoReport(evidence, Checks.of(evidence));
   }
 
   @Override
@@ -52,11 +39,6 @@ public record DemoReport(
   @Override
   public String toJson() {
     return Json.writePretty(ReportJson.of(this)) + "\n";
-  }
-
-  @Override
-  public boolean isHeld() {
-    return checks.stream().allMatch(Check::held);
   }
 
   /** Returns the number of transfers that ended in the given state. */

@@ -1,11 +1,16 @@
 package dev.mallard.testnet.demo.report;
 
+import dev.mallard.testnet.demo.evidence.Check;
 import java.util.List;
 
 /** The measurements and check results of a demo or a benchmark on a local network. */
 public interface Report {
+  List<Check> checks();
+
   /** Returns whether every check passed. */
-  boolean isHeld();
+  default boolean isHeld() {
+    return checks().stream().allMatch(Check::held);
+  }
 
   /** Returns the report as human-readable lines. */
   List<String> lines();

@@ -64,13 +64,16 @@ record ReportJson(
             report.count(TransferState.REFUNDED),
             Checks.lost(evidence).size(),
             Checks.duplicated(evidence).size()),
-        new Bundles(evidence.all().count(), evidence.all().crossings(), evidence.all().resends()),
+        new Bundles(
+            evidence.script().all().count(),
+            evidence.script().all().crossings(),
+            evidence.script().all().resends()),
         new Deliveries(
             report.deliveries(true) + report.deliveries(false), report.deliveries(false)),
         !evidence.supplies().isEmpty()
             && evidence.supplies().stream().allMatch(SupplyEvidence::isConserved),
-        report.killed(),
-        evidence.nodes().stream()
+        evidence.script().killed(),
+        evidence.script().nodes().stream()
             .filter(node -> node.killed() && node.caughtUp())
             .map(NodeEvidence::name)
             .toList(),
@@ -81,10 +84,10 @@ record ReportJson(
             report.slowest(DemoTransfer.Phase.NODES_DOWN),
             report.slowest(DemoTransfer.Phase.CHAIN_HALTED),
             report.slowest(DemoTransfer.Phase.VALIDATORS_CHANGE)),
-        evidence.change().epochs(),
-        evidence.nodes().stream().map(ReportJson::node).toList(),
+        evidence.script().change().epochs(),
+        evidence.script().nodes().stream().map(ReportJson::node).toList(),
         report.checks(),
-        report.phaseMillis(),
+        evidence.script().phaseMillis(),
         evidence.transfers().stream().map(ReportJson::row).toList());
   }
 

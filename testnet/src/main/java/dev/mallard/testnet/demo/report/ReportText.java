@@ -7,6 +7,7 @@ import dev.mallard.testnet.demo.evidence.DemoEvidence;
 import dev.mallard.testnet.demo.evidence.DemoTransfer;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.evidence.NodeEvidence;
+import dev.mallard.testnet.demo.evidence.ScriptEvidence;
 import dev.mallard.testnet.demo.evidence.TransferResult;
 import dev.mallard.testnet.demo.evidence.TransferResult.Stage;
 import dev.mallard.testnet.demo.evidence.TransferState;
@@ -40,16 +41,15 @@ public record ReportText(DemoReport report) {
     lines.add("Totals");
     lines.addAll(text.totals());
     lines.add("");
-    lines.addAll(
-        closingSections(report.evidence().change(), report.evidence().nodes(), report.checks()));
+    lines.addAll(closingSections(report.evidence().script(), report.checks()));
     return lines;
   }
 
   /**
    * Returns the sections on epochs, nodes and checks, with which the report on any workload ends.
    */
-  public static List<String> closingSections(
-      ValidatorChange change, List<NodeEvidence> nodes, List<Check> checks) {
+  public static List<String> closingSections(ScriptEvidence script, List<Check> checks) {
+    ValidatorChange change = script.change();
     List<String> lines = new ArrayList<>();
     if (!change.epochs().isEmpty()) {
       lines.add(
@@ -58,7 +58,7 @@ public record ReportText(DemoReport report) {
       lines.add("");
     }
     lines.add("Nodes");
-    lines.addAll(nodes(nodes));
+    lines.addAll(nodes(script.nodes()));
     lines.add("");
     lines.add("Checks");
     checks.forEach(check -> lines.add(check.line()));
@@ -100,7 +100,7 @@ public record ReportText(DemoReport report) {
 
   private List<String> totals() {
     DemoEvidence evidence = report.evidence();
-    BundleCounts bundles = evidence.all();
+    BundleCounts bundles = evidence.script().all();
 
     return String.format(
             Locale.ROOT,
@@ -133,7 +133,7 @@ public record ReportText(DemoReport report) {
             seconds(report.slowest(Phase.NODES_DOWN)),
             seconds(report.slowest(Phase.CHAIN_HALTED)),
             seconds(report.slowest(Phase.VALIDATORS_CHANGE)),
-            phases(report.phaseMillis()))
+            phases(evidence.script().phaseMillis()))
         .lines()
         .toList();
   }

@@ -74,8 +74,8 @@ public final class Scorecard implements Report {
   }
 
   @Override
-  public boolean isHeld() {
-    return checks.stream().allMatch(Check::held);
+  public List<Check> checks() {
+    return List.copyOf(checks);
   }
 
   @Override

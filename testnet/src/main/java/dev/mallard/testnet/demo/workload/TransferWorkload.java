@@ -111,17 +111,7 @@ public final class TransferWorkload implements Workload {
               stream, bridge.sent(stream), bridge.deliveries(stream), bridge.executions(stream)));
     }
 
-    DemoEvidence evidence =
-        new DemoEvidence(
-            settled,
-            streams,
-            bridge.supplies(),
-            script.nodes(),
-            script.faultFree(),
-            script.all(),
-            script.faultWindow(),
-            script.change());
-    return DemoReport.of(evidence, script.killed(), script.phaseMillis());
+    return DemoReport.of(new DemoEvidence(settled, streams, bridge.supplies(), script));
   }
 
   @Override

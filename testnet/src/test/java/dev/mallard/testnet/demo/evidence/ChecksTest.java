@@ -173,7 +173,7 @@ final class ChecksTest {
 
   @Test
   void lostRacesAreBounded() {
-    int nodes = EvidenceFixtures.good().nodes().size();
+    int nodes = EvidenceFixtures.good().script().nodes().size();
     DeliveryTransaction lost = EvidenceFixtures.reverted(1_005, LOST_RACE, 1, 2);
     assertEquals(List.of(), failedChecks(withFailed(lost, nodes)));
     assertEquals(FAILED_DELIVERY, failedChecks(withFailed(lost, nodes + 1)));

@@ -7,14 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.testnet.demo.EvidenceFixtures;
 import dev.mallard.testnet.demo.evidence.Checks;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 final class ReportTest {
-  private static final DemoReport GOOD =
-      DemoReport.of(EvidenceFixtures.good(), List.of("node-31337-0"), Map.of("start", 12_300L));
+  private static final DemoReport GOOD = DemoReport.of(EvidenceFixtures.good());
 
   @Test
   void jsonHasTheStableFields() {
@@ -68,10 +66,7 @@ final class ReportTest {
   @Test
   void textShowsFailedChecks() {
     DemoReport bad =
-        DemoReport.of(
-            EvidenceFixtures.withSupply(EvidenceFixtures.supply(100, 101, 7, 7)),
-            List.of(),
-            Map.of());
+        DemoReport.of(EvidenceFixtures.withSupply(EvidenceFixtures.supply(100, 101, 7, 7)));
     assertFalse(bad.isHeld());
     assertTrue(
         ReportText.of(bad).stream().anyMatch(line -> line.contains("FAILED    total supply")));
