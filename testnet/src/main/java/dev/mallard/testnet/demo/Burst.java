@@ -1,8 +1,8 @@
 package dev.mallard.testnet.demo;
 
+import dev.mallard.testnet.demo.evidence.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.demo.monitor.ProcessUsage;
 import dev.mallard.testnet.demo.monitor.Route;
-import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.process.Await;
@@ -11,8 +11,11 @@ import dev.mallard.testnet.localnet.process.Progress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** A load test that sends many transfers at once and measures how fast the bridge executes them. */
 public final class Burst {
@@ -31,7 +34,13 @@ public final class Burst {
   private final TokenBridgeClient bridge;
   private final Progress progress;
   private final List<Route> routes;
-  private final BurstProgress directions;
+
+  /** For each route, the index of the last entry that was sent before the burst. */
+  private final Map<Route, Long> sentBefore = new LinkedHashMap<>();
+
+  /** For each route, the index of the last entry that was executed before the burst. */
+  private final Map<Route, Long> executedBefore = new LinkedHashMap<>();
+
   private long shownNanos = System.nanoTime();
   private long behindMax;
 
@@ -41,7 +50,10 @@ public final class Burst {
     this.bridge = bridge;
     this.progress = progress;
     this.routes = shape.routes();
-    this.directions = new BurstProgress(bridge, routes);
+    for (Route route : routes) {
+      executedBefore.put(route, bridge.lastExecuted(route));
+      sentBefore.put(route, bridge.lastSent(route));
+    }
   }
 
   /** The traffic pattern of a burst. */
@@ -146,7 +158,15 @@ public final class Burst {
         executeSeconds,
         behindMax,
         (nodeSeconds() - cpu) * MILLIS / transfers,
-        directions.executions());
+        deliveryStats());
+  }
+
+  private DeliveryStats deliveryStats() throws IOException {
+    List<List<DeliveryTransaction>> deliveries = new ArrayList<>();
+    for (Map.Entry<Route, Long> before : executedBefore.entrySet()) {
+      deliveries.add(bridge.deliveriesAfter(before.getKey(), before.getValue()));
+    }
+    return DeliveryStats.of(deliveries);
   }
 
   /**
@@ -160,10 +180,9 @@ public final class Burst {
   }
 
   private void send(Route route, int transfers, boolean isQuiet) throws IOException {
-    DemoTransferRequest one =
-        new DemoTransferRequest(
-            route, DemoTransferRequest.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x");
-    String last = bridge.sendMany(one, transfers, () -> showProgress(isQuiet));
+    String last =
+        bridge.sendMany(
+            bridge.toSelf(route, BigInteger.ONE), transfers, () -> showProgress(isQuiet));
     bridge.awaitIndex(route.from(), last);
   }
 
@@ -187,8 +206,8 @@ public final class Burst {
    */
   private long executed() {
     try {
-      long sent = directions.sent();
-      long executed = directions.executed();
+      long sent = countSince(sentBefore, bridge::lastSent);
+      long executed = countSince(executedBefore, bridge::lastExecuted);
       behindMax = Math.max(behindMax, sent - executed);
       if (System.nanoTime() - shownNanos > PROGRESS_INTERVAL.toNanos()) {
         shownNanos = System.nanoTime();
@@ -198,6 +217,19 @@ public final class Burst {
     } catch (IOException unreachable) {
       return 0;
     }
+  }
+
+  /**
+   * Returns how far a counter of the contracts has grown, over all routes. Reading their logs
+   * instead would slow the chains that are being measured.
+   */
+  private static long countSince(Map<Route, Long> baseline, Parallel.Task<Route, Long> counter)
+      throws IOException {
+    long count = 0;
+    for (Map.Entry<Route, Long> before : baseline.entrySet()) {
+      count += counter.apply(before.getKey()) - before.getValue();
+    }
+    return count;
   }
 
   private double nodeSeconds() {

@@ -3,7 +3,6 @@ package dev.mallard.testnet.bench.chains;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.ChainUser;
-import dev.mallard.testnet.demo.workload.DemoTransferRequest;
 import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkState;
@@ -16,10 +15,7 @@ record MallardBridge(LocalNetwork network, TokenBridgeClient bridge, boolean pay
     implements LoadedBridge {
   @Override
   public TransactionTemplate transfer(Route route) throws IOException {
-    TransactionTemplate quoted =
-        bridge.transaction(
-            new DemoTransferRequest(
-                route, DemoTransferRequest.NATIVE, BigInteger.ONE, bridge.user(), 0, "0x"));
+    TransactionTemplate quoted = bridge.transaction(bridge.toSelf(route, BigInteger.ONE));
     if (paysExactly) {
       return new TransactionTemplate(
           quoted.to(), bridge.fee(route).add(BigInteger.ONE), quoted.data(), quoted.gas());

@@ -78,10 +78,7 @@ public final class TransferLoad implements AutoCloseable {
       double gas = 0;
       List<RecordedDeliveries> recorded = new ArrayList<>();
       for (Route incoming : ROUTES.reversed()) {
-        var deliveries =
-            history.deliveries(history.stream(incoming)).stream()
-                .filter(delivery -> delivery.lastIndex() > lastBefore.get(incoming.from()))
-                .toList();
+        var deliveries = history.deliveriesAfter(incoming, lastBefore.get(incoming.from()));
         gas += deliveries.stream().mapToDouble(StreamEvidence.DeliveryTransaction::gas).sum();
         recorded.add(new RecordedDeliveries(users.get(incoming.to()), deliveries, transfers));
       }

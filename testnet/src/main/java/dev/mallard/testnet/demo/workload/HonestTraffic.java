@@ -67,10 +67,7 @@ public final class HonestTraffic implements AutoCloseable {
     long now = System.currentTimeMillis();
     List<String> transactions = new ArrayList<>();
     for (Route route : routes) {
-      transactions.add(
-          bridge.send(
-              new DemoTransferRequest(
-                  route, DemoTransferRequest.NATIVE, AMOUNT, bridge.user(), 0, "0x")));
+      transactions.add(bridge.send(bridge.toSelf(route, AMOUNT)));
     }
     for (Route route : routes) {
       onSent(new Sent(route, bridge.awaitIndex(route.from(), transactions.get(route.from())), now));

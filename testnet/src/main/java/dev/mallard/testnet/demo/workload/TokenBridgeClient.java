@@ -75,6 +75,11 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
     return users.getFirst().wallet().address();
   }
 
+  /** Returns a transfer of the native token to the sending account, without a deadline or call. */
+  public DemoTransferRequest toSelf(Route route, BigInteger wei) {
+    return new DemoTransferRequest(route, DemoTransferRequest.NATIVE, wei, user(), 0, "0x");
+  }
+
   @Override
   public String send(TransferOrder order, long deadlineSeconds) throws IOException {
     Route route = order.route();
@@ -249,6 +254,14 @@ public final class TokenBridgeClient implements TransferSender, AutoCloseable {
    */
   public List<StreamEvidence.DeliveryTransaction> deliveries(StreamId stream) throws IOException {
     return logs(stream.destination()).deliveries(stream.source().value());
+  }
+
+  /** Returns those of a route's {@link #deliveries} that have an entry after the given index. */
+  public List<StreamEvidence.DeliveryTransaction> deliveriesAfter(Route route, long index)
+      throws IOException {
+    return deliveries(stream(route)).stream()
+        .filter(delivery -> delivery.lastIndex() > index)
+        .toList();
   }
 
   /**
