@@ -271,8 +271,9 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
     SourceLimit limit =
         new SourceLimit(
             offered * RATE_BATCHES / batches.messagesUpTo(RATE_BATCHES), System::nanoTime);
-    try (ShutdownHook _ =
-            new ShutdownHook(() -> Await.until(CLEANUP_TIMEOUT, () -> tryDelete(folder)));
+    // The deletion is retried, because a process that is shutting down may still write there.
+    Runnable delete = () -> Await.retry(CLEANUP_TIMEOUT, () -> NetworkFolder.deleteTree(folder));
+    try (ShutdownHook _ = new ShutdownHook(delete);
         Clusters clusters = Clusters.connected(scenario, contender, batches, folder);
         Contender.Running running = contender.start(clusters, scenario, batches, limit, folder)) {
       Run run = new Run(contender, clusters, running, batches, limit);
@@ -306,19 +307,6 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
    */
   private boolean isDrained() {
     return contender instanceof MallardContender || !scenario.network().isSlow();
-  }
-
-  /**
-   * Tries to delete the folder, and returns whether that succeeded. It may fail if a process that
-   * is shutting down still writes to the folder.
-   */
-  private static boolean tryDelete(Path folder) {
-    try {
-      NetworkFolder.deleteTree(folder);
-      return true;
-    } catch (IOException busy) {
-      return false;
-    }
   }
 
   private MeasurementResult result(Sample before, Sample after, Optional<Traffic> whole) {

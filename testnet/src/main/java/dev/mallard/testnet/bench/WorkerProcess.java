@@ -123,12 +123,7 @@ final class WorkerProcess implements Meter {
     descendants.forEach(ProcessHandle::destroyForcibly);
     Network.removeHostsOf(process.pid());
     // A broker that is being killed may still write to its folder.
-    Await.until(
-        STOP_TIMEOUT,
-        () -> {
-          deleteFolders();
-          return true;
-        });
+    Await.retry(STOP_TIMEOUT, this::deleteFolders);
   }
 
   private void deleteFolders() throws IOException {

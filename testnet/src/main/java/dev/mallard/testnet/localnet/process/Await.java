@@ -44,6 +44,16 @@ public final class Await {
     return failure(timeout, poll, condition).isEmpty();
   }
 
+  /** Repeats an action until it throws no {@code IOException}, or the time limit expires. */
+  public static void retry(Duration timeout, Action action) {
+    until(
+        timeout,
+        () -> {
+          action.run();
+          return true;
+        });
+  }
+
   /**
    * Polls until the condition holds, the timeout expires or the thread is interrupted.
    *
