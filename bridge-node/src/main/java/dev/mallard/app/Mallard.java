@@ -21,6 +21,7 @@ import dev.mallard.app.cli.admin.SourcesCommand;
 import dev.mallard.app.cli.admin.TokenCommand;
 import dev.mallard.app.cli.audit.AuditCommand;
 import dev.mallard.app.cli.check.CheckCommand;
+import dev.mallard.app.cli.check.NodeDependencies;
 import dev.mallard.app.cli.governance.CouncilCommand;
 import dev.mallard.app.cli.governance.PauseCommand;
 import dev.mallard.app.cli.governance.RecoverCommand;
@@ -49,19 +50,31 @@ import dev.mallard.app.cli.route.RouteCommand;
 import dev.mallard.app.cli.validator.ValidatorCommand;
 import dev.mallard.app.cli.watch.WatchCommand;
 import dev.mallard.bridge.family.chain.ChainNames;
+import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.Printable;
 import dev.mallard.config.FileErrors;
+import dev.mallard.config.NodeConfig;
 import dev.mallard.config.input.PrivateKeys;
 import dev.mallard.config.input.Urls;
 import dev.mallard.keys.AlgorandMnemonic;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.node.Connectors;
+import dev.mallard.node.ContractServices;
 import dev.mallard.node.MallardNode;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.picsou.internal.sign.SignatureScheme;
+import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.picsou.internal.wire.Release;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -72,6 +85,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
 
 /** The {@code mallard} root command. Without a subcommand it prints its help. */
 @Command(
@@ -314,5 +328,77 @@ public final class Mallard extends CommandGroup {
     bug.printStackTrace(err);
     err.flush();
     return ExitCode.SOFTWARE;
+  }
+
+  /**
+   * Opens a node's components for {@code mallard check --live} in the same way as {@link
+   * MallardNode} does.
+   */
+  public static final class ConfiguredNodeDependencies implements NodeDependencies {
+    private final SignatureScheme scheme = SignatureSchemes.fastest();
+
+    @Override
+    public BridgeSigner bridgeKey(NodeConfig config) throws IOException {
+      BridgeSigner key = config.identity().key().open(scheme);
+      try {
+        key.probe();
+      } catch (SignerUnavailableException unreachable) {
+        throw new IOException(unreachable.getMessage(), unreachable);
+      }
+      return key;
+    }
+
+    /**
+     * Connects to the local chain with a randomly generated key, because {@code mallard check}
+     * sends no transactions.
+     */
+    @Override
+    public ChainConnector connect(NodeConfig config) throws IOException {
+      return Connectors.open(config, BridgeKey.generate(scheme, new SecureRandom()));
+    }
+
+    @Override
+    public Registry localRegistry(NodeConfig config) throws IOException {
+      return Connectors.localValidators(config).read();
+    }
+
+    @Override
+    public Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
+        throws IOException {
+      return ContractServices.remoteRegistry(chain, registry);
+    }
+  }
+
+  /**
+   * Converts enum arguments. Like picocli, it accepts a constant's name or its text in any case,
+   * but its error lists each value only once.
+   */
+  static final class EnumValues {
+    private EnumValues() {}
+
+    /** Registers a converter for each enum type that a command or its subcommands take. */
+    static void register(CommandLine command) {
+      command.getCommandSpec().args().stream()
+          .flatMap(argument -> Stream.of(argument.auxiliaryTypes()))
+          .filter(Class::isEnum)
+          .forEach(type -> register(command, type));
+      command.getSubcommands().values().forEach(EnumValues::register);
+    }
+
+    private static <T> void register(CommandLine command, Class<T> type) {
+      command.registerConverter(type, text -> parse(text, List.of(type.getEnumConstants())));
+    }
+
+    private static <T> T parse(String text, List<T> values) {
+      for (T value : values) {
+        if (text.equalsIgnoreCase(value.toString())
+            || text.equalsIgnoreCase(((Enum<?>) value).name())) {
+          return value;
+        }
+      }
+      String listed = values.stream().map(String::valueOf).collect(Collectors.joining(", "));
+      throw new TypeConversionException(
+          "'" + text + "' is not one of: " + listed.toLowerCase(Locale.ROOT));
+    }
   }
 }

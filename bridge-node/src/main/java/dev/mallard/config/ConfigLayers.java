@@ -1,10 +1,12 @@
 package dev.mallard.config;
 
 import dev.mallard.chain.Mistake;
+import dev.mallard.config.input.UserPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -219,6 +221,94 @@ final class ConfigLayers {
       override(retired.get(), shown, setting);
     } else {
       errors.add(new Mistake(shown, Setting.NOT_SHOWN, NearestKey.remedyFor(name, keys)));
+    }
+  }
+
+  /**
+   * Validates the environment variables for logging. They are not configuration keys: {@code
+   * LogConfigurator} reads them directly.
+   */
+  static final class LogSettings {
+    private static final String PREFIX = "MALLARD_LOG_";
+    private static final String FORMAT = PREFIX + "FORMAT";
+    private static final String LEVEL = PREFIX + "LEVEL";
+
+    private LogSettings() {}
+
+    /**
+     * Validates one environment variable if its name starts with {@code MALLARD_LOG_}. An invalid
+     * log format is an error. An invalid level or an unknown name causes only a warning, so that a
+     * setup that worked with earlier releases still starts.
+     */
+    static void check(String name, String value, List<Mistake> errors, List<String> warnings) {
+      String normalized = value.strip().toLowerCase(Locale.ROOT);
+      if (name.equals(FORMAT)) {
+        if (!normalized.matches("|text|json")) {
+          errors.add(new Mistake(name, '"' + value + '"', "write text or json"));
+        }
+      } else if (name.equals(LEVEL)) {
+        if (!normalized.matches("all|trace|debug|info|warn|error|off")) {
+          warnings.add(name + " is not one of TRACE, DEBUG, INFO, WARN, ERROR and OFF");
+        }
+      } else if (name.startsWith(PREFIX)) {
+        warnings.add(
+            name
+                + " is ignored; did you mean "
+                + NearestKey.nearest(name, List.of(FORMAT, LEVEL))
+                + "?");
+      }
+    }
+  }
+
+  /**
+   * Reads peer addresses from the file named by {@link RetiredKey#VALIDATORS_FILE}. The validator
+   * keys and stakes in the file are not trusted, and are ignored.
+   */
+  static final class ValidatorsFile {
+    private ValidatorsFile() {}
+
+    /**
+     * Returns the file's endpoints as a value for {@code remote.contacts}. Records an error and
+     * returns empty if the file yields none.
+     */
+    static Optional<Setting> contacts(Setting file, Path base, List<Mistake> errors) {
+      List<String> endpoints = endpoints(file.value().toString(), base);
+      if (endpoints.isEmpty()) {
+        errors.add(
+            new Mistake(
+                RetiredKey.VALIDATORS_FILE.key() + " (" + file.origin() + ")",
+                file.shown(ConfigKey.Echo.FULL),
+                "no validator's endpoint can be read from this file; replace the key with"
+                    + " remote.contacts"));
+        return Optional.empty();
+      }
+      return Optional.of(
+          new Setting(String.join(",", endpoints), "from " + RetiredKey.VALIDATORS_FILE.key()));
+    }
+
+    private static List<String> endpoints(String path, Path base) {
+      List<Mistake> unreadable = new ArrayList<>();
+      try {
+        return ConfigFile.text(UserPaths.resolve(base, path), unreadable)
+            .flatMap(text -> TomlText.parse(text, unreadable))
+            .map(ValidatorsFile::endpoints)
+            .orElse(List.of());
+      } catch (IllegalArgumentException noPath) {
+        return List.of();
+      }
+    }
+
+    private static List<String> endpoints(TomlTable file) {
+      List<String> endpoints = new ArrayList<>();
+      if (file.get("validator") instanceof TomlArray rows) {
+        for (Object row : rows.toList()) {
+          if (row instanceof TomlTable validator
+              && validator.get("endpoint") instanceof String endpoint) {
+            endpoints.add(endpoint);
+          }
+        }
+      }
+      return endpoints.stream().limit(TomlFields.CONTACTS_MAX).toList();
     }
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.mallard.keys.BridgeKeystore.Passwords;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,22 +1,32 @@
 package dev.mallard.node.watchdog;
 
 import dev.mallard.chain.ChainConnector;
+import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DeliverySubmitter;
+import dev.mallard.chain.Fence;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
+import dev.mallard.node.reload.ForwardingConnector;
+import dev.mallard.node.reload.View;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.HealthId;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 
 /**
  * Watches a node's follower, submitters and remote signer, and rebuilds one that has stalled. The
@@ -164,5 +174,65 @@ public final class Watchdog {
     Map<String, Long> counts = new TreeMap<>();
     parts.forEach((name, part) -> counts.put(name, part.rebuilds()));
     return counts;
+  }
+
+  /**
+   * The follower's view of the connector, in which every method that may block is a watched call.
+   */
+  static final class WatchedConnector extends ForwardingConnector {
+    private final WatchedPart part;
+    private final ChainConnector chain;
+
+    WatchedConnector(WatchedPart part, ChainConnector chain) {
+      this.part = part;
+      this.chain = chain;
+    }
+
+    @Override
+    protected <R> R get(Function<ChainConnector, R> call) {
+      return call.apply(chain);
+    }
+
+    @Override
+    protected <R> R request(
+        String subject, View.Call<ChainConnector, R, ChainUnavailableException> call)
+        throws ChainUnavailableException {
+      return part.call(subject, () -> call.on(chain));
+    }
+  }
+
+  /** The follower's view of the local validator sets, in which every read is a watched call. */
+  record WatchedValidators(WatchedPart part, ValidatorList validators) implements ValidatorList {
+    @Override
+    public Registry read() throws IOException {
+      return call(validators::read);
+    }
+
+    @Override
+    public StakeTable table(Epoch epoch) throws IOException {
+      return call(() -> validators.table(epoch));
+    }
+
+    @Override
+    public Optional<Instant> trustedUntil(Epoch epoch) throws IOException {
+      return call(() -> validators.trustedUntil(epoch));
+    }
+
+    @Override
+    public boolean isBonded(BridgeAddress key) throws IOException {
+      return call(() -> validators.isBonded(key));
+    }
+
+    private <T> T call(Fence.Request<T, IOException> read) throws ChainUnavailableException {
+      return part.call(
+          "a local validator set",
+          () -> {
+            try {
+              return read.run();
+            } catch (IOException e) {
+              throw new ChainUnavailableException(String.valueOf(e.getMessage()), e);
+            }
+          });
+    }
   }
 }

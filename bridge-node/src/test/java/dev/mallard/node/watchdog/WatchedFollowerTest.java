@@ -17,6 +17,7 @@ import dev.mallard.node.follow.LinkListener;
 import dev.mallard.node.follow.OutboxRecovery;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.node.watchdog.Watchdog.WatchedConnector;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.sign.PlaceholderSigner;
 import dev.mallard.stake.BelievedTable;

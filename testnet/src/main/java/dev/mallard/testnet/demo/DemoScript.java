@@ -1,5 +1,6 @@
 package dev.mallard.testnet.demo;
 
+import dev.mallard.app.client.NodeFigures;
 import dev.mallard.testnet.demo.evidence.BundleCounts;
 import dev.mallard.testnet.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.demo.evidence.FaultFreePhase;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -304,5 +306,44 @@ public final class DemoScript {
         outages.isCaughtUp(name),
         usage.rssMiB(),
         usage.cpuSeconds());
+  }
+
+  /** Formats the live counters of the running demo for the progress view. */
+  record ProgressFigures(Workload workload, NodeMonitor monitor) {
+
+    /** Returns the summary line, followed by one line for each stream. */
+    List<String> lines() {
+      List<String> lines = new ArrayList<>();
+      lines.add(summary());
+      for (String stream : monitor.streams()) {
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%s  built %d, certified %d, crossed %d, quacked %d, executed %d%s",
+                stream,
+                monitor.highest(stream, NodeFigures.Source::built),
+                monitor.highest(stream, NodeFigures.Source::certified),
+                monitor.counts(stream).crossings(),
+                monitor.highest(stream, NodeFigures.Source::quacked),
+                monitor.executed(stream),
+                resends(stream)));
+      }
+      return lines;
+    }
+
+    /** Returns one line with the workload's counts and the number of reachable nodes. */
+    String summary() {
+      return String.format(
+          Locale.ROOT,
+          "%s; nodes %d/%d",
+          workload.summary(),
+          monitor.nodes().stream().filter(NodeMonitor.MonitoredNode::isReachable).count(),
+          monitor.nodes().size());
+    }
+
+    private String resends(String stream) {
+      long resends = monitor.counts(stream).resends();
+      return resends == 0 ? "" : ", resends " + resends;
+    }
   }
 }

@@ -4,7 +4,7 @@ import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.TestValidatorList;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.QbftGenesis;
+import dev.mallard.testnet.localnet.chain.BesuChain.QbftGenesis;
 import dev.mallard.testnet.localnet.chain.QbftNodeKey;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package dev.mallard.testnet.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.testnet.demo.Burst.DeliveryStats;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.NetworkStarter;
 import dev.mallard.testnet.localnet.state.NetworkFolder;

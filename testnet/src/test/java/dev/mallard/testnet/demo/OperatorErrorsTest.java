@@ -4,7 +4,7 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.ConfiguredNodeDependencies;
+import dev.mallard.app.Mallard.ConfiguredNodeDependencies;
 import dev.mallard.app.cli.check.CheckCommand;
 import dev.mallard.testnet.demo.monitor.Route;
 import dev.mallard.testnet.demo.workload.DemoTransferRequest;

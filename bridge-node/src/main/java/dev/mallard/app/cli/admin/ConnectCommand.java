@@ -13,6 +13,8 @@ import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.bridge.family.Deployment;
 import dev.mallard.bridge.family.Families;
 import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.bridge.family.model.Plan;
+import dev.mallard.bridge.family.model.Refusal;
 import dev.mallard.bridge.flow.connect.AdmittedKeys;
 import dev.mallard.bridge.flow.connect.Connection;
 import dev.mallard.bridge.flow.connect.ConnectionTerms;
@@ -254,5 +256,26 @@ public final class ConnectCommand extends BaseCommand {
       options.markUnfinished();
     }
     return end == Dialog.Result.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+  }
+
+  /** A dialog on the command's terminal, which follows {@code --yes} and {@code --dry-run}. */
+  record CommandDialog(TransactionOptions options) implements Dialog {
+    @Override
+    public void println(String line) {
+      options.println(line);
+    }
+
+    @Override
+    public Dialog.Result execute(List<? extends Plan> plans) throws IOException {
+      try {
+        return switch (options.execute(plans)) {
+          case DONE -> Dialog.Result.DONE;
+          case ONLY_SHOWN -> Dialog.Result.ONLY_SHOWN;
+          case REFUSED -> Dialog.Result.REFUSED;
+        };
+      } catch (TransactionOptions.NoTerminalException permanent) {
+        throw new Refusal(permanent);
+      }
+    }
   }
 }

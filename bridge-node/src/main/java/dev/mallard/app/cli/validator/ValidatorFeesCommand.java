@@ -25,12 +25,15 @@ import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
+import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -381,5 +384,31 @@ final class ValidatorFeesCommand extends BaseCommand {
    */
   private void report(String line) {
     (claims ? options.progressWriter() : json.text()).println(line);
+  }
+
+  /** Formats a validator's fees on one remote chain as a table. */
+  record FeesText(Currency currency) {
+
+    private static final List<Function<EpochFees, BigInteger>> COLUMNS =
+        List.of(EpochFees::byStake, EpochFees::forDeliveries, EpochFees::paid, EpochFees::due);
+
+    /** Returns the table's lines, with one row per epoch and a total. */
+    List<String> table(List<EpochFees> epochs) {
+      TextTable table =
+          new TextTable(List.of("epoch", "by stake", "for deliveries", "paid", "due"));
+      epochs.forEach(fees -> table.row(row(String.valueOf(fees.epoch()), List.of(fees))));
+      return table.row(row("total", epochs)).lines();
+    }
+
+    private List<String> row(String name, List<EpochFees> epochs) {
+      return Stream.concat(Stream.of(name), COLUMNS.stream().map(column -> sum(epochs, column)))
+          .toList();
+    }
+
+    /** Returns the sum of a column in native tokens. */
+    String sum(List<EpochFees> epochs, Function<EpochFees, BigInteger> column) {
+      BigInteger units = epochs.stream().map(column).reduce(BigInteger.ZERO, BigInteger::add);
+      return AmountText.detailed(currency, units);
+    }
   }
 }

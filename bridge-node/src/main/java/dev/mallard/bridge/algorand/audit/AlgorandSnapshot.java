@@ -1,6 +1,6 @@
 package dev.mallard.bridge.algorand.audit;
 
-import dev.mallard.bridge.algorand.audit.Reserves.Reserve;
+import dev.mallard.bridge.algorand.audit.AlgorandSnapshot.Reserves.Reserve;
 import dev.mallard.bridge.algorand.client.AlgorandChain;
 import dev.mallard.bridge.algorand.node.ConnectionReader;
 import dev.mallard.bridge.algorand.node.GovernanceNotices;
@@ -28,7 +28,9 @@ import dev.mallard.bridge.family.model.trust.InboxTrust;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -390,5 +392,66 @@ public final class AlgorandSnapshot implements Snapshot {
 
   private static BridgeAddress shortForm(Address role) {
     return role.bytes().isZero() ? BridgeAddress.ZERO : ShortAddresses.ofAccount(role);
+  }
+
+  /**
+   * Reads what the TokenBridge holds. Algod serves balances only for its newest round, so each is
+   * compared with the amount that the boxes require after that same round. Transfers do not change
+   * the difference, which therefore also applies to a slightly older snapshot.
+   */
+  record Reserves(AlgorandChain chain, TokenClient bridge) {
+    /**
+     * One asset, in its own unit.
+     *
+     * @param balance for ALGO, without the minimum balance and the deposits of free slots
+     * @param asset empty for ALGO, and for a destroyed asset
+     */
+    record Reserve(BigInteger balance, boolean isFrozen, Optional<Asset> asset) {}
+
+    /** Returns the reserve that corresponds to a snapshot of a token's box. */
+    Reserve of(Origin origin, TokenBox token) throws IOException {
+      return RoundBoxes.retry(
+          chain.id(),
+          () -> {
+            Holding held =
+                token.asset() == 0
+                    ? algo()
+                    : chain
+                        .algod()
+                        .holding(bridge.address(), token.asset())
+                        .orElseThrow(() -> missing(token));
+            TokenBox later =
+                new RoundBoxes(chain, held.round())
+                    .one(bridge.id(), 'a', origin.bytes(), TokenBox::decode)
+                    .orElseThrow(() -> missing(token));
+            BigInteger surplus = held.amount().subtract(later.required());
+            return new Reserve(
+                token.required().add(surplus).max(BigInteger.ZERO),
+                held.isFrozen(),
+                token.asset() == 0 ? Optional.empty() : chain.algod().asset(token.asset()));
+          });
+    }
+
+    private Holding algo() throws IOException {
+      Account account = chain.algod().account(bridge.address());
+      long slots =
+          new RoundBoxes(chain, account.round())
+              .all(bridge.id(), 'p', Bytes.EMPTY, (_, box) -> PeerBox.decode(box)).stream()
+                  .mapToLong(PeerBox::freeSlots)
+                  .sum();
+      return new Holding(
+          account.round(),
+          BigInteger.valueOf(account.spendable() - slots * TokenClient.RECORD_DEPOSIT),
+          /* isFrozen= */ false);
+    }
+
+    /** The TokenBridge never opts out, and a holding outlives its asset. */
+    private IOException missing(TokenBox token) {
+      return new IOException(
+          "algod at "
+              + chain.algod().name()
+              + " did not return the TokenBridge's holding of asset "
+              + token.asset());
+    }
   }
 }

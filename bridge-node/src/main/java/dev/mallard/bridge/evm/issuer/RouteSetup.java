@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -382,5 +383,116 @@ public final class RouteSetup {
       }
     }
     return isFunded;
+  }
+
+  /**
+   * Tops up the accounts of a route's guardian and verifier on one chain.
+   *
+   * @param target the balance in wei that each account is to have
+   * @param recipients the description of each account
+   */
+  record RoleFunding(BigInteger target, Map<BridgeAddress, String> recipients) {
+    /** Leaves out the issuer, which pays, and contracts, whose callers pay the gas. */
+    static RoleFunding of(
+        KnownChains chains,
+        RsmId chain,
+        RouteRoles roles,
+        BigInteger target,
+        Consumer<String> warnings)
+        throws IOException {
+      Map<BridgeAddress, String> holders = new LinkedHashMap<>();
+      roles.guardian().ifPresent(holder -> holders.put(holder, "guardian"));
+      roles
+          .verifier()
+          .ifPresent(
+              holder -> holders.merge(holder, "verifier", (one, other) -> one + " and " + other));
+      holders.remove(roles.issuer());
+      String unpaid = "--fund pays nothing on " + chainLabel(chain) + " to ";
+      if (holders.isEmpty()) {
+        warnings.accept(
+            unpaid + "any account: the route has no guardian or verifier there besides its issuer");
+      }
+      Map<BridgeAddress, String> recipients = new LinkedHashMap<>();
+      for (Map.Entry<BridgeAddress, String> holder : holders.entrySet()) {
+        String name = "the " + holder.getValue() + " " + Eip55.checksummed(holder.getKey());
+        if (chains.open(chain).chain().isContract(holder.getKey().toHex())) {
+          warnings.accept(unpaid + name + ", which is a contract");
+        } else {
+          recipients.put(holder.getKey(), name);
+        }
+      }
+      return new RoleFunding(target, recipients);
+    }
+
+    List<Step> steps(Wallet wallet) throws IOException {
+      List<Step> steps = new ArrayList<>();
+      for (Map.Entry<BridgeAddress, String> recipient : recipients.entrySet()) {
+        steps.add(wallet.topUp(recipient.getKey(), target, recipient.getValue() + " for gas"));
+      }
+      return steps;
+    }
+  }
+
+  /** Decides whether a deployment may continue a route's existing contracts, and describes them. */
+  static final class RouteOrigins {
+    private RouteOrigins() {}
+
+    /**
+     * Proves and describes each contract's creation. Any account can deploy a contract, link it,
+     * and then hand it to the issuer, so the user must name one whose first issuer was not the
+     * user's.
+     *
+     * @param account the acting account
+     */
+    static void verify(
+        KnownChains chains,
+        LinkedRoute route,
+        RouteRequest request,
+        BridgeAddress account,
+        Consumer<String> output)
+        throws IOException {
+      Map<RouteEnd, Creation> creations = new HashMap<>();
+      for (RouteEnd end : route.ends()) {
+        Creation creation = Creation.of(end);
+        creations.put(end, creation);
+        describe(route, end, creation, output);
+      }
+      // A name covers the contracts that its links reach, but none that only link to it.
+      List<RouteEnd> named = new RouteSearch(chains).around(request.namedByAddress()).ends();
+      for (RouteEnd end : route.ends()) {
+        Creation creation = Objects.requireNonNull(creations.get(end));
+        if (!creation.firstOwner().equals(account)
+            && !creation.firstOwner().equals(request.issuers().on(end.id()).orElse(account))
+            && named.stream()
+                .noneMatch(
+                    one -> one.id().equals(end.id()) && one.address().equals(end.address()))) {
+          String address = end.address().toHex();
+          throw new Refusal(
+              creation.describeHandOver(end.label(), "issuer")
+                  + (". If you trust that account and those links, give --route " + address)
+                  + (". Otherwise run `mallard route unlist "
+                      + address
+                      + " --at "
+                      + end.id()
+                      + "`"));
+        }
+      }
+    }
+
+    private static void describe(
+        LinkedRoute route, RouteEnd end, Creation creation, Consumer<String> output) {
+      output.accept("The existing contract " + end.label() + " " + end.describeCustody() + ".");
+      output.accept("  It was " + creation.describe("issuer") + ".");
+      output.accept("  It has " + RouteEnd.describe(end.roles()) + ".");
+      end.links()
+          .forEach((remote, link) -> {
+            RouteEnd peer = route.byChain().get(remote);
+            output.accept(
+                ("  It is linked with " + Eip55.checksummed(link.peer()))
+                    + (" on " + chainLabel(remote) + ", ")
+                    + (peer == null ? "whose token is unknown" : "which " + peer.describeCustody())
+                    + ".");
+          });
+    }
   }
 }

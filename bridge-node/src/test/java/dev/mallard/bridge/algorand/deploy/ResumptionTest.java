@@ -2,6 +2,7 @@ package dev.mallard.bridge.algorand.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.bridge.algorand.deploy.AppDeployment.LeasedSender;
 import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;

@@ -4,6 +4,7 @@ import static dev.mallard.bridge.family.model.price.DeliveryTotals.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.bridge.algorand.price.DeliveryMeter.InboxCall;
 import dev.mallard.bridge.family.model.price.DeliveryTotals;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.app.AppEvent;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.etcd.EtcdMembers;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.etcd.share.Clerk.NodeReporter;
 import dev.mallard.chain.ledger.LedgerMessage;
 import dev.mallard.chain.spi.IncomingStream;
 import dev.mallard.fixture.Waiter;

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.bench.chains;
 
 import dev.mallard.testnet.demo.monitor.Route;
+import dev.mallard.testnet.demo.workload.ChainUser;
 import dev.mallard.testnet.localnet.process.Parallel;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,6 +10,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import org.web3j.protocol.core.DefaultBlockParameterNumber;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
  * One contender's turn in {@code bench hyperlane}. It observes only the chains and the CPU time of
@@ -109,5 +112,46 @@ final class PeerRound {
 
   private double cpuSeconds() throws IOException {
     return CpuSample.ofProcesses(bridge.processes()).seconds();
+  }
+
+  /**
+   * The gas of all transactions in some blocks.
+   *
+   * @param source the gas of the user's transactions
+   * @param destination the gas of all others: the bridge's deliveries, including failed ones and
+   *     those of receipts
+   */
+  record GasUsed(long source, long destination) {
+    static final GasUsed NONE = new GasUsed(0, 0);
+
+    /** Adds up the blocks of each user's chain that follow the given block. */
+    static GasUsed after(List<ChainUser> users, List<Long> blocks) throws IOException {
+      GasUsed sum = NONE;
+      for (int side = 0; side < users.size(); side++) {
+        ChainUser user = users.get(side);
+        for (long block = user.chain().latestBlock(); block > blocks.get(side); block--) {
+          var response =
+              user.chain()
+                  .web3j()
+                  .ethGetBlockReceipts(new DefaultBlockParameterNumber(block))
+                  .send();
+          for (TransactionReceipt receipt :
+              response
+                  .getBlockReceipts()
+                  .orElseThrow(
+                      () -> new IOException("a chain did not return a block's receipts"))) {
+            sum = sum.plus(receipt, user.wallet().address());
+          }
+        }
+      }
+      return sum;
+    }
+
+    GasUsed plus(TransactionReceipt receipt, String user) {
+      long gas = receipt.getGasUsed().longValueExact();
+      return user.equalsIgnoreCase(receipt.getFrom())
+          ? new GasUsed(source + gas, destination)
+          : new GasUsed(source, destination + gas);
+    }
   }
 }

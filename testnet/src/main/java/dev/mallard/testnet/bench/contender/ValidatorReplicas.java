@@ -7,12 +7,15 @@ import dev.mallard.chain.OutboxRead;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.index.IndexObserver;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.certify.Routing;
 import dev.mallard.picsou.internal.deliver.DeliveryLimits;
 import dev.mallard.picsou.internal.host.LoopLimits;
 import dev.mallard.picsou.internal.host.ThreadLoop;
 import dev.mallard.picsou.internal.host.ThreadWorkers;
+import dev.mallard.picsou.internal.journal.Journal;
 import dev.mallard.picsou.internal.journal.StoreIdentity;
+import dev.mallard.picsou.internal.journal.StoreWrite;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.replica.PeerRouter;
@@ -32,15 +35,20 @@ import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.Clusters;
 import dev.mallard.testnet.bench.cluster.Contender;
 import dev.mallard.testnet.bench.cluster.Replica;
+import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
+import dev.mallard.testnet.sim.forward.ForwardingJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /** Both clusters as validators, on a scripted chain that executes what all of them hold. */
 record ValidatorReplicas(List<Node> nodes) implements Contender.Running {
@@ -214,6 +222,60 @@ record ValidatorReplicas(List<Node> nodes) implements Contender.Running {
       streams.close();
       workers.close();
       store.close();
+    }
+  }
+
+  /**
+   * Wraps a replica's journal, and passes each inbound bundle to the replica's sink once it is
+   * durable.
+   */
+  static final class SinkJournal extends ForwardingJournal {
+    /**
+     * The minimum number of new batches that all live destination replicas must have received
+     * before the {@code progress} callback is called again.
+     */
+    private static final int PROGRESS_BATCHES = 32;
+
+    private final Sink sink;
+    private final LongSupplier receivedByAll;
+    private final LongConsumer progress;
+    private volatile long reported;
+
+    /**
+     * Wraps the journal of one replica.
+     *
+     * @param receivedByAll supplies the last batch that all live destination replicas have received
+     *     without a gap
+     * @param progress receives that batch number as it advances
+     */
+    SinkJournal(Journal disk, Sink sink, LongSupplier receivedByAll, LongConsumer progress) {
+      super(disk);
+      this.sink = sink;
+      this.receivedByAll = receivedByAll;
+      this.progress = progress;
+    }
+
+    @Override
+    public CompletableFuture<Void> commit(List<StoreWrite> writes) {
+      return super.commit(writes)
+          .whenComplete((durable, failure) -> {
+            if (failure == null) {
+              for (StoreWrite write : writes) {
+                if (write instanceof StoreWrite.Inbound(CertifiedBundle bundle)) {
+                  onDurable(bundle);
+                }
+              }
+            }
+          });
+    }
+
+    private void onDurable(CertifiedBundle bundle) {
+      sink.accept(bundle.sequence(), bundle.body().encoded());
+      long received = receivedByAll.getAsLong();
+      if (received >= reported + PROGRESS_BATCHES) {
+        reported = received;
+        progress.accept(received);
+      }
     }
   }
 }

@@ -1,15 +1,23 @@
 package dev.mallard.testnet.campaign.node;
 
+import dev.mallard.chain.EntryFact;
+import dev.mallard.chain.Outcome;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.node.store.index.NoOpIndex;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.ReplicaId;
+import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
 import dev.mallard.testnet.campaign.schedule.Fault;
 import dev.mallard.testnet.sim.disk.CrashOutcome;
 import dev.mallard.testnet.sim.disk.VirtualDisk;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,5 +139,34 @@ public final class CampaignNode {
 
   ExecutionIndex index() {
     return index;
+  }
+
+  /**
+   * A message index that records only which incoming entries were executed in a finalized block.
+   */
+  static final class ExecutionIndex extends NoOpIndex {
+
+    private static final EntryFact EXECUTED =
+        new EntryFact(Hash32.ZERO, 0, Optional.of(Outcome.EXECUTED), Bytes.EMPTY, Optional.empty());
+
+    private final BitSet executed = new BitSet();
+
+    @Override
+    public void onFinal(
+        StreamId stream,
+        long firstIndex,
+        List<Outcome> outcomes,
+        MessageStage stage,
+        Hash32 transaction,
+        long chainMillis) {
+      if (stage == MessageStage.EXECUTED) {
+        executed.set((int) firstIndex, (int) firstIndex + outcomes.size());
+      }
+    }
+
+    @Override
+    public List<EntryFact> facts(StreamId stream, long index) {
+      return executed.get((int) index) ? List.of(EXECUTED) : List.of();
+    }
   }
 }

@@ -8,14 +8,19 @@ import dev.mallard.picsou.internal.sign.SignerUnavailableException;
 import dev.mallard.stake.Hash32;
 import dev.mallard.testnet.campaign.chain.ModelChain;
 import dev.mallard.testnet.campaign.rpc.ModelEndpoint;
+import dev.mallard.testnet.campaign.schedule.Fault;
+import dev.mallard.testnet.campaign.schedule.Fault.Part;
 import dev.mallard.testnet.sim.time.Fibers;
 import dev.mallard.testnet.sim.time.Timeline;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -145,5 +150,47 @@ final class VirtualEnvironment
         return true;
       }
     };
+  }
+
+  /** Lets one request hang for each of a node's planted stalls. */
+  static final class PlantedStalls {
+    private final CampaignNode node;
+    private final CampaignWorld world;
+    private final List<Fault> unused;
+
+    PlantedStalls(CampaignNode node, CampaignWorld world) {
+      this.node = node;
+      this.world = world;
+      this.unused =
+          new ArrayList<>(
+              world.schedule().faults().stream()
+                  .filter(
+                      it -> node.has(it, Part.STUCK_FOLLOWER) || node.has(it, Part.STUCK_SUBMITTER))
+                  .toList());
+    }
+
+    /** Called on the fiber that has made a request, before it gets the response. */
+    void onRequest(byte[] request) {
+      long now = world.time().now();
+      Optional<Fault> due =
+          unused.stream()
+              .filter(it -> it.overlaps(now, now) && isOf(it.part(), request))
+              .findFirst();
+      if (due.isPresent()) {
+        unused.remove(due.get());
+        world.fibers().hang(due.get().amount());
+        world.trace(node.name() + " gets a late response");
+      }
+    }
+
+    /**
+     * Only the follower reads the balance without the nonce, and only a simulation has a sender.
+     */
+    private static boolean isOf(Part part, byte[] request) {
+      String text = new String(request, StandardCharsets.UTF_8);
+      return part == Part.STUCK_FOLLOWER
+          ? text.contains("eth_getBalance") && !text.contains("eth_getTransactionCount")
+          : text.contains("\"from\"");
+    }
   }
 }

@@ -1,15 +1,31 @@
 package dev.mallard.testnet.sim.check;
 
+import dev.mallard.picsou.internal.c3b.ack.LastCrossing;
+import dev.mallard.picsou.internal.c3b.ack.PhiList;
+import dev.mallard.picsou.internal.c3b.ack.SignedAck;
+import dev.mallard.picsou.internal.c3b.base.C3bParameters;
+import dev.mallard.picsou.internal.c3b.stream.Attestation;
+import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
+import dev.mallard.picsou.internal.c3b.stream.Certificate;
+import dev.mallard.picsou.internal.c3b.stream.EncodedEntries;
+import dev.mallard.picsou.internal.c3b.stream.OfferedBundle;
+import dev.mallard.picsou.internal.c3b.stream.Signature;
+import dev.mallard.picsou.internal.certify.SignedAttestation;
 import dev.mallard.picsou.internal.journal.StoreWrite;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.wire.MessageSize;
 import dev.mallard.picsou.internal.wire.PeerMessage;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.sim.spec.Clause;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.FinalizedBundles;
 import dev.mallard.testnet.sim.world.SimReplica;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Checks that control traffic does not grow with time ([G-5]), measured in bytes of the node's own
@@ -186,5 +202,130 @@ final class ControlTrafficCheck extends PairCheck {
             text(
                 "%s sent too much to %s: %s bytes of %s, limit %s",
                 plan.nameOf(from), plan.nameOf(to), sent, messageType, limit));
+  }
+
+  /**
+   * An upper bound on the number of acks that one destination replica may send to each source
+   * replica ([ACK-2]), derived from the run's history. A sweep is a series of acks that reaches
+   * every source replica once. Each source replica may get:
+   *
+   * <ul>
+   *   <li>a fixed allowance of two acks, and one each time the cumulative ack grows;
+   *   <li>one when a bundle is first missing, and one per sweep while it stays missing. A sweep is
+   *       sent in at most eight batches, one ack interval apart, and is followed by a pause of two
+   *       intervals;
+   *   <li>one in response to a message which shows that the source replica has missed an ack, up to
+   *       {@link #responsesMax};
+   *   <li>its share of the heartbeats.
+   * </ul>
+   *
+   * <p>A bundle counts as missing from the moment the source chain finalizes it, so the bound does
+   * not depend on measurements by the code under test.
+   */
+  static final class AckRateBound {
+    /**
+     * The maximum number of batches in which a replica sends one ack to every source replica, as in
+     * {@code AckSchedule}.
+     */
+    private static final int SWEEP_STEPS_MAX = 8;
+
+    private final int sources;
+    private final long ackIntervalMillis;
+    private final long heartbeatMillis;
+    private final long sweepMillis;
+    private long held;
+    private long grownAt;
+    private long growths;
+    private long sweeps;
+
+    AckRateBound(C3bParameters c3b, int sources) {
+      this.sources = sources;
+      this.ackIntervalMillis = c3b.ackIntervalMillis();
+      this.heartbeatMillis = c3b.heartbeatMillis();
+      int stepReplicas = (sources + SWEEP_STEPS_MAX - 1) / SWEEP_STEPS_MAX;
+      int steps = (sources + stepReplicas - 1) / stepReplicas;
+      this.sweepMillis = (steps + 1) * ackIntervalMillis;
+    }
+
+    /**
+     * Updates the bound after the destination replica has handled an event.
+     *
+     * @param nowHeld the bundle up to which the replica now holds all bundles
+     */
+    void onStep(long nowHeld, FinalizedBundles source, long now) {
+      if (nowHeld == held) {
+        return;
+      }
+      long since = source.finalizedAt(held + 1);
+      if (since > grownAt) {
+        sweeps++; // A newly missing bundle triggers an ack to every source replica.
+      }
+      sweeps += (now - Math.max(since, grownAt)) / sweepMillis;
+      growths++;
+      grownAt = now;
+      held = nowHeld;
+    }
+
+    /**
+     * Returns the maximum number of acks to one source replica up to the given time.
+     *
+     * @param requests the number of bundles and announcements received from that source replica,
+     *     each of which may prompt an ack in response
+     */
+    long acksMax(long requests, long now) {
+      long heartbeats = now / heartbeatMillis / sources + 1;
+      return 2 + growths + sweeps + Math.min(requests, responsesMax(now)) + heartbeats;
+    }
+
+    /**
+     * Returns the maximum number of acks, up to the given time, that respond to one source
+     * replica's bundles and announcements. The minimum pause between such acks starts at two ack
+     * intervals and doubles up to the heartbeat interval. It resets whenever the cumulative ack
+     * grows.
+     */
+    private long responsesMax(long now) {
+      long doublings = 64L - Long.numberOfLeadingZeros(heartbeatMillis / (2 * ackIntervalMillis));
+      return (growths + 1) * (1 + doublings) + now / heartbeatMillis;
+    }
+  }
+
+  /**
+   * The maximum encoded sizes, in bytes, of the main control messages of one stream ([G-5]). Each
+   * is the node's own encoding of the largest message that the parameters allow, and so is
+   * independent of the stream's history.
+   *
+   * @param ack the size of an ack with a phi-list of φ bits
+   * @param certificate the size of a certificate signed by every source replica
+   * @param envelope the size of a bundle message without its entries
+   */
+  record ControlSizes(int ack, int announcement, int attestation, int certificate, int envelope) {
+    private static final Signature SIGNATURE = new Signature(Bytes.wrap(new byte[Signature.BYTES]));
+
+    private static final EncodedEntries NO_ENTRIES = new EncodedEntries(Bytes.EMPTY);
+
+    /**
+     * Computes the sizes for a stream.
+     *
+     * @param signers the number of source replicas
+     */
+    static ControlSizes of(StreamId stream, int phiBits, int signers) {
+      Attestation attestation =
+          new Attestation(stream, Epoch.FIRST, 1, 1, Hash32.ZERO, Hash32.ZERO);
+      BitSet all = new BitSet();
+      all.set(0, signers);
+      Certificate full = new Certificate(attestation, all, Collections.nCopies(signers, SIGNATURE));
+      BundleHeader header =
+          new BundleHeader(stream, 1, Epoch.FIRST, 1, Hash32.ZERO, 1, 1, Hash32.ZERO, Hash32.ZERO);
+      PhiList phi = PhiList.of(new long[(phiBits + Long.SIZE - 1) / Long.SIZE], phiBits);
+      SignedAck ack = new SignedAck(stream, Epoch.FIRST, 1, SIGNATURE);
+      return new ControlSizes(
+          MessageSize.bytes(new PeerMessage.AckMessage(ack, phi, LastCrossing.NONE)),
+          MessageSize.bytes(new PeerMessage.AnnounceMessage(stream, 1, 1)),
+          MessageSize.bytes(
+              new PeerMessage.AttestationMessage(new SignedAttestation(attestation, SIGNATURE))),
+          MessageSize.bytes(new PeerMessage.CertificateMessage(full)),
+          MessageSize.bytes(
+              new PeerMessage.BundleMessage(new OfferedBundle(header, NO_ENTRIES, full), 1, 1)));
+    }
   }
 }

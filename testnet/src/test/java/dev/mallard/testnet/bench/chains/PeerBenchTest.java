@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.testnet.bench.chains.PeerRound.GasUsed;
 import dev.mallard.testnet.demo.ScenarioRunner;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -9,6 +9,7 @@ import dev.mallard.picsou.internal.net.PeerTransport;
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.stake.ReplicaId;
+import dev.mallard.testnet.bench.scale.ScaleBench.ScaleChecks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.testnet.localnet.chain.BftChain;
 import dev.mallard.testnet.localnet.process.CommandResult;
 import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.localnet.toolchain.GoProgram.GoTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.wire.PeerMessage;
 import dev.mallard.testnet.sim.Simulation;
 import dev.mallard.testnet.sim.plan.Fault;
-import dev.mallard.testnet.sim.plan.OverloadPlans;
+import dev.mallard.testnet.sim.plan.PlanGenerator.OverloadPlans;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import dev.mallard.testnet.sim.world.ChainPair;
 import dev.mallard.testnet.sim.world.Checker;

@@ -11,6 +11,7 @@ import dev.mallard.picsou.internal.replica.port.DeliveryPort;
 import dev.mallard.picsou.internal.replica.port.ReplicaPorts;
 import dev.mallard.picsou.internal.replica.port.StreamMemory;
 import dev.mallard.picsou.internal.replica.port.StreamObserver;
+import dev.mallard.picsou.internal.replica.port.Workers;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.PlaceholderSigner;
 import dev.mallard.picsou.internal.sign.SignatureScheme;
@@ -144,5 +145,24 @@ public final class ReplicaHost implements AutoCloseable {
   public void close() {
     signing.close();
     workers.close();
+  }
+
+  /**
+   * Runs work on the calling thread. Without signatures and a disk, the work costs less than
+   * handing it to another thread.
+   */
+  enum InlineWorkers implements Workers {
+    INSTANCE;
+
+    @Override
+    public void post(Runnable work, Runnable failed) {
+      ThreadWorkers.run(work, failed);
+    }
+
+    @Override
+    public boolean offer(Runnable work, Runnable failed) {
+      post(work, failed);
+      return true;
+    }
   }
 }
