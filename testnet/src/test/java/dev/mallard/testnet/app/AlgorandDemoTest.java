@@ -4,6 +4,7 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.testnet.localnet.LocalNetwork;
 import dev.mallard.testnet.localnet.state.NetworkFolder;
 import java.io.IOException;
@@ -43,8 +44,10 @@ final class AlgorandDemoTest {
     String dir = "--dir=" + folder().root();
     Path json = temp.resolve("demo.json");
 
-    mallard("demo --chains=algorand,evm --messages=16 --halt=5 --keep", "--json=" + json, dir)
-        .succeeds("kill -9 node-41001-1 and an algod", "has withdrawn its bond");
+    RawAmounts.assertNone(
+        mallard("demo --chains=algorand,evm --messages=16 --halt=5 --keep", "--json=" + json, dir)
+            .succeeds("kill -9 node-41001-1 and an algod", "has withdrawn its bond")
+            .text());
     JsonNode report = JsonMapper.shared().readTree(json);
     assertHas(
         report,

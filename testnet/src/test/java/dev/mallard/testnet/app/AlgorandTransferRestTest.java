@@ -216,9 +216,7 @@ final class AlgorandTransferRestTest {
     return direct;
   }
 
-  /**
-   * Waits until both nodes show the values, which are written as for {@link JsonReport#assertHas}.
-   */
+  /** Waits until both nodes show the values, which are written as for {@code Result.assertHas}. */
   private JsonNode awaitAll(MessageId id, String... expected) {
     Predicate<JsonNode> hasAll =
         found ->

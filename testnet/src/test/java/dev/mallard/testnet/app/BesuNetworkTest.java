@@ -13,6 +13,7 @@ import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.fixture.RawAmounts;
 import dev.mallard.testnet.app.DialectProxy.SentTransaction;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.localnet.LocalNetwork;
@@ -72,7 +73,10 @@ final class BesuNetworkTest {
   @Test
   void theDemoPassesAndTheBridgeFollowsTheVotes() throws IOException {
     Path json = temp.resolve("demo.json");
-    mallard("demo --chains=besu,evm --halt=5 --keep", "--json=" + json, dir()).succeeds();
+    RawAmounts.assertNone(
+        mallard("demo --chains=besu,evm --halt=5 --keep", "--json=" + json, dir())
+            .succeeds()
+            .text());
 
     assertHas(
         JsonMapper.shared().readTree(json),

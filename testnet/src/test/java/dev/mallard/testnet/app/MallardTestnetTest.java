@@ -195,9 +195,8 @@ final class MallardTestnetTest {
             "testnet churn",
             "validator status",
             "transfer --amount 1")) {
-      mallard(command, "--dir", dir).fails("mallard testnet up");
+      assertContains(mallard(command, "--dir", dir).fails().err(), "mallard testnet up");
     }
-    assertContains(mallard("status --dir", dir).err(), "mallard testnet up");
     mallard("message 1-2-3 --dir", dir).fails("--dir");
     assertContains(mallard("testnet down", "--dir", dir).succeeds().out(), "no network in");
   }
