@@ -42,6 +42,8 @@ public final class KnownPeer {
   static final String NO_OFFER =
       "the peer offers no wire version, like release 0.1.0: upgrade it to 0.5.0 or later";
 
+  private static final String REMOVED = "the peer is not in any recent validator set";
+
   private final ReplicaId id;
   private final ConnectionContext context;
 
@@ -62,6 +64,7 @@ public final class KnownPeer {
   private volatile long lastSeenMillis;
   private volatile long disconnectedAtNanos = System.nanoTime();
   private long dropped;
+  private boolean isRemoved;
   private List<SigningDomain> signsFor = List.of();
   private String lastError = "its address is not known yet";
 
@@ -201,6 +204,8 @@ public final class KnownPeer {
     lastError = "";
     log.onUp(nowMillis());
     context.listener().onConnected(id());
+    // Another thread may have banned or removed the peer since its offer was accepted.
+    refusal().ifPresent(up::closeSoon);
   }
 
   /**
@@ -244,7 +249,8 @@ public final class KnownPeer {
 
   /**
    * Reads the frame after the peer's Hello, which must offer this node's wire version ([WIRE-1]).
-   * Returns an error text for the operator if it does not.
+   * Returns an error text for the operator if it does not, or if the peer is banned or removed.
+   * Those two events close only the current connection, and not those that await an offer.
    */
   synchronized Optional<String> onOffer(List<PeerMessage> frame) {
     if (frame.size() != 1 || !(frame.getFirst() instanceof PeerMessage.VersionOffer offer)) {
@@ -253,7 +259,7 @@ public final class KnownPeer {
     }
     release = offer.release();
     if (offer.includes(WireFormat.VERSION)) {
-      return Optional.empty();
+      return refusal();
     }
     return Optional.of(
         ("the peer runs " + release)
@@ -262,6 +268,14 @@ public final class KnownPeer {
             + (offer.highest() < WireFormat.VERSION
                 ? ": upgrade the peer"
                 : ": upgrade this node"));
+  }
+
+  private Optional<String> refusal() {
+    if (isRemoved) {
+      return Optional.of(REMOVED);
+    }
+    boolean isBanned = penalty.remainingNanos(System.nanoTime()) > 0;
+    return isBanned ? Optional.of("the peer is temporarily banned") : Optional.empty();
   }
 
   /** Verifies and adds contacts that the peer has sent, off the event loop. */
@@ -324,11 +338,12 @@ public final class KnownPeer {
     }
   }
 
-  /** Closes the connection of a replica that is no longer a peer. */
-  public void close() {
+  /** Closes the connection of a replica that is no longer a peer, and refuses later ones. */
+  public synchronized void close() {
+    isRemoved = true;
     PeerConnection current = connection;
     if (current != null) {
-      current.closeSoon("the peer is not in any recent validator set");
+      current.closeSoon(REMOVED);
     }
   }
 
