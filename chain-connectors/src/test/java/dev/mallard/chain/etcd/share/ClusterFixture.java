@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,16 +49,31 @@ final class ClusterFixture implements AutoCloseable {
   final ChangeCapture capture;
   final StreamId outgoing;
   final Path payloads;
-  Instant now = Instant.now();
+  Instant now;
   OutboxCursor cursor;
   long bundles;
 
   /** Creates the fixture, and deletes all existing keys of the cluster. */
   ClusterFixture(EtcdMember member, long id, long other, Path payloads) throws IOException {
+    this(member, id, other, payloads, /* isNew= */ true, Instant.now());
+  }
+
+  /** Opens a cluster that already has a ledger, with the clock at the given time. */
+  static ClusterFixture resume(EtcdMember member, long id, long other, Path payloads, Instant time)
+      throws IOException {
+    return new ClusterFixture(member, id, other, payloads, /* isNew= */ false, time);
+  }
+
+  private ClusterFixture(
+      EtcdMember member, long id, long other, Path payloads, boolean isNew, Instant time)
+      throws IOException {
     this.member = member;
+    now = time;
     EtcdLedger ledger = new EtcdLedger(member.url());
     etcd = ledger.member();
-    etcd.commit(new Transaction().delete(KeyRange.below(Key.EMPTY)));
+    if (isNew) {
+      etcd.commit(new Transaction().delete(KeyRange.below(Key.EMPTY)));
+    }
     BridgeAddress node = new RsmId(1_000_000 + id).asAddress();
     this.payloads = payloads;
     ledgerClient =
@@ -66,7 +82,9 @@ final class ClusterFixture implements AutoCloseable {
             ledger,
             () -> now,
             Optional.of(new PayloadStore(payloads, node, id % 2 == 0)));
-    ledgerClient.name(Map.of(node, "host:1"));
+    if (isNew) {
+      ledgerClient.name(Map.of(node, "host:1"));
+    }
     sharing = new Sharing(ledger, ledgerClient, new RsmId(other));
     connector =
         new LedgerConnector(
@@ -138,6 +156,39 @@ final class ClusterFixture implements AutoCloseable {
       assertInstanceOf(Submission.Sent.class, other.submit(next.get()));
     }
     return next.isPresent();
+  }
+
+  /** Skips the blocks that the other cluster has accepted, as a restarted node does. */
+  void skipAcceptedBy(ClusterFixture other) throws IOException {
+    while (bundles < other.ledgerClient.link(ledgerClient.rsm()).accepted().bundles()) {
+      assertTrue(nextDelivery().isPresent());
+    }
+  }
+
+  /** Advances the clocks and relays messages until neither cluster has anything to send. */
+  void settleWith(ClusterFixture other) throws IOException {
+    for (int i = 0; i < 2; i++) {
+      // Snapshots are rate-limited, so one that is requested in the first pass may be sent only
+      // in the second, after the clocks have advanced.
+      now = now.plus(Duration.ofHours(1));
+      other.now = now;
+      exchangeWith(other);
+    }
+  }
+
+  void exchangeWith(ClusterFixture other) throws IOException {
+    for (int round = 0; round < 1_000; round++) {
+      List<Boolean> moved =
+          List.of(
+              capture.step() == ChangeCapture.StepResult.MORE,
+              other.capture.step() == ChangeCapture.StepResult.MORE,
+              relayTo(other),
+              other.relayTo(this));
+      if (!moved.contains(true)) {
+        return;
+      }
+    }
+    throw new AssertionError("messages go back and forth forever");
   }
 
   Submission submit(Delivery delivery) throws IOException {

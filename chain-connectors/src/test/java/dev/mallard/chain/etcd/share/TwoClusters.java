@@ -83,29 +83,11 @@ abstract class TwoClusters {
     two.close();
   }
 
-  /** Advances the clocks and relays messages until neither cluster has anything to send. */
   void settle() throws IOException {
-    for (int i = 0; i < 2; i++) {
-      // Snapshots are rate-limited, so one that is requested in the first pass may be sent only
-      // in the second, after the clocks have advanced.
-      one.now = one.now.plus(Duration.ofHours(1));
-      two.now = one.now;
-      exchange();
-    }
+    one.settleWith(two);
   }
 
   void exchange() throws IOException {
-    for (int round = 0; round < 1_000; round++) {
-      List<Boolean> moved =
-          List.of(
-              one.capture.step() == ChangeCapture.StepResult.MORE,
-              two.capture.step() == ChangeCapture.StepResult.MORE,
-              one.relayTo(two),
-              two.relayTo(one));
-      if (!moved.contains(true)) {
-        return;
-      }
-    }
-    throw new AssertionError("messages go back and forth forever");
+    one.exchangeWith(two);
   }
 }
