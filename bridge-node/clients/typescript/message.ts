@@ -31,7 +31,16 @@ export class SentMessage {
   #id: string;
   #transaction: string | undefined;
   #last: Message | undefined;
-  readonly #review = (message: Message) => (this.#isUnrecognized(message) ? withUnseenPayout(message) : message);
+  readonly #review = (message: Message) => {
+    if (!message.status) {
+      throw new MallardError(
+        'node-refused',
+        'The node is too old to report a message’s status.',
+        'Use a node of release 0.5.0 or later.',
+      );
+    }
+    return this.#isUnrecognized(message) ? withUnseenPayout(message) : message;
+  };
 
   /**
    * @param transaction has sent it; what the node tells first, if it is left out

@@ -43,6 +43,15 @@ test('a proxy’s error means that the node is unreachable, but the node’s own
   }
 });
 
+test('a message without a status is refused', { timeout: 20_000 }, async (t) => {
+  for (const hasEvents of [true, false]) {
+    const { url } = await serve(t, [{ id: ID, isFinal: true, stages: [] }], hasEvents);
+    const message = (await connect(url)).message(ID);
+    await assert.rejects(message.outcome({ signal: t.signal }), { kind: 'node-refused', message: /too old/ });
+    await assert.rejects(message.now(), { kind: 'node-refused', message: /too old/ });
+  }
+});
+
 // The timeout is below the 40 s after which the client gives up on a silent event stream.
 describe('following', { concurrency: true, timeout: 35_000 }, () => {
   for (const [name, { nodes, end }] of Object.entries(suite.following)) {
