@@ -95,11 +95,6 @@ record EventProjection(StreamId incoming, boolean executesInAnyOrder) {
       }
       if (wallMillis != UNSEEN) {
         index.onOutcomes(stream, first, outcomes, stage, event.transaction(), wallMillis);
-      } else if (stage == MessageStage.EXECUTED) {
-        // After a rollback, release 0.3.0 would otherwise show the message as pending. It gets no
-        // receipts, because it cannot tell that their responses may still be unread.
-        index.onOutcomes(
-            stream, first, outcomes, stage, event.transaction(), millis(event.block()));
       }
       if (isFinal) {
         index.onFinal(stream, first, outcomes, stage, event.transaction(), millis(event.block()));
