@@ -519,7 +519,7 @@
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,)</version>
-                  <message>Run ./mvnw, it finds a JDK 25, or set JAVA_HOME to one.</message>
+                  <message>Set JAVA_HOME to a JDK 25 or newer.</message>
                 </requireJavaVersion>
               </rules>
             </configuration>

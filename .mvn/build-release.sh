@@ -39,11 +39,9 @@ build() {
   # The calling build's folder and arguments must not reach this one.
   (cd "$work/source" && env -u MAVEN_BASEDIR -u MAVEN_ARGS ./mvnw "${options[@]}" -pl testnet -am package) </dev/null >"$log" 2>&1 ||
     fail "Commit $commit could not be built. $log ends with:" "$(tail -n 25 "$log")"
-  for module in contracts-abi stake-registry chain-connectors bridge-node testnet; do
-    cp "$work/source/$module/target/$module"-*.jar "$work/jars"
+  for module in contracts-abi stake-registry chain-connectors bridge-node bridge-node/picsou testnet; do
+    cp "$work/source/$module/target/${module##*/}"-*.jar "$work/jars"
   done
-  # Releases up to 0.4.0 lack this module.
-  [ ! -d "$work/source/bridge-node/picsou" ] || cp "$work"/source/bridge-node/picsou/target/picsou-*.jar "$work/jars"
   # The rename is atomic, so an interrupted build never looks complete.
   sync "$work"/jars/*
   mv "$work/jars" "$jars"

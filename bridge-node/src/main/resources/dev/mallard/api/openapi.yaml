@@ -586,11 +586,11 @@ components:
           items: { $ref: "#/components/schemas/Token" }
         routes:
           type: array
-          description: The token routes that the node's chain files list. Their tokens are not in `tokens`, unless the TokenBridge carries them too. Older nodes omit it.
+          description: The token routes that the node's chain files list. Their tokens are not in `tokens`, unless the TokenBridge carries them too.
           items: { $ref: "#/components/schemas/TokenRoute" }
         gasPools:
           type: array
-          description: The gas pools that the node's chain files list. Older nodes omit it.
+          description: The gas pools that the node's chain files list.
           items: { $ref: "#/components/schemas/GasPool" }
         abi:
           type: object
@@ -602,8 +602,8 @@ components:
             bridge: { type: array, items: { type: object } }
             route: { type: array, items: { type: object } }
             gasPool: { type: array, items: { type: object } }
-        nodeChain: { type: integer, description: "The node's own chain. It tracks only messages from and to that chain. Nodes up to 0.4.0 do not send this field." }
-        isComplete: { type: boolean, description: "False if tokens may be missing, for example while a chain is unreachable or its logs are still being read. A node finds at most 256 tokens per chain in the logs, and that limit does not make it false. Nodes before 0.3.0 omit it." }
+        nodeChain: { type: integer, description: "The node's own chain. It tracks only messages from and to that chain." }
+        isComplete: { type: boolean, description: "False if tokens may be missing, for example while a chain is unreachable or its logs are still being read. A node finds at most 256 tokens per chain in the logs, and that limit does not make it false." }
     Escrow:
       type: object
       required: [connections, isComplete]
@@ -700,7 +700,7 @@ components:
         gateway: { type: string, pattern: "^0x[0-9a-fA-F]{40}$", description: "The ERC-7786 gateway, if there is one." }
         nativeToken: { $ref: "#/components/schemas/NativeToken" }
         explorer: { type: string, description: "Base URL of a block explorer, which serves `/tx/…` and `/address/…` (EIP-3091)." }
-        family: { type: string, examples: [evm, algorand], description: Nodes before 0.3.0 omit it and serve only EVM chains. }
+        family: { type: string, examples: [evm, algorand] }
         genesisHash: { type: string, description: "An Algorand network's genesis hash, in base64." }
         genesisId: { type: string, examples: [mainnet-v1.0], description: An Algorand network's genesis id. Absent until its algod has answered. }
         display:
@@ -955,7 +955,7 @@ components:
     MessageStatus:
       type: string
       description: |
-        What to tell a user about a message. Nodes up to 0.3.0 do not send it.
+        What to tell a user about a message.
 
         * `pending`: in flight, without an outcome.
         * `delivered`: its recipient ran and returned, and any tokens were paid out.
@@ -965,8 +965,7 @@ components:
           A failed message with `isRetryable` can still become `delivered`. A route's transfer becomes `refund-delayed` or
           `refunded` only after `mallard claim` has rejected it on its destination.
         * `refund-pending`: the transfer failed or expired, and the source chain has not reported its refund.
-        * `refund-needs-retry`: the source's TokenBridge could not process the refund (`untakenAnswer`). Destination nodes report
-          `refund-pending` instead while too few source nodes are newer than 0.3.0.
+        * `refund-needs-retry`: the source's TokenBridge could not process the refund (`untakenAnswer`).
         * `refund-delayed`: the source's TokenBridge or route holds the refund (`transfer.waits`).
         * `refunded`: the refund was paid.
         * `cancelled`: the delayed payout or refund was cancelled. `mallard claim` refunds it. The status then stays,
@@ -1026,7 +1025,7 @@ components:
           type: string
           description: |
             `block` is a block's timestamp, on which all nodes agree. `node` is the time at which this node observed the stage.
-            `sent` has a block time, as do `executed` and `receipt` once finalized. Nodes up to 0.3.0 do not send this field.
+            `sent` has a block time, as do `executed` and `receipt` once finalized.
           enum: [block, node]
         observedMillis: { type: integer, description: "Beside a block time, when this node observed the stage on its own chain, if it did." }
     Message:
@@ -1051,7 +1050,7 @@ components:
             A token route's transfer is final only once it is paid or refunded.
             It also stays false until the deciding delivery, receipt, release, cancellation or retry is in a finalized block,
             and until the node has compared the stream's two ends, or has failed to for a minute.
-            `state` and `status` show that result earlier, and change back if a reorg removes it. Nodes up to 0.3.0 do not wait for finality.
+            `state` and `status` show that result earlier, and change back if a reorg removes it.
         outcome: { $ref: "#/components/schemas/Outcome" }
         reason: { type: string, description: "Why the message failed, as a sentence." }
         error:
@@ -1341,14 +1340,14 @@ components:
         coverage: { $ref: "#/components/schemas/Coverage" }
         index:
           type: array
-          description: The gaps of the message index, for each stream. They do not affect `ready`. Absent on nodes up to version 0.3.0.
+          description: The gaps of the message index, for each stream. They do not affect `ready`.
           items: { $ref: "#/components/schemas/StreamIndex" }
         streams:
           type: array
           items: { $ref: "#/components/schemas/Stream" }
         overdue:
           type: array
-          description: The streams in which a message is overdue. They do not affect `ready`. Absent on nodes up to version 0.2.0.
+          description: The streams in which a message is overdue. They do not affect `ready`.
           items: { $ref: "#/components/schemas/Overdue" }
         health:
           type: array
@@ -1381,7 +1380,7 @@ components:
           enum: [not-read, pruned, not-kept]
     Coverage:
       type: object
-      description: The share of the local chain's stake that runs a bridge node. It does not affect `ready`. Absent on nodes up to version 0.2.0.
+      description: The share of the local chain's stake that runs a bridge node. It does not affect `ready`.
       required: [state, isBelowTwoThirds, summary]
       properties:
         state:
@@ -1498,7 +1497,7 @@ components:
           type: integer
           description: "Destination side: the seconds since the Inbox last accepted a message, if this node knows."
         halted: { type: string, description: Why the stream is halted; empty while it runs. A source's halt after a suspected reorg can end without a restart. }
-        haltCode: { type: string, description: "Present while the stream is halted: `reorg` or `error`. More codes may be added. Nodes up to 0.3.0 omit it." }
+        haltCode: { type: string, description: "Present while the stream is halted: `reorg` or `error`. More codes may be added." }
         sourceSide:
           type: object
           required: [readBlock, entries, built, certified, quacked, intakeOpen, crossings, resends]
@@ -1527,7 +1526,7 @@ components:
       type: object
       required: [component, ok, detail, remedy]
       properties:
-        code: { type: string, description: "The check's stable code, such as `stream-halted`; docs/reference/CODES.md lists them. More codes may be added. Nodes up to 0.3.0 omit it." }
+        code: { type: string, description: "The check's stable code, such as `stream-halted`; docs/reference/CODES.md lists them. More codes may be added." }
         chain: { type: integer, description: "The chain that the check concerns, if it is one of several." }
         stream: { type: string, description: "The stream that the check concerns, such as `1-2`." }
         component: { type: string }
@@ -1568,7 +1567,7 @@ components:
         index: { type: integer }
         endpoint: { type: string }
         connected: { type: boolean }
-        version: { type: string, description: The software version that the peer reports; absent for 0.1.0 and until the peer connects. }
+        version: { type: string, description: The software version that the peer reports; absent until the peer connects. }
         wireVersion: { type: integer, description: The highest wire version that both nodes support; absent while disconnected. }
         lastSeenAt: { type: string, description: When the peer's last frame arrived; absent if there was none. }
         lastSeenMillis: { type: integer }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests .mvn/build-release.sh in a small repository, whose mvnw only writes five files. */
+/** Tests .mvn/build-release.sh in a small repository, whose mvnw only writes six files. */
 @Tag("system")
 final class ReleaseBuildTest {
   private static final String SCRIPT = ".mvn/build-release.sh";
@@ -29,9 +29,9 @@ final class ReleaseBuildTest {
       #!/bin/sh
       set -e
       echo build >> "$XDG_CACHE_HOME/builds"
-      for module in contracts-abi stake-registry chain-connectors bridge-node testnet; do
+      for module in contracts-abi stake-registry chain-connectors bridge-node bridge-node/picsou testnet; do
         mkdir "$module" "$module/target"
-        echo released > "$module/target/$module-1.jar"
+        echo released > "$module/target/${module##*/}-1.jar"
         [ -z "$INTERRUPT" ] || { echo 'the last line'; kill -9 $$; }
       done
       """;
