@@ -142,7 +142,7 @@ final class RouteGrowthTest {
       minted.mint(BridgeAddress.fromHex(GUARDIAN), Accounts.tokens(3));
 
       String third = deploy + "--route RT --mint " + C + "=" + minted.address().toHex();
-      fail(folder, third).prints("backs 3.");
+      fail(folder, third).prints("in open transfers", "backs 3.");
       assertEquals(List.of(), ChainFile.read(network.file(C)).applications().routes());
     }
   }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,10 +70,14 @@ final class RouteBacking {
             .setScale(decimals, RoundingMode.UP)
             .unscaledValue()
             .subtract(balance);
-    List<String> holding = supplies.keySet().stream().map(end -> chainLabel(end.chain())).toList();
     if (missing.signum() > 0) {
+      List<String> holding = new ArrayList<>();
+      supplies.keySet().forEach(end -> holding.add("on " + chainLabel(end.chain())));
+      if (!open.amounts().isEmpty()) {
+        holding.add("in open transfers");
+      }
       throw new Refusal(
-          ("the token on " + String.join(" and ", holding) + " already has a supply, of which no")
+          ("the token " + String.join(" and ", holding) + " already has a supply, of which no")
               + (" locked token backs " + Amounts.format(missing, decimals))
               + ". Its holders could take the locked tokens of others. "
               + remedy(locking, deployed));
