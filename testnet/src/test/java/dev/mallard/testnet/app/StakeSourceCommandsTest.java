@@ -64,6 +64,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Bool;
 import org.web3j.abi.datatypes.DynamicArray;
 import org.web3j.abi.datatypes.DynamicStruct;
 import org.web3j.abi.datatypes.Utf8String;
@@ -431,11 +432,17 @@ final class StakeSourceCommandsTest {
    * unbonding period with the given message.
    */
   private static DialectProxy.Rule asCosmosWithoutUndelegation(String message) {
+    // The operator, the consensus key, whether it is jailed, its status and its tokens.
+    var validator =
+        new DynamicStruct(
+            new Utf8String(STUB.toHex()),
+            new Utf8String(""),
+            new Bool(false),
+            new Uint256(3),
+            new Uint256(COIN));
     String validators =
         FunctionEncoder.encodeConstructor(
-            List.of(
-                new DynamicArray<>(
-                    DynamicStruct.class, new DynamicStruct(new Utf8String(STUB.toHex())))));
+            List.of(new DynamicArray<>(DynamicStruct.class, validator)));
     return call -> {
       String request = call.is("eth_call") ? call.params().encode() : "";
       if (request.contains("0x" + selector("delegatorValidators(address)"))) {
