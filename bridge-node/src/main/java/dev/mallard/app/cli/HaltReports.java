@@ -158,11 +158,9 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     }
     String reason = Printable.cut(row.path("halted").asString(""), REASON_CHARS_MAX);
     if (!reason.isEmpty()) {
-      addHalt(
-          node,
-          stream,
-          reason,
-          isSource && row.path("haltCode").asString("").equals(StreamJson.REORG));
+      // A halt whose cause the node does not state may be a reorg.
+      String code = row.path("haltCode").asString(StreamJson.REORG);
+      addHalt(node, stream, reason, isSource && code.equals(StreamJson.REORG));
     }
   }
 
