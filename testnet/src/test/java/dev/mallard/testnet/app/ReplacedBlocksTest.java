@@ -112,7 +112,7 @@ final class ReplacedBlocksTest {
 
     String[] back = transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b));
     mallard(back).succeeds(OTHER_BLOCK, "sent " + b.id + "-" + a.id);
-    reportHalt(b, HALT);
+    reportHalt(b, HALT, "reorg");
     mallard(transfer(b, "--key", b.key, "--yes", "--token", bridge.token(b), "--node", nodeUrl()))
         .fails(HALT);
 
@@ -146,7 +146,7 @@ final class ReplacedBlocksTest {
 
   @Test
   void haltWithoutAReorgOnlyWarns() {
-    reportHalt(a, "the disk is full");
+    reportHalt(a, "the disk is full", "error");
     mallard(deposit("--node", nodeUrl())).succeeds("the disk is full", "sent " + a.id);
     mallard(bridge.auditCommand("--node", nodeUrl())).succeeds("Warning: the node at");
   }
@@ -159,11 +159,13 @@ final class ReplacedBlocksTest {
     mallard(bridge.auditCommand())
         .succeeds("Not checked: whether the bridge nodes of chain " + a.id);
 
-    reportHalt(a, HALT + "\u001b[2J");
+    reportHalt(a, HALT, null);
+    assertDepositIsRefused(HALT, "--node", nodeUrl());
+    reportHalt(a, HALT + "\u001b[2J", "reorg");
     assertDepositIsRefused(HALT + "?[2J", "--node", nodeUrl());
     mallard(bridge.auditCommand("--node", nodeUrl())).fails("MISMATCH", HALT);
 
-    reportHalt(a, "");
+    reportHalt(a, "", null);
     mallard(bridge.auditCommand("--node", nodeUrl())).succeeds().omits("nodes of chain " + a.id);
     mallard(deposit("--node", nodeUrl())).succeeds();
 
@@ -287,9 +289,12 @@ final class ReplacedBlocksTest {
    * Makes the fake node report the stream from {@code source} as halted for the given reason, or as
    * running if the reason is empty.
    */
-  private void reportHalt(SetupChain source, String halted) {
+  private void reportHalt(SetupChain source, String halted, String code) {
     String id = source.id + "-" + bridge.other(source).id;
     JsonObject stream = JsonObject.of("id", id, "side", "source", "halted", halted);
+    if (code != null) {
+      stream.put("haltCode", code);
+    }
     status = JsonObject.of("streams", List.of(stream)).encode();
   }
 
