@@ -27,7 +27,7 @@ cache=$home/cache
 mkdir "$cache"
 aot=''
 if "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx256m -cp "$class_path" \
-  dev.mallard.app.cache.CacheBuilder "$cache" "$cache" node+command; then
+  dev.mallard.cli.cache.CacheBuilder "$cache" "$cache" node+command; then
   aot=$cache/node+command.aot
   IFS=: read -ra jars <<<"$class_path"
   class_path=''

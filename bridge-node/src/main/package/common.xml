@@ -8,7 +8,7 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>src/main/resources/dev/mallard/app/node.jvm</source>
+      <source>src/main/resources/dev/mallard/cli/node.jvm</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

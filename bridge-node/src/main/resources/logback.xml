@@ -1,5 +1,5 @@
 <!--
-  When Logback chooses this file, dev.mallard.app.LogConfigurator sets up the log without parsing it.
+  When Logback chooses this file, dev.mallard.cli.LogConfigurator sets up the log without parsing it.
   The file takes precedence over a logback.xml in a plug-in's jar.
 -->
 <configuration/>

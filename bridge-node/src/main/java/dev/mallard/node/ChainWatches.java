@@ -1,7 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.monitors.ArrivalGasWatch;
@@ -15,6 +13,8 @@ import dev.mallard.node.monitors.TransferWatch;
 import dev.mallard.node.outcome.OutcomeWatch;
 import dev.mallard.node.routine.RoutineService;
 import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.traits.BridgeTraits;
 import dev.mallard.stake.BridgeAddress;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.ConfiguredChains;
-import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.flow.node.ContractFacts;
-import dev.mallard.bridge.flow.node.NodeChain;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.index.IndexCorrection;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.family.ConfiguredChains;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.flow.node.ContractFacts;
+import dev.mallard.operations.flow.node.NodeChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

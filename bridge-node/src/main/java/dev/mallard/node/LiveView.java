@@ -1,6 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.MessageId;
@@ -19,6 +18,7 @@ import dev.mallard.node.status.TokenBridgeGaps;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.model.traits.BridgeTraits;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;

@@ -1,9 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.ConfiguredChains;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.flow.guide.ChainGuide;
-import dev.mallard.bridge.flow.node.ContractFacts;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.spi.NodeService;
@@ -25,6 +21,10 @@ import dev.mallard.node.status.NodeView;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.thread.PooledCallThreads;
 import dev.mallard.node.watchdog.Watchdog;
+import dev.mallard.operations.family.ConfiguredChains;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.flow.guide.ChainGuide;
+import dev.mallard.operations.flow.node.ContractFacts;
 import dev.mallard.picsou.internal.host.MemoryBudget;
 import dev.mallard.picsou.internal.host.PeerVertx;
 import dev.mallard.picsou.internal.journal.StoreIdentity;

@@ -1,8 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.ConfiguredChains;
-import dev.mallard.bridge.flow.node.NodeChain;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.config.NodeConfig;
@@ -20,6 +17,9 @@ import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.FinalizedState;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.ConfiguredChains;
+import dev.mallard.operations.flow.node.NodeChain;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.picsou.internal.journal.StoreWrite;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.replica.BridgeReplica;

@@ -1,6 +1,6 @@
 package dev.mallard.node;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;

@@ -1,9 +1,5 @@
 package dev.mallard.node;
 
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
-import dev.mallard.bridge.flow.guide.ChainGuide;
-import dev.mallard.bridge.flow.node.ContractFacts;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.config.NodeConfig;
@@ -12,6 +8,10 @@ import dev.mallard.node.index.IndexCorrection;
 import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.store.BridgeStore;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
+import dev.mallard.operations.flow.guide.ChainGuide;
+import dev.mallard.operations.flow.node.ContractFacts;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;

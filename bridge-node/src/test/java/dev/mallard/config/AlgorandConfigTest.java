@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.client.AlgorandChainFile;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.DeliveryCost;
 import dev.mallard.chain.cometbft.LightClientOptions;
+import dev.mallard.operations.evm.connector.EvmChain;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.sign.SigningDomain;
 import java.io.IOException;

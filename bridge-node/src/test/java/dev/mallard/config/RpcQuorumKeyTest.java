@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.connector.EvmChain;
+import dev.mallard.operations.evm.connector.EvmChain;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

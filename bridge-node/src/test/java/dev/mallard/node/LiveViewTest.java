@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.config.ConfigFile;
@@ -28,6 +27,7 @@ import dev.mallard.node.status.TokenBridgeGaps;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.thread.PooledCallThreads;
 import dev.mallard.node.watchdog.Watchdog;
+import dev.mallard.operations.family.model.traits.BridgeTraits;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.certify.Validators;
 import dev.mallard.picsou.internal.journal.StoreIdentity;

@@ -1,6 +1,5 @@
 package dev.mallard.node.api;
 
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.events.EventRoutes;
 import dev.mallard.node.api.http.ApiLimits;
@@ -18,6 +17,7 @@ import dev.mallard.node.reload.Replaceable;
 import dev.mallard.node.reload.View;
 import dev.mallard.node.status.MessageReader;
 import dev.mallard.node.status.NodeView;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.mallard.node.follow;
 
-import dev.mallard.bridge.family.model.traits.BlockRules;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
+import dev.mallard.operations.family.model.traits.BlockRules;
 import dev.mallard.stake.BelievedTable;
 import java.util.List;
 

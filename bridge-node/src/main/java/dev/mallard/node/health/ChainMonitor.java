@@ -1,6 +1,5 @@
 package dev.mallard.node.health;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
@@ -20,6 +19,7 @@ import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.status.Overdue;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.journal.Journal;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.replica.BridgeReplica;

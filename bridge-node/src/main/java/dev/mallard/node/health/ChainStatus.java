@@ -1,8 +1,7 @@
 package dev.mallard.node.health;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
@@ -14,6 +13,7 @@ import dev.mallard.node.status.HealthId;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.status.Overdue.Cause;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -1,9 +1,9 @@
 package dev.mallard.node.health;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

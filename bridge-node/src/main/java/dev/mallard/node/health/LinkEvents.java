@@ -1,12 +1,12 @@
 package dev.mallard.node.health;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.node.follow.LinkListener;
 import dev.mallard.node.index.LinkIndex;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.replica.destination.DestinationStream;
 import dev.mallard.picsou.internal.replica.source.SourceStream;
 import dev.mallard.stake.BelievedTable;

@@ -1,11 +1,11 @@
 package dev.mallard.node.health;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.node.link.CheckpointSync;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.stake.StreamId;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.mallard.node.health;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.node.status.HealthCode;

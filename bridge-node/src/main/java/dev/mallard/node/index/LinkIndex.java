@@ -1,7 +1,5 @@
 package dev.mallard.node.index;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.InboxState;
@@ -12,6 +10,8 @@ import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.node.store.index.coverage.Ranges;
+import dev.mallard.operations.family.model.traits.ChainTraits;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

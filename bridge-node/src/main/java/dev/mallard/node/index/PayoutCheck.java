@@ -1,10 +1,5 @@
 package dev.mallard.node.index;
 
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.RoutePort;
-import dev.mallard.bridge.family.Snapshot;
-import dev.mallard.bridge.family.model.route.RouteTransfer;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.MessageId;
@@ -13,6 +8,11 @@ import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageOutcome;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.coverage.Coverage;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.RoutePort;
+import dev.mallard.operations.family.Snapshot;
+import dev.mallard.operations.family.model.route.RouteTransfer;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.mallard.node.metrics;
 
-import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.EndpointStatus;
@@ -12,6 +11,7 @@ import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.status.PeerSide;
+import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;

@@ -1,15 +1,15 @@
 package dev.mallard.node.monitors;
 
-import dev.mallard.bridge.family.model.Severity;
-import dev.mallard.bridge.family.model.transfer.Carrier;
-import dev.mallard.bridge.flow.node.ArrivalGasCheck;
-import dev.mallard.bridge.flow.node.ArrivalGasCheck.Arrivals;
-import dev.mallard.bridge.flow.node.ArrivalGasCheck.Reading;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.node.metrics.MetricSource;
 import dev.mallard.node.metrics.Samples;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.family.model.transfer.Carrier;
+import dev.mallard.operations.flow.node.ArrivalGasCheck;
+import dev.mallard.operations.flow.node.ArrivalGasCheck.Arrivals;
+import dev.mallard.operations.flow.node.ArrivalGasCheck.Reading;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.mallard.node.monitors;
 
-import dev.mallard.bridge.family.model.guide.StakeCoverage;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.NodeStatus.Identity;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
 import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.time.Duration;

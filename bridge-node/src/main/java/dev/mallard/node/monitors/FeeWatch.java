@@ -1,8 +1,8 @@
 package dev.mallard.node.monitors;
 
-import dev.mallard.bridge.family.model.guide.FeeReport;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.family.model.guide.FeeReport;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

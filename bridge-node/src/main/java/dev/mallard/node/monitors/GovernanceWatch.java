@@ -1,11 +1,11 @@
 package dev.mallard.node.monitors;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
+import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -1,11 +1,11 @@
 package dev.mallard.node.monitors;
 
-import dev.mallard.bridge.family.model.Finding;
-import dev.mallard.bridge.family.model.Severity;
-import dev.mallard.bridge.flow.node.ListingCheck;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.flow.node.ListingCheck;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;

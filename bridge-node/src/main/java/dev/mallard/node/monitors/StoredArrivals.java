@@ -1,11 +1,11 @@
 package dev.mallard.node.monitors;
 
-import dev.mallard.bridge.family.model.transfer.Carrier;
-import dev.mallard.bridge.flow.node.ArrivalGasCheck;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.store.index.MessageQuery;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.model.transfer.Carrier;
+import dev.mallard.operations.flow.node.ArrivalGasCheck;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.BridgeAddress;

@@ -1,13 +1,13 @@
 package dev.mallard.node.monitors;
 
-import dev.mallard.bridge.family.model.transfer.TransferRecord;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.coverage.Ranges;
+import dev.mallard.operations.family.model.transfer.TransferRecord;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.picsou.internal.limit.BoundedMap;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;

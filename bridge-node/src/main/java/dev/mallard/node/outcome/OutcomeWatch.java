@@ -1,9 +1,5 @@
 package dev.mallard.node.outcome;
 
-import dev.mallard.bridge.family.History.GatewayResult;
-import dev.mallard.bridge.family.model.audit.StreamProgress;
-import dev.mallard.bridge.family.model.guide.MessageDetails.GatewayFailure;
-import dev.mallard.bridge.flow.guide.SharedRead;
 import dev.mallard.chain.MessageId;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.status.OutcomeCheck;
@@ -11,6 +7,10 @@ import dev.mallard.node.status.Unknown;
 import dev.mallard.node.store.index.MessageIndex.Change;
 import dev.mallard.node.store.index.MessageOutcome.Finality;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.History.GatewayResult;
+import dev.mallard.operations.family.model.audit.StreamProgress;
+import dev.mallard.operations.family.model.guide.MessageDetails.GatewayFailure;
+import dev.mallard.operations.flow.guide.SharedRead;
 import dev.mallard.picsou.internal.limit.BoundedMap;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;

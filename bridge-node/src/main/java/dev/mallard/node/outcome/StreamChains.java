@@ -1,11 +1,11 @@
 package dev.mallard.node.outcome;
 
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.History;
-import dev.mallard.bridge.family.model.audit.StreamProgress;
-import dev.mallard.bridge.flow.audit.StreamCheck;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.MessageId;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.History;
+import dev.mallard.operations.family.model.audit.StreamProgress;
+import dev.mallard.operations.flow.audit.StreamCheck;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;

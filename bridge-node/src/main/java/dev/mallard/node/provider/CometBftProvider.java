@@ -1,7 +1,5 @@
 package dev.mallard.node.provider;
 
-import dev.mallard.bridge.evm.connector.EvmChain;
-import dev.mallard.bridge.evm.connector.NodeAccount;
 import dev.mallard.chain.ValidatorList;
 import dev.mallard.chain.cometbft.AbciConnector;
 import dev.mallard.chain.cometbft.LightClientOptions;
@@ -9,6 +7,8 @@ import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.chain.spi.NodeContext;
+import dev.mallard.operations.evm.connector.EvmChain;
+import dev.mallard.operations.evm.connector.NodeAccount;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package dev.mallard.node.provider;
 
-import dev.mallard.bridge.evm.connector.EvmChain;
 import dev.mallard.chain.cometbft.LightClientOptions;
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.ProfileKey;
@@ -9,6 +8,7 @@ import dev.mallard.chain.spi.ChainSettings;
 import dev.mallard.chain.spi.ConfiguredChain;
 import dev.mallard.chain.spi.ConnectorProvider;
 import dev.mallard.config.input.Urls;
+import dev.mallard.operations.evm.connector.EvmChain;
 import dev.mallard.stake.BridgeAddress;
 import java.net.URI;
 import java.util.HashSet;

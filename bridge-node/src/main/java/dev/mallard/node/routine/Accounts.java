@@ -1,9 +1,9 @@
 package dev.mallard.node.routine;
 
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.model.validator.Earnings;
-import dev.mallard.bridge.family.model.validator.EpochFees;
 import dev.mallard.config.input.Amounts;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.model.validator.Earnings;
+import dev.mallard.operations.family.model.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

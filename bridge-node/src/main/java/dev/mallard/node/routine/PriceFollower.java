@@ -1,11 +1,11 @@
 package dev.mallard.node.routine;
 
-import dev.mallard.bridge.family.model.price.GasNeeds;
-import dev.mallard.bridge.family.model.price.Price;
-import dev.mallard.bridge.family.model.price.PriceCouncil;
-import dev.mallard.bridge.family.model.price.PriceTerms;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.RoutineWork;
+import dev.mallard.operations.family.model.price.GasNeeds;
+import dev.mallard.operations.family.model.price.Price;
+import dev.mallard.operations.family.model.price.PriceCouncil;
+import dev.mallard.operations.family.model.price.PriceTerms;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,9 +1,9 @@
 package dev.mallard.node.routine;
 
-import dev.mallard.bridge.family.model.price.Price;
-import dev.mallard.bridge.family.model.price.PriceCouncil.Proposal;
-import dev.mallard.bridge.family.model.price.PriceRange;
-import dev.mallard.bridge.family.model.price.PriceTerms;
+import dev.mallard.operations.family.model.price.Price;
+import dev.mallard.operations.family.model.price.PriceCouncil.Proposal;
+import dev.mallard.operations.family.model.price.PriceRange;
+import dev.mallard.operations.family.model.price.PriceTerms;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Comparator;

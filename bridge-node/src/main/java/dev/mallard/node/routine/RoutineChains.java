@@ -1,17 +1,17 @@
 package dev.mallard.node.routine;
 
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.price.FeedAnswer;
-import dev.mallard.bridge.family.model.price.GasNeeds;
-import dev.mallard.bridge.family.model.price.PriceCouncil;
-import dev.mallard.bridge.family.model.price.PriceTerms;
-import dev.mallard.bridge.flow.connect.MessagePrice;
-import dev.mallard.bridge.flow.node.NodeChain;
-import dev.mallard.bridge.flow.node.WatchedChain;
-import dev.mallard.bridge.flow.price.PriceTarget;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.RoutineSettings;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.price.FeedAnswer;
+import dev.mallard.operations.family.model.price.GasNeeds;
+import dev.mallard.operations.family.model.price.PriceCouncil;
+import dev.mallard.operations.family.model.price.PriceTerms;
+import dev.mallard.operations.flow.connect.MessagePrice;
+import dev.mallard.operations.flow.node.NodeChain;
+import dev.mallard.operations.flow.node.WatchedChain;
+import dev.mallard.operations.flow.price.PriceTarget;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.mallard.node.routine;
 
-import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
@@ -15,6 +14,7 @@ import dev.mallard.node.monitors.MonitorScheduler;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
+import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;

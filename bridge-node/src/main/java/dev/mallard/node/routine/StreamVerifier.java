@@ -1,6 +1,5 @@
 package dev.mallard.node.routine;
 
-import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainHeads;
@@ -9,6 +8,7 @@ import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
+import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.RsmId;

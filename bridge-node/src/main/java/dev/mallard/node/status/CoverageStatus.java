@@ -1,7 +1,7 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.guide.StakeCoverage;
-import dev.mallard.bridge.family.model.guide.StakeSource;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
+import dev.mallard.operations.family.model.guide.StakeSource;
 import java.math.BigDecimal;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.guide.Governance;
+import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.Finding;
-import dev.mallard.bridge.family.model.Severity;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
-import dev.mallard.bridge.family.model.traits.DeferredExecution;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.node.store.index.MessageOutcome;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.operations.family.model.traits.ChainTraits;
+import dev.mallard.operations.family.model.traits.DeferredExecution;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;

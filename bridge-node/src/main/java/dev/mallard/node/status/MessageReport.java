@@ -1,9 +1,9 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.replica.stream.Wait;
 import java.time.Instant;
 import java.util.Optional;

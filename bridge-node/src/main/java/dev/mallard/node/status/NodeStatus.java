@@ -1,10 +1,10 @@
 package dev.mallard.node.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.mallard.bridge.family.chain.ChainNames;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
+import dev.mallard.operations.family.chain.ChainNames;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;

@@ -1,9 +1,9 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.model.traits.BridgeTraits;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.net.connection.PeerStatus;

@@ -1,6 +1,6 @@
 package dev.mallard.node.status;
 
-import dev.mallard.bridge.family.chain.ChainNames;
+import dev.mallard.operations.family.chain.ChainNames;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StreamId;

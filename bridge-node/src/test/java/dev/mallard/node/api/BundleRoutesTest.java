@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.client.NodeApi;
+import dev.mallard.cli.client.NodeApi;
 import dev.mallard.picsou.internal.bundle.BundlePage;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.StreamId;

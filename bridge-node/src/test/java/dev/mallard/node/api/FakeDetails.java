@@ -1,8 +1,8 @@
 package dev.mallard.node.api;
 
-import dev.mallard.bridge.family.model.guide.MessageDetails;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.operations.family.model.guide.MessageDetails;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,6 +1,5 @@
 package dev.mallard.node.api;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -11,6 +10,7 @@ import dev.mallard.node.store.index.MessageOutcome;
 import dev.mallard.node.store.index.MessageQuery;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;

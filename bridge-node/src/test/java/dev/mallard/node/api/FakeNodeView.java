@@ -1,9 +1,5 @@
 package dev.mallard.node.api;
 
-import dev.mallard.bridge.family.model.guide.Governance;
-import dev.mallard.bridge.family.model.guide.StakeCoverage;
-import dev.mallard.bridge.family.model.guide.StakeSource;
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHealth;
@@ -19,6 +15,10 @@ import dev.mallard.node.status.NodeView;
 import dev.mallard.node.status.Overdue;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.model.guide.Governance;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
+import dev.mallard.operations.family.model.guide.StakeSource;
+import dev.mallard.operations.family.model.traits.BridgeTraits;
 import dev.mallard.picsou.internal.c3b.base.PeerFault;
 import dev.mallard.picsou.internal.c3b.fixture.FakeStream;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;

@@ -3,8 +3,8 @@ package dev.mallard.node.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.process.SmallHeap;
 import java.io.IOException;
 import java.io.InputStream;

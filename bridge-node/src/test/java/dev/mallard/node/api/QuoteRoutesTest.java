@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.guide.QuoteRequest;
-import dev.mallard.bridge.family.model.guide.TransferRequest;
-import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.Outcome;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.http.ApiLimits;
 import dev.mallard.node.api.http.InternalErrorLog;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.operations.family.model.guide.QuoteRequest;
+import dev.mallard.operations.family.model.guide.TransferRequest;
+import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.stake.RsmId;
 import io.vertx.core.json.JsonArray;

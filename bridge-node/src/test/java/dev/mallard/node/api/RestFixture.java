@@ -1,9 +1,9 @@
 package dev.mallard.node.api;
 
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.http.ApiLimits;
 import dev.mallard.node.api.http.WebUi;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

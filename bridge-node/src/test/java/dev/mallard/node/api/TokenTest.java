@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.node.api.http.ApiLimits;
+import dev.mallard.operations.flow.guide.ChainGuide;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.cli.client.NodeApi;
 import dev.mallard.node.status.IndexStatus.Gap;
 import dev.mallard.node.status.IndexStatus.Reason;
 import dev.mallard.node.status.IndexStatus.StreamIndex;

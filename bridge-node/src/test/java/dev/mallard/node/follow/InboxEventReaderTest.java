@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.BlockRules;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.node.FakeChain;
+import dev.mallard.operations.family.model.traits.BlockRules;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.stake.BelievedTable;
 import java.util.ArrayDeque;

@@ -2,11 +2,11 @@ package dev.mallard.node.health;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.AlgorandFamily;
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.node.status.NodeStatus.Health;
+import dev.mallard.operations.algorand.AlgorandFamily;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;

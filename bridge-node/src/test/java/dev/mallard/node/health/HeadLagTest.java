@@ -3,11 +3,11 @@ package dev.mallard.node.health;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.AlgorandFamily;
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
+import dev.mallard.operations.algorand.AlgorandFamily;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;

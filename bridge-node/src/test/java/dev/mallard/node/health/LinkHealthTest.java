@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.Funds;
 import dev.mallard.chain.SendingProblem;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.PeerSide;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.c3b.base.FlowLimits;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.AlgorandFamily;
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.ChainHistory;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.InboxEvent;
@@ -28,6 +26,8 @@ import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.node.store.index.coverage.Coverage;
+import dev.mallard.operations.algorand.AlgorandFamily;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.certify.Validators;

@@ -3,13 +3,13 @@ package dev.mallard.node.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.node.health.ChainMonitor;
 import dev.mallard.node.health.NodeClock;
 import dev.mallard.node.index.LinkIndex;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.status.Overdue;
 import dev.mallard.node.store.BridgeStore;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.c3b.ack.LastCrossing;
 import dev.mallard.picsou.internal.c3b.ack.PhiList;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
@@ -17,6 +16,7 @@ import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.node.store.index.NoOpIndex;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.c3b.receive.ServeBudget;

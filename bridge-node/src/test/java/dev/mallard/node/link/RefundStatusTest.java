@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.AlgorandFamily;
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
@@ -17,6 +15,8 @@ import dev.mallard.node.index.LinkIndex;
 import dev.mallard.node.store.BridgeStore;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageStage;
+import dev.mallard.operations.algorand.AlgorandFamily;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.certify.Validators;
 import dev.mallard.picsou.internal.journal.StoreIdentity;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.MessageId;
@@ -17,6 +16,7 @@ import dev.mallard.node.store.index.MessageOutcome;
 import dev.mallard.node.store.index.MessageRecord;
 import dev.mallard.node.store.index.MessageStage;
 import dev.mallard.node.store.index.NoOpIndex;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.certify.Validators;
 import dev.mallard.picsou.internal.kv.StoreException;

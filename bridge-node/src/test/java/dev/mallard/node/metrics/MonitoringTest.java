@@ -3,14 +3,14 @@ package dev.mallard.node.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.guide.Governance.Kind;
-import dev.mallard.bridge.family.model.transfer.Carrier;
-import dev.mallard.bridge.flow.node.ArrivalGasCheck.Reading;
 import dev.mallard.fixture.InstalledPrograms;
 import dev.mallard.node.api.FakeNodeView;
 import dev.mallard.node.monitors.ArrivalGasWatch;
 import dev.mallard.node.routine.Rounds;
 import dev.mallard.node.status.IndexStatus;
+import dev.mallard.operations.family.model.guide.Governance.Kind;
+import dev.mallard.operations.family.model.transfer.Carrier;
+import dev.mallard.operations.flow.node.ArrivalGasCheck.Reading;
 import dev.mallard.picsou.internal.kv.StoreMetrics;
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
 import dev.mallard.stake.BridgeAddress;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.guide.StakeCoverage;
-import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.node.api.FakeNodeView;
 import dev.mallard.node.status.CoverageStatus;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
+import dev.mallard.operations.family.model.guide.StakeSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

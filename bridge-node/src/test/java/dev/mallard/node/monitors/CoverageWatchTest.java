@@ -2,10 +2,10 @@ package dev.mallard.node.monitors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.model.guide.StakeCoverage;
-import dev.mallard.bridge.family.model.guide.StakeSource;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.NodeStatus.Identity;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
+import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.guide.Governance;
-import dev.mallard.bridge.family.model.guide.Governance.Kind;
-import dev.mallard.bridge.family.model.guide.Governance.Notice;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
+import dev.mallard.operations.family.model.guide.Governance;
+import dev.mallard.operations.family.model.guide.Governance.Kind;
+import dev.mallard.operations.family.model.guide.Governance.Notice;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

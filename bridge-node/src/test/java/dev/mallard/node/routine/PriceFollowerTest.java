@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.price.GasNeeds;
-import dev.mallard.bridge.family.model.price.Price;
-import dev.mallard.bridge.family.model.price.PriceCouncil;
-import dev.mallard.bridge.family.model.price.PriceTerms;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.DelayedPayout;
 import dev.mallard.chain.RoutineWork;
+import dev.mallard.operations.family.model.price.GasNeeds;
+import dev.mallard.operations.family.model.price.Price;
+import dev.mallard.operations.family.model.price.PriceCouncil;
+import dev.mallard.operations.family.model.price.PriceTerms;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

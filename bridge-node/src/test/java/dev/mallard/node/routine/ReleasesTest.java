@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.DelayedPayout;
@@ -13,6 +12,7 @@ import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.RoutineWork.Attempt;
 import dev.mallard.chain.RoutineWork.Budget;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.operations.evm.client.SentSearch.Sent;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package dev.mallard.node.routine;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.node.api.FakeNodeView;
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
+import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.util.List;

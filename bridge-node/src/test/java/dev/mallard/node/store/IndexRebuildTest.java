@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.app.cli.CommandRun;
-import dev.mallard.app.cli.node.IndexCommand;
+import dev.mallard.cli.common.CommandRun;
+import dev.mallard.cli.node.IndexCommand;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigFolder;
 import dev.mallard.config.ConfigResult;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.testnet.attack.Attack;
-import dev.mallard.testnet.attack.Attack.Attacker;
-import dev.mallard.testnet.attack.AttackResult;
-import dev.mallard.testnet.attack.AttackRun;
-import dev.mallard.testnet.attack.AttackText;
-import dev.mallard.testnet.localnet.LocalNetwork;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.scenarios.attack.Attack;
+import dev.mallard.testnet.scenarios.attack.Attack.Attacker;
+import dev.mallard.testnet.scenarios.attack.AttackResult;
+import dev.mallard.testnet.scenarios.attack.AttackRun;
+import dev.mallard.testnet.scenarios.attack.AttackText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.testnet.bench.Bench;
 import dev.mallard.testnet.bench.BenchPlan;
 import dev.mallard.testnet.bench.Protocol;
@@ -17,8 +17,8 @@ import dev.mallard.testnet.bench.report.BenchPage;
 import dev.mallard.testnet.bench.report.BenchPlots;
 import dev.mallard.testnet.bench.report.BenchReport;
 import dev.mallard.testnet.bench.report.BenchText;
-import dev.mallard.testnet.localnet.node.JvmOptions;
-import dev.mallard.testnet.localnet.state.StakeSpec;
+import dev.mallard.testnet.harness.node.JvmOptions;
+import dev.mallard.testnet.harness.state.StakeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.app.cli.JsonOption;
-import dev.mallard.testnet.demo.Burst;
-import dev.mallard.testnet.demo.message.MessageBurst;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.node.NodeLauncher;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.cli.common.JsonOption;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.node.NodeLauncher;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.Burst;
+import dev.mallard.testnet.scenarios.demo.message.MessageBurst;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;

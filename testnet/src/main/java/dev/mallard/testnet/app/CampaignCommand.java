@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.JsonOption;
+import dev.mallard.cli.common.JsonOption;
 import dev.mallard.testnet.campaign.CampaignRun;
 import dev.mallard.testnet.campaign.check.Verdict;
 import dev.mallard.testnet.campaign.schedule.Schedule;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.testnet.epochs.Churn;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.testnet.scenarios.epochs.Churn;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

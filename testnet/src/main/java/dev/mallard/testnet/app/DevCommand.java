@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.BaseCommand;
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.testnet.demo.ScenarioRunner;
+import dev.mallard.cli.common.BaseCommand;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
 import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;

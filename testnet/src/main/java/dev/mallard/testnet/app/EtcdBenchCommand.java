@@ -1,14 +1,14 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.picsou.internal.certify.Protection;
-import dev.mallard.testnet.demo.ScenarioRunner;
-import dev.mallard.testnet.demo.report.Scorecard;
-import dev.mallard.testnet.etcd.MirrorBench;
-import dev.mallard.testnet.etcd.SnapshotBench;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.state.ChainFamily;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.state.ChainFamily;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
+import dev.mallard.testnet.scenarios.demo.report.Scorecard;
+import dev.mallard.testnet.scenarios.etcd.MirrorBench;
+import dev.mallard.testnet.scenarios.etcd.SnapshotBench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.BridgeOptions;
-import dev.mallard.app.cli.ChainName;
-import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.cli.common.BridgeOptions;
+import dev.mallard.cli.common.ChainName;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

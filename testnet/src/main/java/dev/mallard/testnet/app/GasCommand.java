@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
+import dev.mallard.cli.common.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

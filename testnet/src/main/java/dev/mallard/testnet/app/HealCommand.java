@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.testnet.localnet.NodePartitioner;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.testnet.harness.NodePartitioner;
 import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.app.cli.JsonOption;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.cli.common.JsonOption;
 import dev.mallard.testnet.bench.parts.IndexBench;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -25,7 +25,7 @@ public final class MallardTestnet {
    * completion}.
    */
   public static CommandLine commandLineFor(String... arguments) {
-    return dev.mallard.app.Mallard.commandLineFor(
+    return dev.mallard.cli.Mallard.commandLineFor(
         arguments,
         new DemoCommand(),
         new TestnetCommand(),

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.app;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.mallard.app.client.NodeFigures;
-import dev.mallard.testnet.demo.monitor.NodeMonitor;
-import dev.mallard.testnet.demo.monitor.ProcessUsage;
-import dev.mallard.testnet.localnet.ChainNodeStatus;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.cli.client.NodeFigures;
+import dev.mallard.testnet.harness.ChainNodeStatus;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.scenarios.demo.monitor.ProcessUsage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.client.NodeFigures;
-import dev.mallard.testnet.demo.monitor.NodeMonitor;
-import dev.mallard.testnet.demo.monitor.ProcessUsage;
-import dev.mallard.testnet.localnet.ChainNodeStatus;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.cli.client.NodeFigures;
+import dev.mallard.testnet.harness.ChainNodeStatus;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.process.Await;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.scenarios.demo.monitor.ProcessUsage;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.client.NodeFigures;
-import dev.mallard.testnet.demo.monitor.NodeMonitor;
-import dev.mallard.testnet.demo.monitor.ProcessUsage;
-import dev.mallard.testnet.localnet.ChainNodeStatus;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.cli.client.NodeFigures;
+import dev.mallard.testnet.harness.ChainNodeStatus;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.monitor.NodeMonitor;
+import dev.mallard.testnet.scenarios.demo.monitor.ProcessUsage;
 import dev.mallard.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;

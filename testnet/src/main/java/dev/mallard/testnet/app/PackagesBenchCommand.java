@@ -5,7 +5,7 @@ import dev.mallard.testnet.bench.chains.PackageBench;
 import dev.mallard.testnet.bench.chains.PackageReport;
 import dev.mallard.testnet.bench.chains.Part;
 import dev.mallard.testnet.bench.report.BenchFile;
-import dev.mallard.testnet.localnet.state.StakeSpec;
+import dev.mallard.testnet.harness.state.StakeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.localnet.NodePartitioner;
+import dev.mallard.testnet.harness.NodePartitioner;
 import java.io.IOException;
 import java.time.Duration;
 import picocli.CommandLine.Command;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
 import dev.mallard.chain.TextFile;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.testnet.sim.Shrinker;
 import dev.mallard.testnet.sim.Simulation;

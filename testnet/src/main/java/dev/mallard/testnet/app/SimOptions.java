@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.CommandSupport;
+import dev.mallard.cli.common.CommandSupport;
 import dev.mallard.testnet.sim.scale.ScaleOptions;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
 import dev.mallard.testnet.bench.soak.Soak;
-import dev.mallard.testnet.demo.ScenarioRunner;
-import dev.mallard.testnet.demo.report.Report;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
+import dev.mallard.testnet.scenarios.demo.report.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

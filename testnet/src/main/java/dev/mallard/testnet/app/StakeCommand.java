@@ -1,8 +1,8 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.epochs.ChainValidators;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.epochs.ChainValidators;
 import java.io.IOException;
 import java.math.BigInteger;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.testnet.localnet.state.ChainFamily;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
-import dev.mallard.testnet.localnet.state.StakeSpec;
+import dev.mallard.testnet.harness.state.ChainFamily;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import dev.mallard.testnet.harness.state.StakeSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

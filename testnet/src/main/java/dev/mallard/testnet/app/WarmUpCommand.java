@@ -1,14 +1,14 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cache.ClassList;
-import dev.mallard.app.cli.BaseCommand;
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkShutdown;
+import dev.mallard.cli.cache.ClassList;
+import dev.mallard.cli.common.BaseCommand;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.process.ShutdownHook;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkShutdown;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -29,10 +29,10 @@ import picocli.CommandLine.Option;
     description =
         "Record the classes that nodes and commands load, so that the JVM can cache them.")
 final class WarmUpCommand extends BaseCommand {
-  private static final String LISTS = "bridge-node/src/main/resources/dev/mallard/app/cache";
+  private static final String LISTS = "bridge-node/src/main/resources/dev/mallard/cli/cache";
 
   /** Identifies the recording of {@code testnet up}, which loads much that no node does. */
-  private static final String STARTER = "dev/mallard/testnet/localnet/NetworkStarter ";
+  private static final String STARTER = "dev/mallard/testnet/harness/NetworkStarter ";
 
   @Option(names = "--save", description = "Rewrite the class lists in the checkout's sources.")
   private boolean saves;

@@ -4,7 +4,7 @@ import dev.mallard.testnet.bench.cluster.BenchScenario;
 import dev.mallard.testnet.bench.cluster.FalseAck;
 import dev.mallard.testnet.bench.contender.MallardContender;
 import dev.mallard.testnet.bench.network.Network;
-import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.harness.node.JvmOptions;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

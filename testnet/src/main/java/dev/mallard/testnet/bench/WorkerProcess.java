@@ -1,12 +1,12 @@
 package dev.mallard.testnet.bench;
 
 import dev.mallard.testnet.bench.network.Network;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.node.JvmOptions;
-import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.node.JvmOptions;
+import dev.mallard.testnet.harness.process.Await;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.ShutdownHook;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.chain.Geth;
+import dev.mallard.testnet.harness.chain.Geth;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.fixture.RawAmounts;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.testnet.harness.ValidatorNode;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bridge.algorand.client.AlgorandChain;
-import dev.mallard.bridge.algorand.client.AlgorandChainFile;
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.algorand.port.AlgorandDeployment;
-import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
@@ -19,6 +14,11 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.AlgorandChainFile;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.algorand.port.AlgorandDeployment;
+import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -3,12 +3,12 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 
-import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
+import dev.mallard.cli.client.NodeApi;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.fixture.Waiter;

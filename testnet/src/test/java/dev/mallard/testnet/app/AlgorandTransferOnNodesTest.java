@@ -6,7 +6,6 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.guide.Quote;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -14,6 +13,7 @@ import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
+import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Choices;
 import java.io.IOException;

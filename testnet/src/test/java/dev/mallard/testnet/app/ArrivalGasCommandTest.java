@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ReleasedContracts;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.ReleasedContracts;
 import dev.mallard.testnet.signer.TestSafe;
 import java.io.IOException;
 import java.math.BigInteger;

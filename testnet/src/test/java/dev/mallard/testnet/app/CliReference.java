@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.cli.ExitCode;
+import dev.mallard.cli.common.ExitCode;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -57,7 +57,7 @@ final class CliReference {
             .append(exitCode(ExitCode.CONFIG, "Invalid configuration; a restart will not help."))
             .append("\n| Command | Purpose |\n|---|---|\n");
     CommandLine root = MallardTestnet.commandLine();
-    Set<String> packaged = dev.mallard.app.Mallard.commandLine().getSubcommands().keySet();
+    Set<String> packaged = dev.mallard.cli.Mallard.commandLine().getSubcommands().keySet();
     for (CommandLine command : children(root).toList()) {
       String name = command.getCommandName();
       var usage = command.getCommandSpec().usageMessage();

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.port.EvmDeployment;
-import dev.mallard.bridge.family.model.Severity;
-import dev.mallard.bridge.flow.connect.Comparison;
+import dev.mallard.operations.evm.port.EvmDeployment;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.flow.connect.Comparison;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.SetupChain;
 import java.nio.file.Files;

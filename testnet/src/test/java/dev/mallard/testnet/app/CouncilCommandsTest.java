@@ -2,8 +2,8 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Cli.mallard;
 
+import dev.mallard.testnet.harness.NodelessNetwork;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

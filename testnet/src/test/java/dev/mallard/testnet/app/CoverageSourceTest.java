@@ -3,9 +3,9 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.model.guide.StakeCoverage;
-import dev.mallard.bridge.family.model.guide.StakeSource;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
+import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.SetupChain;
 import io.vertx.core.json.JsonObject;

@@ -6,12 +6,12 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.app.client.NodeApi;
+import dev.mallard.cli.client.NodeApi;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.workload.TokenBridgeClient;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.scenarios.demo.workload.TokenBridgeClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

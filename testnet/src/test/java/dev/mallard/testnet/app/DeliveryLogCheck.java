@@ -2,11 +2,11 @@ package dev.mallard.testnet.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.History;
-import dev.mallard.bridge.family.model.claim.LoggedEntry;
-import dev.mallard.bridge.family.model.stream.DeliveryLog;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.operations.family.History;
+import dev.mallard.operations.family.model.claim.LoggedEntry;
+import dev.mallard.operations.family.model.stream.DeliveryLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -7,12 +7,12 @@ import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.app.client.NodeApi;
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.Access;
-import dev.mallard.bridge.family.Chains;
-import dev.mallard.bridge.family.Deployment;
 import dev.mallard.chain.evm.EvmNode;
+import dev.mallard.cli.client.NodeApi;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.Deployment;
 import dev.mallard.testnet.app.DialectProxy.Rule;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;

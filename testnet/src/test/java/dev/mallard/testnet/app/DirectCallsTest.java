@@ -5,7 +5,7 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.admin.FirstEpoch;
+import dev.mallard.operations.evm.admin.FirstEpoch;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Forger;

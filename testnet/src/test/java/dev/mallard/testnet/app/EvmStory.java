@@ -4,12 +4,12 @@ import static dev.mallard.testnet.app.HolderChains.ADMIN;
 import static dev.mallard.testnet.app.HolderChains.HOLDER;
 import static dev.mallard.testnet.harness.Accounts.address;
 
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Choices;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.node.api.ApiServer;
@@ -9,6 +8,7 @@ import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.NoOpIndex;
+import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.picsou.internal.replica.stream.Wait;
 import dev.mallard.stake.BridgeAddress;

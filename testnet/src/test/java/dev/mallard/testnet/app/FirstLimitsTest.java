@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.admin.CouncilClient;
-import dev.mallard.bridge.evm.admin.FirstEpoch;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.evm.admin.CouncilClient;
+import dev.mallard.operations.evm.admin.FirstEpoch;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.SetupChain;

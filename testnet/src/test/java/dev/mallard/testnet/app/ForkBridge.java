@@ -1,19 +1,19 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ZERO;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.ValidatorNode;
-import dev.mallard.testnet.localnet.chain.Geth;
+import dev.mallard.testnet.harness.chain.Geth;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.app.ForkBridge.ANVIL;
 import static dev.mallard.testnet.app.ForkBridge.GETH;
 import static dev.mallard.testnet.app.ForkBridge.LIMIT;
@@ -10,17 +10,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.route.RouteContract;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.route.RouteContract;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.ValidatorNode;
-import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.scenarios.demo.forgery.WatcherProcess;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

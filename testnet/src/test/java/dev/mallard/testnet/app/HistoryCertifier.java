@@ -1,10 +1,10 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.claim.LoggedEntry;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.picsou.internal.bundle.BundlePage;
 import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;

@@ -5,7 +5,7 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.process.StartFailedException;
+import dev.mallard.testnet.harness.process.StartFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,8 +4,8 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.CommandResult;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;

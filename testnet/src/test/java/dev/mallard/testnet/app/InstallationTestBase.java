@@ -5,14 +5,14 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.client.NodeApi;
+import dev.mallard.cli.client.NodeApi;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Cli;
 import dev.mallard.testnet.harness.DevChain;
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;

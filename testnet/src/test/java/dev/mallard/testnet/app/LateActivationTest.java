@@ -6,11 +6,11 @@ import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;

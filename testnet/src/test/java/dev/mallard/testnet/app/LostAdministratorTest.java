@@ -12,10 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.deploy.DeploymentCheck;
-import dev.mallard.bridge.evm.port.EvmDeployment;
-import dev.mallard.bridge.family.model.Finding;
-import dev.mallard.bridge.flow.connect.SetVerdict;
+import dev.mallard.operations.evm.deploy.DeploymentCheck;
+import dev.mallard.operations.evm.port.EvmDeployment;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.flow.connect.SetVerdict;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.SetupChain;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.StubHttpServer;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkState;
-import dev.mallard.testnet.localnet.state.NetworkStateFile;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.harness.state.NetworkStateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

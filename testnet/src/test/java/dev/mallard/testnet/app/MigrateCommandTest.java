@@ -8,10 +8,10 @@ import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.TestToken;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.testnet.harness.Result;
 import java.math.BigInteger;
 import java.nio.file.Files;

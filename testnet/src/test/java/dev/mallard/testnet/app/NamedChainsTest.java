@@ -3,9 +3,9 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.SetupChain;
 import java.io.IOException;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.app.TutorialPage.Step;
 import dev.mallard.testnet.harness.DevChain;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

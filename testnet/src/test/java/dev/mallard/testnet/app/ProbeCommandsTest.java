@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.chainfile.ChainFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,20 +2,20 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
-import static dev.mallard.testnet.localnet.ReleasedContracts.VERSION_2_1;
+import static dev.mallard.testnet.harness.ReleasedContracts.VERSION_2_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainTime;
-import dev.mallard.bridge.family.Access;
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.model.guide.TransferRequest;
-import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.model.guide.TransferRequest;
+import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Result;
 import java.io.IOException;

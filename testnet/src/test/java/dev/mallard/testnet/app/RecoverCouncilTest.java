@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Council;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
+import dev.mallard.testnet.harness.NodelessNetwork;
 import dev.mallard.testnet.harness.RunningCommand;
-import dev.mallard.testnet.localnet.NodelessNetwork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.mallard.testnet.app;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.app.SendingCommand;
+import dev.mallard.cli.SendingCommand;
 import dev.mallard.testnet.harness.SetupChain;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.CommandResult;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.math.BigInteger;

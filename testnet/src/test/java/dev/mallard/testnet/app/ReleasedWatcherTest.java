@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.StubHttpServer;
-import dev.mallard.testnet.demo.forgery.WatcherProcess;
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.scenarios.demo.forgery.WatcherProcess;
+import dev.mallard.watcher.evidence.DataFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

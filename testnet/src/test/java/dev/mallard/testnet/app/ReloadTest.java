@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.cli.ExitCode;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.ChainNetwork;

@@ -17,7 +17,7 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

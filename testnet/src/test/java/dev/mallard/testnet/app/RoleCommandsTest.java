@@ -5,12 +5,12 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.bridge.evm.admin.CouncilClient;
-import dev.mallard.bridge.evm.port.EvmPlanner;
-import dev.mallard.bridge.family.Planner;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.operations.evm.admin.CouncilClient;
+import dev.mallard.operations.evm.port.EvmPlanner;
+import dev.mallard.operations.family.Planner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;

@@ -1,23 +1,23 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.port.EvmDeployment;
-import dev.mallard.bridge.evm.route.RouteContract;
-import dev.mallard.bridge.family.chain.ListedApplications;
-import dev.mallard.bridge.family.model.route.RouteCustody;
-import dev.mallard.bridge.family.model.route.RouteMode;
-import dev.mallard.bridge.family.model.route.RouteTransfer;
-import dev.mallard.bridge.flow.route.RoutePair;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.port.EvmDeployment;
+import dev.mallard.operations.evm.route.RouteContract;
+import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.route.RouteCustody;
+import dev.mallard.operations.family.model.route.RouteMode;
+import dev.mallard.operations.family.model.route.RouteTransfer;
+import dev.mallard.operations.flow.route.RoutePair;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

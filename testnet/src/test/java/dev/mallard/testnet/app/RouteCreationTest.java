@@ -12,13 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.code.ContractBuild;
-import dev.mallard.bridge.family.chain.ListedApplications;
-import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.code.ContractBuild;
+import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;

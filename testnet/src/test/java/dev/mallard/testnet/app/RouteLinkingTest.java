@@ -12,13 +12,13 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.route.RouteContract;
-import dev.mallard.bridge.family.chain.ListedApplications;
-import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.route.RouteContract;
+import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;

@@ -1,17 +1,17 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.chain.ListedApplications;
-import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.ValidatorNode;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import static dev.mallard.testnet.harness.Result.assertContains;
 
-import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;

@@ -10,8 +10,8 @@ import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.chain.ListingFile;
-import dev.mallard.bridge.family.model.route.RouteMode;
+import dev.mallard.operations.family.chain.ListingFile;
+import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.app;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.app.RouteNodes.BOB;
 import static dev.mallard.testnet.app.RouteNodes.RECEIVED;
 import static dev.mallard.testnet.app.RouteNodes.SENT;
@@ -18,12 +18,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.model.route.RouteTransfer;
-import dev.mallard.bridge.flow.guide.ChainGuide;
 import dev.mallard.chain.MessageId;
 import dev.mallard.node.api.json.DetailsJson;
 import dev.mallard.node.status.NodeStatus;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.model.route.RouteTransfer;
+import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

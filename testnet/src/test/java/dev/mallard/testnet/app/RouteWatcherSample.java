@@ -3,14 +3,14 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.app.WatcherSample.await;
 import static java.math.BigInteger.ZERO;
 
-import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.testnet.scenarios.demo.forgery.WatcherProcess;
+import dev.mallard.watcher.evidence.DataFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

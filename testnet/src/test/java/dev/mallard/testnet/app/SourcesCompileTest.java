@@ -3,10 +3,10 @@ package dev.mallard.testnet.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.code.Compilation;
-import dev.mallard.bridge.evm.code.ContractBuild;
+import dev.mallard.operations.evm.code.Compilation;
+import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.testnet.harness.SetupChain;
-import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.harness.process.Checkout;
 import dev.mallard.testnet.upgrade.ReleasedProgram;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -14,8 +14,8 @@ import static java.math.BigInteger.ONE;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.bridge.evm.deploy.DeploymentCheck;
-import dev.mallard.bridge.evm.validator.Registration;
+import dev.mallard.operations.evm.deploy.DeploymentCheck;
+import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.SetupChain;

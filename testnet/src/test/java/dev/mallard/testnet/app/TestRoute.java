@@ -1,15 +1,15 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.client.WritableChain;
-import dev.mallard.bridge.evm.code.Compilation;
-import dev.mallard.bridge.evm.code.ContractBuild;
-import dev.mallard.bridge.evm.route.RouteContract;
-import dev.mallard.bridge.family.model.route.RouteCustody;
-import dev.mallard.bridge.family.model.route.RouteMode;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.client.WritableChain;
+import dev.mallard.operations.evm.code.Compilation;
+import dev.mallard.operations.evm.code.ContractBuild;
+import dev.mallard.operations.evm.route.RouteContract;
+import dev.mallard.operations.family.model.route.RouteCustody;
+import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;

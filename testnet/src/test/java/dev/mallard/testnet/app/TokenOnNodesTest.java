@@ -6,12 +6,12 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import dev.mallard.testnet.harness.state.NetworkState;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;

@@ -12,11 +12,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Result;

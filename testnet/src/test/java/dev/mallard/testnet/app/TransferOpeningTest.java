@@ -3,7 +3,7 @@ package dev.mallard.testnet.app;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.chainfile.ChainFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.testnet.harness.process.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;

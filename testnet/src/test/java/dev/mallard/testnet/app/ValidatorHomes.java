@@ -1,19 +1,19 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.app.setup.NodeFolder;
-import dev.mallard.bridge.family.Access;
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.RegistryPlanner;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
+import dev.mallard.cli.setup.NodeFolder;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.RegistryPlanner;
+import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ValidatorNode;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.app.BareDeployment.Home;

@@ -4,12 +4,12 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.Access;
-import dev.mallard.bridge.family.Chains;
-import dev.mallard.bridge.family.model.pause.Part;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.TestBridge;
-import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watcher.SteppedWatcher;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.chain.ChainListing;
-import dev.mallard.bridge.family.model.guide.Governance;
-import dev.mallard.bridge.flow.node.NodeChain;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.config.NodeConfig;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.chain.ChainListing;
+import dev.mallard.operations.family.model.guide.Governance;
+import dev.mallard.operations.flow.node.NodeChain;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.net.URI;

@@ -1,14 +1,14 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.model.stream.StreamPosition;
-import dev.mallard.bridge.family.model.trust.InboxTrust;
-import dev.mallard.bridge.flow.audit.SourceCheck;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.operations.family.model.trust.InboxTrust;
+import dev.mallard.operations.flow.audit.SourceCheck;
 import dev.mallard.stake.Hash32;
-import dev.mallard.watch.evidence.DataFolder;
-import dev.mallard.watch.evidence.Evidence;
-import dev.mallard.watch.evidence.Proof;
-import dev.mallard.watch.evidence.Sighting;
+import dev.mallard.watcher.evidence.DataFolder;
+import dev.mallard.watcher.evidence.Evidence;
+import dev.mallard.watcher.evidence.Proof;
+import dev.mallard.watcher.evidence.Sighting;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package dev.mallard.testnet.app;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 
 import dev.mallard.fixture.StubHttpServer;
-import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.TestBridge;
-import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.scenarios.demo.forgery.WatcherProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.mallard.testnet.campaign;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainConnector;
@@ -36,6 +35,7 @@ import dev.mallard.node.index.LinkIndex;
 import dev.mallard.node.index.OutboxPosition;
 import dev.mallard.node.index.OutgoingStream;
 import dev.mallard.node.store.index.NoOpIndex;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;

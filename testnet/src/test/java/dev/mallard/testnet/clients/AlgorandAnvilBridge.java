@@ -2,7 +2,7 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
 
-import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.math.BigInteger;

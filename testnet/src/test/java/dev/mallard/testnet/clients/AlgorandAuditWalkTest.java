@@ -1,15 +1,15 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.model.audit.AuditReport;
-import dev.mallard.bridge.family.model.audit.AuditReport.InFlight;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.fixture.Seeds;
+import dev.mallard.operations.family.model.audit.AuditReport;
+import dev.mallard.operations.family.model.audit.AuditReport.InFlight;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;

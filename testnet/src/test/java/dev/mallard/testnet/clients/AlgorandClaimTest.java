@@ -3,11 +3,11 @@ package dev.mallard.testnet.clients;
 import static dev.mallard.stake.BridgeAddress.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.SentSearch.Sent;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.SentSearch.Sent;
+import dev.mallard.testnet.harness.ReleasedContracts;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.chain.AlgodChain;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkState.ChainNode;
+import dev.mallard.testnet.harness.chain.AlgodChain;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkState.ChainNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,9 +5,9 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.algorand.port.AlgorandDeployment;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.algorand.port.AlgorandDeployment;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import io.vertx.core.json.JsonObject;

@@ -4,13 +4,13 @@ import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.algorand.port.AlgorandDeployment;
-import dev.mallard.bridge.evm.port.EvmDeployment;
-import dev.mallard.bridge.family.model.audit.AuditReport;
-import dev.mallard.bridge.flow.audit.Audit;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.algorand.port.AlgorandDeployment;
+import dev.mallard.operations.evm.port.EvmDeployment;
+import dev.mallard.operations.family.model.audit.AuditReport;
+import dev.mallard.operations.flow.audit.Audit;
 import dev.mallard.testnet.harness.Result;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -4,10 +4,10 @@ import static dev.mallard.testnet.clients.ManualTokens.ALGO;
 import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.model.audit.AuditReport;
-import dev.mallard.bridge.flow.audit.ForgeryLoss;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
+import dev.mallard.operations.family.model.audit.AuditReport;
+import dev.mallard.operations.flow.audit.ForgeryLoss;
 import java.io.IOException;
 import java.math.BigInteger;
 import org.junit.jupiter.api.Tag;

@@ -2,7 +2,6 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.testnet.clients.AlgorandNetwork.FAUCET;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
@@ -26,11 +25,12 @@ import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.localnet.chain.AlgodChain;
+import dev.mallard.testnet.harness.chain.AlgodChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

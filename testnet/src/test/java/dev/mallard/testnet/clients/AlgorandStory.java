@@ -1,16 +1,16 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.bridge.algorand.client.AlgorandChain;
-import dev.mallard.bridge.algorand.client.AlgorandChainFile;
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.family.Families;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.AlgorandChainFile;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.family.Families;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;

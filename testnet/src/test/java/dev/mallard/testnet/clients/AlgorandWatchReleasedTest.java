@@ -2,7 +2,7 @@ package dev.mallard.testnet.clients;
 
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.harness.ReleasedContracts;
 
 /** Watches the Algorand programs of release 0.3.0, and EVM contracts of version 2.0. */
 final class AlgorandWatchReleasedTest extends AlgorandWatchTest {

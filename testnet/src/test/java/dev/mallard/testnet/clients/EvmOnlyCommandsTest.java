@@ -2,14 +2,14 @@ package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.client.AlgorandChainFile;
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.operations.algorand.client.AlgorandChainFile;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.ClientNetwork.TOKEN;
 import static dev.mallard.testnet.clients.GoQuorumNetwork.VALIDATOR_CONTRACT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.DeployedChain;
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.testnet.clients.GoQuorumNetwork.ValidatorList;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.chain.evm.EvmVersion;
 import dev.mallard.contracts.TestValidatorList;
+import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.BesuChain.QbftGenesis;
-import dev.mallard.testnet.localnet.chain.QbftNodeKey;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.chain.BesuChain.QbftGenesis;
+import dev.mallard.testnet.harness.chain.QbftNodeKey;
+import dev.mallard.testnet.harness.process.CommandResult;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

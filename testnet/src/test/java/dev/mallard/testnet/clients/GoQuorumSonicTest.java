@@ -1,8 +1,8 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.BridgeSide.ADMIN;
 import static dev.mallard.testnet.clients.BridgeSide.USER;
 import static dev.mallard.testnet.clients.ClientNetwork.TOKEN;
@@ -13,15 +13,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.client.SentSearch;
-import dev.mallard.bridge.evm.code.ContractBuild;
 import dev.mallard.contracts.QbftHeaderStake;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.SentSearch;
+import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.clients.GoQuorumNetwork.ValidatorList;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.harness.process.Parallel;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -3,9 +3,9 @@ package dev.mallard.testnet.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.config.SecretFile;
+import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;

@@ -1,19 +1,8 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.client.AlgorandChain;
-import dev.mallard.bridge.algorand.client.AlgorandChainFile;
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.algorand.message.EventSearch;
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.SentSearch.Sent;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.client.WritableChain;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
-import dev.mallard.bridge.family.chain.ChainListing;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.Delivery;
@@ -36,6 +25,17 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.AlgorandChainFile;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.SentSearch.Sent;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.client.WritableChain;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.bridge.algorand.message.EventSearch;
-import dev.mallard.bridge.family.chain.ChainDescriptor;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;

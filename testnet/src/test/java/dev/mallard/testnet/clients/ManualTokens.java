@@ -1,11 +1,9 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.bridge.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.ManualBridge.ALGORAND;
 import static dev.mallard.testnet.clients.ManualBridge.EVM;
 
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -15,6 +13,8 @@ import dev.mallard.chain.algorand.internal.token.TokenReader;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.process.Parallel;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

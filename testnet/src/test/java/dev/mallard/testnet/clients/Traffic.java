@@ -2,15 +2,15 @@ package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.DeployedChain;
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.client.WritableChain;
-import dev.mallard.bridge.evm.transfer.TokenSender;
-import dev.mallard.bridge.family.model.account.AccountAddress;
-import dev.mallard.bridge.family.model.guide.TransferRequest;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.client.WritableChain;
+import dev.mallard.operations.evm.transfer.TokenSender;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.harness.process.Parallel;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Locale;

@@ -1,8 +1,5 @@
 package dev.mallard.testnet.convergence;
 
-import dev.mallard.bridge.algorand.client.AlgorandChain;
-import dev.mallard.bridge.algorand.client.AlgorandChainFile;
-import dev.mallard.bridge.family.Families;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
@@ -15,10 +12,13 @@ import dev.mallard.chain.algorand.internal.token.TokenEvent;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.config.SecretFile;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.AlgorandChainFile;
+import dev.mallard.operations.family.Families;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.localnet.chain.AlgodChain;
+import dev.mallard.testnet.harness.chain.AlgodChain;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

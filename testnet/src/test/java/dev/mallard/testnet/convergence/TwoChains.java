@@ -5,7 +5,7 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.FreePorts;
 import dev.mallard.testnet.repeat.Story;
 import java.io.IOException;
 import java.nio.file.Files;

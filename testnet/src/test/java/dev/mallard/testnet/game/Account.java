@@ -2,7 +2,7 @@ package dev.mallard.testnet.game;
 
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
 
 /** The game's accounts, in the order of anvil's test accounts. Each is the same on both chains. */
 enum Account {

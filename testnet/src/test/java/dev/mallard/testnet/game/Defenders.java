@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.stake.StreamId;
-import dev.mallard.watch.evidence.DataFolder;
+import dev.mallard.watcher.evidence.DataFolder;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;

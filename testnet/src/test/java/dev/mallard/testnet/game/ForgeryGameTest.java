@@ -1,7 +1,7 @@
 package dev.mallard.testnet.game;
 
 import dev.mallard.fixture.Seeds;
-import dev.mallard.testnet.localnet.NodelessNetwork;
+import dev.mallard.testnet.harness.NodelessNetwork;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.Access;
-import dev.mallard.bridge.family.Chains;
-import dev.mallard.watch.SteppedWatcher;
-import dev.mallard.watch.WatchedEndpoints;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.Chains;
+import dev.mallard.watcher.SteppedWatcher;
+import dev.mallard.watcher.WatchedEndpoints;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

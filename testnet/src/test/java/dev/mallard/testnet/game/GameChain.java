@@ -3,8 +3,6 @@ package dev.mallard.testnet.game;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
@@ -12,6 +10,8 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ChainClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

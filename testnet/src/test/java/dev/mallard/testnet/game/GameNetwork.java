@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.NodelessNetwork;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
+import dev.mallard.testnet.harness.NodelessNetwork;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;

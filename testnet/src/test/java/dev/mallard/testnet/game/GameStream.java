@@ -1,6 +1,5 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.bridge.evm.client.SentSearch;
 import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockHead;
@@ -13,6 +12,7 @@ import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.bundle.BundleBuilder;
 import dev.mallard.picsou.internal.bundle.BundleHeaderHash;

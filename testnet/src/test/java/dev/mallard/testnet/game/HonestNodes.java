@@ -1,9 +1,9 @@
 package dev.mallard.testnet.game;
 
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.validator.Registration;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.c3b.stream.Certificate;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.watch.SteppedWatcher;
+import dev.mallard.watcher.SteppedWatcher;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;

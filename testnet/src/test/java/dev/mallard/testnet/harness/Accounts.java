@@ -1,9 +1,9 @@
 package dev.mallard.testnet.harness;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.StoredKey;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -4,10 +4,10 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.app.DialectProxy;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,6 @@
 package dev.mallard.testnet.harness;
 
-import dev.mallard.bridge.family.Families;
-import dev.mallard.testnet.localnet.RegisteredKeys;
+import dev.mallard.operations.family.Families;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.harness;
 
-import dev.mallard.app.cli.ExitCode;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.fixture.RawAmounts;
 import dev.mallard.testnet.app.MallardTestnet;
 import java.io.PrintWriter;

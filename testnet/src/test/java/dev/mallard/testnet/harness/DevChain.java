@@ -2,18 +2,18 @@ package dev.mallard.testnet.harness;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
 
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.chain.AnvilChain;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.localnet.process.StartFailedException;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.chain.AnvilChain;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.FreePorts;
+import dev.mallard.testnet.harness.process.StartFailedException;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.harness;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.stake.BridgeAddress;

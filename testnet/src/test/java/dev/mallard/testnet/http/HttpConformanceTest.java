@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.client.NodeApi;
 import dev.mallard.chain.http.CaFile;
 import dev.mallard.chain.http.HeadersFile;
 import dev.mallard.chain.http.ProxySetting;
 import dev.mallard.chain.http.ServerTrust;
+import dev.mallard.cli.client.NodeApi;
 import dev.mallard.fixture.ScriptedServer;
 import dev.mallard.fixture.ScriptedServer.Exchange;
 import dev.mallard.fixture.ScriptedServer.Script;

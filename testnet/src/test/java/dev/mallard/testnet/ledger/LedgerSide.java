@@ -1,6 +1,5 @@
 package dev.mallard.testnet.ledger;
 
-import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.ledger.Ledger;
@@ -8,6 +7,7 @@ import dev.mallard.chain.ledger.LedgerConnector;
 import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.chain.ledger.Recipient;
 import dev.mallard.chain.log.LogLedger;
+import dev.mallard.cli.setup.NodeFolder;
 import dev.mallard.config.ConfigFile;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
@@ -19,8 +19,8 @@ import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyValue;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.process.FreePorts;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

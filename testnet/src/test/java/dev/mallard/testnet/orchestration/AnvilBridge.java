@@ -4,12 +4,12 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 
 import dev.mallard.config.SecretFile;
-import dev.mallard.testnet.demo.forgery.WatcherProcess;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.DevChain;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.FreePorts;
+import dev.mallard.testnet.scenarios.demo.forgery.WatcherProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.fixture.InstalledPrograms;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.process.FreePorts;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import dev.mallard.testnet.mirror.KubeApiServer;
 import dev.mallard.testnet.mirror.Site;
 import java.nio.file.Files;

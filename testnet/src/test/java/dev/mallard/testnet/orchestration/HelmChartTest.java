@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;

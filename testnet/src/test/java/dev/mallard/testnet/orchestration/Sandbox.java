@@ -3,9 +3,9 @@ package dev.mallard.testnet.orchestration;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.InstalledPrograms;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.InstalledPrograms;
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.CommandResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.mallard.testnet.repeat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.config.SecretFile;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.repeat.Interrupter.Point;
 import java.nio.file.Files;

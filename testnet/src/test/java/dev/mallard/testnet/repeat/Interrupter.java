@@ -3,10 +3,10 @@ package dev.mallard.testnet.repeat;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.mallard.app.Mallard;
-import dev.mallard.app.SendingCommand;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.http.HttpStatusException;
+import dev.mallard.cli.Mallard;
+import dev.mallard.cli.SendingCommand;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.testnet.harness.Result;
 import java.io.IOException;

@@ -2,13 +2,13 @@ package dev.mallard.testnet.repeat;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
-import dev.mallard.testnet.localnet.chain.FullBlocks;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.testnet.harness.chain.FullBlocks;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

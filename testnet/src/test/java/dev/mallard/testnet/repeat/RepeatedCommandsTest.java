@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.Mallard;
-import dev.mallard.app.SendingCommand;
-import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.cli.Mallard;
+import dev.mallard.cli.SendingCommand;
+import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.fixture.Seeds;
+import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
 import dev.mallard.testnet.harness.DevChain;

@@ -5,7 +5,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

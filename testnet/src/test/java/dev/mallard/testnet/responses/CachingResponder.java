@@ -1,6 +1,6 @@
 package dev.mallard.testnet.responses;
 
-import dev.mallard.bridge.flow.audit.Audit;
+import dev.mallard.operations.flow.audit.Audit;
 import dev.mallard.testnet.app.DialectProxy;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.Mallard;
-import dev.mallard.bridge.evm.chainfile.ChainFile;
-import dev.mallard.bridge.family.chain.ListedApplications;
+import dev.mallard.cli.Mallard;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.fixture.Seeds;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.chain.ListedApplications;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;

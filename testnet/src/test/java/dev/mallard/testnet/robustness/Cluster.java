@@ -1,6 +1,5 @@
 package dev.mallard.testnet.robustness;
 
-import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdLedger;
 import dev.mallard.chain.etcd.Key;
@@ -10,12 +9,13 @@ import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.chain.etcd.share.Sharing;
 import dev.mallard.chain.etcd.share.SharingStatus;
 import dev.mallard.chain.ledger.LedgerDesk;
+import dev.mallard.cli.setup.NodeFolder;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.localnet.chain.EtcdChain;
-import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.toolchain.GoProgram;
+import dev.mallard.testnet.harness.chain.EtcdChain;
+import dev.mallard.testnet.harness.process.FreePorts;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.toolchain.GoProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;

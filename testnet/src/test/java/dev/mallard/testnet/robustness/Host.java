@@ -1,17 +1,17 @@
 package dev.mallard.testnet.robustness;
 
-import dev.mallard.app.setup.NodeFolder;
 import dev.mallard.chain.etcd.EtcdClient;
 import dev.mallard.chain.etcd.EtcdLedger;
+import dev.mallard.cli.setup.NodeFolder;
 import dev.mallard.picsou.internal.certify.Protection;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.localnet.chain.EtcdChain;
-import dev.mallard.testnet.localnet.node.NodeLauncher;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.chain.EtcdChain;
+import dev.mallard.testnet.harness.node.NodeLauncher;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

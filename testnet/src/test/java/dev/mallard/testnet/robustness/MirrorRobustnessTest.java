@@ -3,7 +3,7 @@ package dev.mallard.testnet.robustness;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.mallard.fixture.Seeds;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -41,10 +41,10 @@ final class ArchitectureTest implements OneMechanismRules {
 
   private static final String EVM_INTERNALS = "dev.mallard.chain.evm.internal..";
   private static final String[] EVM = {
-    "dev.mallard.bridge.evm..", "dev.mallard.chain.evm..", "dev.mallard.contracts.."
+    "dev.mallard.operations.evm..", "dev.mallard.chain.evm..", "dev.mallard.contracts.."
   };
   private static final String[] ALGORAND = {
-    "dev.mallard.bridge.algorand..", "dev.mallard.chain.algorand.."
+    "dev.mallard.operations.algorand..", "dev.mallard.chain.algorand.."
   };
   private static final int PACKAGE_FILES_MAX = 30;
 
@@ -166,8 +166,7 @@ final class ArchitectureTest implements OneMechanismRules {
                     "dev.mallard.node.api.http",
                     "dev.mallard.picsou",
                     "dev.mallard.picsou.internal.host",
-                    "dev.mallard.app",
-                    "dev.mallard.app.cli..",
+                    "dev.mallard.cli..",
                     "dev.mallard.node",
                     "dev.mallard.testnet.bench..")))
         .and()
@@ -180,7 +179,8 @@ final class ArchitectureTest implements OneMechanismRules {
 
   @Test
   void importsRunOneWayBetweenTheGroups() {
-    List<String> groups = List.of("app", "watch", "node", "bridge", "config", "keys", "picsou");
+    List<String> groups =
+        List.of("cli", "watcher", "node", "operations", "config", "keys", "picsou");
     for (int i = 1; i < groups.size(); i++) {
       noClasses()
           .that()
@@ -268,7 +268,7 @@ final class ArchitectureTest implements OneMechanismRules {
                     "dev.mallard.chain.evm..",
                     "dev.mallard.contracts..",
                     "dev.mallard.keys",
-                    "dev.mallard.bridge.evm..",
+                    "dev.mallard.operations.evm..",
                     "dev.mallard.testnet..")))
         .should()
         .dependOnClassesThat()
@@ -301,7 +301,7 @@ final class ArchitectureTest implements OneMechanismRules {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "dev.mallard.node..", "dev.mallard.config..", "dev.mallard.app.client..")
+            "dev.mallard.node..", "dev.mallard.config..", "dev.mallard.cli.client..")
         .and()
         .resideOutsideOfPackage("dev.mallard.node.provider..")
         .should()
@@ -309,10 +309,10 @@ final class ArchitectureTest implements OneMechanismRules {
             resideInAnyPackage(
                     "dev.mallard.chain.*..",
                     "dev.mallard.contracts..",
-                    "dev.mallard.bridge.evm..",
-                    "dev.mallard.bridge.algorand..",
+                    "dev.mallard.operations.evm..",
+                    "dev.mallard.operations.algorand..",
                     "dev.mallard.node.provider..",
-                    "dev.mallard.app.setup..")
+                    "dev.mallard.cli.setup..")
                 .and(
                     not(
                         resideInAnyPackage(
@@ -327,22 +327,22 @@ final class ArchitectureTest implements OneMechanismRules {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "dev.mallard.bridge.family..",
-            "dev.mallard.bridge.flow..",
-            "dev.mallard.app.setup..",
-            "dev.mallard.watch..",
-            "dev.mallard.app.cli.audit",
-            "dev.mallard.app.cli.check",
-            "dev.mallard.app.cli.node",
-            "dev.mallard.app.cli.price",
-            "dev.mallard.app.cli.validator")
+            "dev.mallard.operations.family..",
+            "dev.mallard.operations.flow..",
+            "dev.mallard.cli.setup..",
+            "dev.mallard.watcher..",
+            "dev.mallard.cli.audit",
+            "dev.mallard.cli.check",
+            "dev.mallard.cli.node",
+            "dev.mallard.cli.price",
+            "dev.mallard.cli.validator")
         .or()
         .haveNameMatching(
             ".*[.](Token(Add|List|Limit|Slots)|Probe|Deploy|Connect|Key|KeySend|Message)Command([$].*)?")
         .or()
         .haveNameMatching(".*[.](Claim|Release|Deliver|Retry|RoleSet|RoleShow)Command([$].*)?")
         .or()
-        .resideInAPackage("dev.mallard.bridge.algorand..")
+        .resideInAPackage("dev.mallard.operations.algorand..")
         .or()
         .haveNameMatching(".*[.](PauseOptions|PauseCommand|ResumeCommand)([$].*)?")
         .or()
@@ -357,7 +357,7 @@ final class ArchitectureTest implements OneMechanismRules {
   @Test
   void sharedCodeNeverAsksWhichFamilyItHas() throws IOException {
     String root = "bridge-node/src/main/java/dev/mallard/";
-    String[] shared = {root + "app", root + "bridge/flow", root + "node", root + "watch"};
+    String[] shared = {root + "cli", root + "operations/flow", root + "node", root + "watcher"};
     // The compiler inlines a family's name, so only the sources show it.
     List<String> naming = Sources.matching("DEFAULT_FAMILY|\"(evm|algorand)\"", shared);
     // These select the chains of EVM-only commands, recognize a Safe, and register a connector.
@@ -403,14 +403,14 @@ final class ArchitectureTest implements OneMechanismRules {
   void onlyTheEvmConnectorUsesItsInternalPackages() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("dev.mallard.chain.evm..", "dev.mallard.bridge.evm..")
+        .resideOutsideOfPackages("dev.mallard.chain.evm..", "dev.mallard.operations.evm..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage(EVM_INTERNALS)
         .check(all);
     noClasses()
         .that()
-        .resideInAPackage("dev.mallard.bridge.evm..")
+        .resideInAPackage("dev.mallard.operations.evm..")
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(EVM_INTERNALS)

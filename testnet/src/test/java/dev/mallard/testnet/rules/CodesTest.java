@@ -2,8 +2,8 @@ package dev.mallard.testnet.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.family.model.Finding;
 import dev.mallard.node.status.HealthCode;
+import dev.mallard.operations.family.model.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

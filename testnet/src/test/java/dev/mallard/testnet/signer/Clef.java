@@ -3,7 +3,7 @@ package dev.mallard.testnet.signer;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
-import dev.mallard.testnet.localnet.process.ChildProcess;
+import dev.mallard.testnet.harness.process.ChildProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

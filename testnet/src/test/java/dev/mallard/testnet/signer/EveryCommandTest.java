@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.cli.TransactionOptions;
-import dev.mallard.bridge.algorand.client.AlgorandWallet;
-import dev.mallard.bridge.evm.client.ChainClient;
-import dev.mallard.bridge.family.Families;
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
 import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.family.Families;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.app.cli.ExitCode;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Interrupter;
 import java.nio.file.Path;

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.client.Wallet;
-import dev.mallard.bridge.evm.deploy.ContractDeployment;
-import dev.mallard.bridge.family.model.validator.Authorization;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.keys.BridgeKey;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.deploy.ContractDeployment;
+import dev.mallard.operations.family.model.validator.Authorization;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.localnet.chain.FullBlocks;
+import dev.mallard.testnet.harness.chain.FullBlocks;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;

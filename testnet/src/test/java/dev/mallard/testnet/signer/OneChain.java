@@ -2,7 +2,7 @@ package dev.mallard.testnet.signer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.bridge.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.repeat.Interrupter;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.signer;
 
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.fixture.StubHttpServer;
+import dev.mallard.operations.evm.client.ChainClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.testnet.localnet.ReleasedContracts;
+import dev.mallard.testnet.harness.ReleasedContracts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.upgrade;
 
-import dev.mallard.app.cache.CacheBuilder;
-import dev.mallard.testnet.localnet.process.Checkout;
+import dev.mallard.cli.cache.CacheBuilder;
+import dev.mallard.testnet.harness.process.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -2,8 +2,8 @@ package dev.mallard.testnet.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

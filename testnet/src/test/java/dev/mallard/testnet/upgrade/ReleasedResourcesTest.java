@@ -3,7 +3,7 @@ package dev.mallard.testnet.upgrade;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.evm.code.Compilation;
+import dev.mallard.operations.evm.code.Compilation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;

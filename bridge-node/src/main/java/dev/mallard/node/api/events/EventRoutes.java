@@ -1,6 +1,5 @@
 package dev.mallard.node.api.events;
 
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.node.api.http.EventLimits;
@@ -14,6 +13,7 @@ import dev.mallard.node.api.query.IndexReads;
 import dev.mallard.node.reload.View;
 import dev.mallard.node.status.MessageReader;
 import dev.mallard.node.status.NodeView;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;

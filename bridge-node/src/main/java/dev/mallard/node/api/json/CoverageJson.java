@@ -1,7 +1,7 @@
 package dev.mallard.node.api.json;
 
-import dev.mallard.bridge.family.model.guide.StakeCoverage;
 import dev.mallard.node.status.CoverageStatus;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
 import java.math.BigDecimal;
 import java.util.Optional;
 

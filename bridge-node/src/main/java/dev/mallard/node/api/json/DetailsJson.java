@@ -1,10 +1,10 @@
 package dev.mallard.node.api.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
-import dev.mallard.bridge.family.model.guide.MessageDetails;
-import dev.mallard.bridge.family.model.route.RouteHold;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
+import dev.mallard.operations.family.model.guide.MessageDetails;
+import dev.mallard.operations.family.model.route.RouteHold;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.math.BigInteger;

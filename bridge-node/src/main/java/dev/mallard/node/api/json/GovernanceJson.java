@@ -1,7 +1,7 @@
 package dev.mallard.node.api.json;
 
-import dev.mallard.bridge.family.model.guide.Governance;
 import dev.mallard.node.status.GovernanceStatus;
+import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.mallard.node.api.json;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.Funds;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.mallard.node.api.json;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.Family;
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
-import dev.mallard.bridge.family.model.traits.ChainTraits;
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.Family;
+import dev.mallard.operations.family.model.traits.BridgeTraits;
+import dev.mallard.operations.family.model.traits.ChainTraits;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -1,12 +1,12 @@
 package dev.mallard.node.api.query;
 
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.node.api.http.ApiLimits;
 import dev.mallard.node.api.http.Client;
 import dev.mallard.node.api.http.Exchange;
 import dev.mallard.node.api.http.InternalErrorLog;
 import dev.mallard.node.api.http.Problem;
 import dev.mallard.node.reload.View;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
 import dev.mallard.picsou.internal.limit.TokenBucket;
 import dev.mallard.picsou.internal.limit.TokenBuckets;
 import dev.mallard.stake.StreamId;

@@ -1,15 +1,15 @@
 package dev.mallard.node.api.route;
 
-import dev.mallard.bridge.family.Families;
-import dev.mallard.bridge.family.Family;
-import dev.mallard.bridge.family.model.account.AccountAddress;
-import dev.mallard.bridge.family.model.guide.QuoteRequest;
-import dev.mallard.bridge.family.model.guide.TransferRequest;
-import dev.mallard.bridge.family.model.traits.BridgeTraits;
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.node.api.http.Parameters;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.Family;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.family.model.guide.QuoteRequest;
+import dev.mallard.operations.family.model.guide.TransferRequest;
+import dev.mallard.operations.family.model.traits.BridgeTraits;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;

@@ -1,6 +1,5 @@
 package dev.mallard.node.api.route;
 
-import dev.mallard.bridge.family.model.guide.BridgeGuide;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.node.api.http.Exchange;
 import dev.mallard.node.api.http.Operation;
@@ -14,6 +13,7 @@ import dev.mallard.node.status.NodeView;
 import dev.mallard.node.status.Unknown;
 import dev.mallard.node.store.index.MessageParty;
 import dev.mallard.node.store.index.MessageQuery;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.Arrays;

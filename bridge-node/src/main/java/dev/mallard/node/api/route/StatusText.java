@@ -1,8 +1,7 @@
 package dev.mallard.node.api.route;
 
-import static dev.mallard.bridge.family.chain.ChainNames.chainLabel;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.bridge.family.chain.ChainNames;
 import dev.mallard.chain.Printable;
 import dev.mallard.node.api.json.CoverageJson;
 import dev.mallard.node.api.json.EndpointJson;
@@ -10,6 +9,7 @@ import dev.mallard.node.api.json.PeersJson;
 import dev.mallard.node.api.json.StatusJson;
 import dev.mallard.node.api.json.StreamJson;
 import dev.mallard.node.status.NodeStatus;
+import dev.mallard.operations.family.chain.ChainNames;
 import dev.mallard.text.Percent;
 import dev.mallard.text.TextTable;
 import java.math.BigInteger;

@@ -1,11 +1,11 @@
 package dev.mallard.node.index.entries;
 
-import dev.mallard.bridge.family.model.stream.DeliveryLog;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.operations.family.model.stream.DeliveryLog;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.mallard.node.index.entries;
 
-import dev.mallard.bridge.family.Deployment;
-import dev.mallard.bridge.family.model.stream.DeliveryLog;
-import dev.mallard.bridge.flow.node.WatchedChain;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.node.index.EntrySource;
 import dev.mallard.node.store.index.MessageIndex;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.model.stream.DeliveryLog;
+import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.picsou.internal.replica.BridgeReplica;
 import dev.mallard.picsou.internal.replica.PastBundles;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;

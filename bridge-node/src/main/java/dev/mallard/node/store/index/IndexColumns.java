@@ -1,7 +1,7 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.kv.Column;
 import dev.mallard.picsou.internal.kv.Family;
 import dev.mallard.picsou.internal.kv.Family.Size;

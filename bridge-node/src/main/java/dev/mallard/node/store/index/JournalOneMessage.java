@@ -1,7 +1,7 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.Outcome;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.kv.RecordBatch;
 import dev.mallard.picsou.internal.kv.RecordReader;
 import dev.mallard.picsou.internal.kv.RecordWriter;

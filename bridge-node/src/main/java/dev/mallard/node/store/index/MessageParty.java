@@ -1,7 +1,7 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.stake.BridgeAddress;
 import java.util.List;
 import java.util.function.Function;

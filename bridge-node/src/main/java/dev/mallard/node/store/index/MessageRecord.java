@@ -1,12 +1,12 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

@@ -1,8 +1,8 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.node.store.index.rows.Position;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.kv.RecordReader;
 import dev.mallard.picsou.internal.kv.RecordWriter;
 import dev.mallard.picsou.internal.kv.StoreException;

@@ -1,9 +1,9 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.node.store.index.rows.Position;
 import dev.mallard.node.store.index.rows.Term;
 import dev.mallard.node.store.index.rows.Totals;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.picsou.internal.kv.StoreKeys;

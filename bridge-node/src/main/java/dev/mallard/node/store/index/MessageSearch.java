@@ -1,6 +1,5 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
@@ -10,6 +9,7 @@ import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.store.index.MessageOutcome.Finality;
 import dev.mallard.node.store.index.rows.Position;
 import dev.mallard.node.store.index.rows.Term;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreException;
 import dev.mallard.stake.Hash32;

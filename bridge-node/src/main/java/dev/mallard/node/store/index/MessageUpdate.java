@@ -1,10 +1,10 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.node.store.index.rows.DelayTable;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.util.ArrayList;

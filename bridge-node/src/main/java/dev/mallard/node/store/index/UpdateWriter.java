@@ -1,6 +1,5 @@
 package dev.mallard.node.store.index;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -8,6 +7,7 @@ import dev.mallard.chain.Outcome;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.node.store.index.rows.DelayTable;
 import dev.mallard.node.store.index.rows.RefundNote;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.util.ArrayList;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.bridge.family.model.stream.DeliveryLog;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.InboxState;
@@ -12,6 +11,7 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.node.index.EntrySource;
 import dev.mallard.node.store.index.NoOpIndex;
+import dev.mallard.operations.family.model.stream.DeliveryLog;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.fixture.Seeds;
@@ -17,6 +16,7 @@ import dev.mallard.node.store.index.rows.IndexBatch;
 import dev.mallard.node.store.index.rows.Position;
 import dev.mallard.node.store.index.rows.RowKind;
 import dev.mallard.node.store.index.rows.Term;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.kv.Family;
 import dev.mallard.picsou.internal.kv.RecordBatch;
 import dev.mallard.picsou.internal.kv.RecordWriter;

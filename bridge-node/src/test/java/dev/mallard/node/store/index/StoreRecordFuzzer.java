@@ -4,9 +4,9 @@ import static dev.mallard.picsou.internal.journal.StoreFixtures.IN;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.OUT;
 import static dev.mallard.picsou.internal.journal.StoreFixtures.bytes;
 
-import dev.mallard.bridge.family.model.transfer.TransferAccounts;
 import dev.mallard.node.store.StoreSample;
 import dev.mallard.node.store.index.rows.Position;
+import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.picsou.internal.journal.JournalColumns;
 import dev.mallard.picsou.internal.journal.StoreFixtures;
 import dev.mallard.picsou.internal.journal.StoreWrite;

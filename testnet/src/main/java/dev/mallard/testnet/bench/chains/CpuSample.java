@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.demo.monitor.ProcessUsage;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.monitor.ProcessUsage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

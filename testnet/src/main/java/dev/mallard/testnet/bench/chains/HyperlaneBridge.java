@@ -1,14 +1,14 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.bridge.evm.client.Wallet;
 import dev.mallard.chain.evm.TransactionTemplate;
-import dev.mallard.testnet.demo.monitor.Route;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.Parallel;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
-import dev.mallard.testnet.localnet.state.NetworkState;
-import dev.mallard.testnet.localnet.toolchain.HyperlanePrograms;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.Parallel;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.harness.toolchain.HyperlanePrograms;
+import dev.mallard.testnet.scenarios.demo.monitor.Route;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

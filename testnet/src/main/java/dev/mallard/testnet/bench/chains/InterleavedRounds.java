@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.localnet.process.Parallel;
-import dev.mallard.testnet.localnet.process.Progress;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
+import dev.mallard.testnet.harness.process.Parallel;
+import dev.mallard.testnet.harness.process.Progress;
+import dev.mallard.testnet.harness.process.ShutdownHook;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

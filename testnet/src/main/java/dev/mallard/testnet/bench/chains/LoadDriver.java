@@ -1,9 +1,9 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.demo.monitor.Route;
-import dev.mallard.testnet.demo.workload.ChainUser;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.process.Parallel;
+import dev.mallard.testnet.scenarios.demo.monitor.Route;
+import dev.mallard.testnet.scenarios.demo.workload.ChainUser;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.chains;
 
 import dev.mallard.chain.evm.TransactionTemplate;
-import dev.mallard.testnet.demo.monitor.Route;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.monitor.Route;
 import java.io.IOException;
 import java.util.List;
 

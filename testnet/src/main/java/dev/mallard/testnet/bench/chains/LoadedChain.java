@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.chains;
 
 import dev.mallard.chain.evm.TransactionTemplate;
-import dev.mallard.testnet.demo.workload.ChainUser;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import dev.mallard.testnet.scenarios.demo.workload.ChainUser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

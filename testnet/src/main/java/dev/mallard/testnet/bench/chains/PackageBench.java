@@ -1,12 +1,12 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.testnet.demo.ScenarioRunner;
-import dev.mallard.testnet.localnet.node.NodeProgram;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.process.Parallel;
-import dev.mallard.testnet.localnet.process.Progress;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.node.NodeProgram;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.process.Parallel;
+import dev.mallard.testnet.harness.process.Progress;
+import dev.mallard.testnet.harness.process.ShutdownHook;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.mallard.testnet.bench.chains;
 
-import dev.mallard.bridge.evm.client.ChainClient;
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.testnet.localnet.node.ValidatorKeys;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
+import dev.mallard.testnet.harness.state.NetworkState;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;

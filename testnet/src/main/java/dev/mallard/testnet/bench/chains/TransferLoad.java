@@ -2,12 +2,12 @@ package dev.mallard.testnet.bench.chains;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.TransactionTemplate;
-import dev.mallard.testnet.demo.evidence.StreamEvidence;
-import dev.mallard.testnet.demo.monitor.Route;
-import dev.mallard.testnet.demo.workload.ChainUser;
-import dev.mallard.testnet.demo.workload.TokenBridgeClient;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.process.Parallel;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.process.Parallel;
+import dev.mallard.testnet.scenarios.demo.evidence.StreamEvidence;
+import dev.mallard.testnet.scenarios.demo.monitor.Route;
+import dev.mallard.testnet.scenarios.demo.workload.ChainUser;
+import dev.mallard.testnet.scenarios.demo.workload.TokenBridgeClient;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayDeque;

@@ -19,7 +19,7 @@ import dev.mallard.stake.registry.Registry;
 import dev.mallard.stake.registry.RegistryEntry;
 import dev.mallard.testnet.bench.network.CrossTraffic;
 import dev.mallard.testnet.bench.network.Hosts;
-import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.harness.process.Await;
 import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.mallard.testnet.bench.cluster.Clusters;
 import dev.mallard.testnet.bench.cluster.Contender;
 import dev.mallard.testnet.bench.cluster.Replica;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
-import dev.mallard.testnet.localnet.process.FreePorts;
+import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

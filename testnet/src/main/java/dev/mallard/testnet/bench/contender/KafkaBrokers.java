@@ -2,11 +2,11 @@ package dev.mallard.testnet.bench.contender;
 
 import dev.mallard.testnet.bench.cluster.Batches;
 import dev.mallard.testnet.bench.network.Hosts;
-import dev.mallard.testnet.localnet.process.Checkout;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
+import dev.mallard.testnet.harness.process.Checkout;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.process.FreePorts;
+import dev.mallard.testnet.harness.process.ShutdownHook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.mallard.testnet.bench.cluster.Replica;
 import dev.mallard.testnet.bench.cluster.Sink;
 import dev.mallard.testnet.bench.cluster.SourceLimit;
 import dev.mallard.testnet.bench.network.Hosts;
-import dev.mallard.testnet.localnet.process.Await;
+import dev.mallard.testnet.harness.process.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

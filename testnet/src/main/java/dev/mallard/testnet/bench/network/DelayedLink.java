@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench.network;
 
-import dev.mallard.testnet.localnet.process.Await;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.process.Await;
+import dev.mallard.testnet.harness.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

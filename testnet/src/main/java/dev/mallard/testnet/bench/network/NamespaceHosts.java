@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.network;
 
 import dev.mallard.chain.http.internal.VertxSetup;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.process.ShutdownHook;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;

@@ -28,7 +28,7 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import java.io.IOException;
 import java.io.PrintWriter;

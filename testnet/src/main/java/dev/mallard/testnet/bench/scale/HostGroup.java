@@ -1,9 +1,9 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.testnet.localnet.node.JvmOptions;
-import dev.mallard.testnet.localnet.process.FreePorts;
-import dev.mallard.testnet.localnet.process.ShutdownHook;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
+import dev.mallard.testnet.harness.node.JvmOptions;
+import dev.mallard.testnet.harness.process.FreePorts;
+import dev.mallard.testnet.harness.process.ShutdownHook;
+import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.scale;
 
-import dev.mallard.testnet.demo.monitor.ProcessUsage;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.node.JvmOptions;
+import dev.mallard.testnet.scenarios.demo.monitor.ProcessUsage;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

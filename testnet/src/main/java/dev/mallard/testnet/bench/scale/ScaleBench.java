@@ -1,7 +1,7 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
-import dev.mallard.testnet.demo.report.Latencies;
+import dev.mallard.testnet.scenarios.demo.report.Latencies;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.picsou.internal.net.connection.PeerTraffic;
-import dev.mallard.testnet.demo.report.Latencies;
-import dev.mallard.testnet.localnet.node.JvmOptions;
+import dev.mallard.testnet.harness.node.JvmOptions;
+import dev.mallard.testnet.scenarios.demo.report.Latencies;
 import java.util.List;
 import java.util.Map;
 

@@ -1,15 +1,15 @@
 package dev.mallard.testnet.bench.soak;
 
 import dev.mallard.testnet.bench.report.Spread;
-import dev.mallard.testnet.demo.report.Scorecard;
-import dev.mallard.testnet.localnet.LocalNetwork;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.node.JvmOptions;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.Progress;
-import dev.mallard.testnet.localnet.state.NetworkFolder;
-import dev.mallard.testnet.localnet.state.NetworkPlan;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.harness.LocalNetwork;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.node.JvmOptions;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.Progress;
+import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.report.Scorecard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.bench.soak;
 
 import dev.mallard.node.store.FamilySize;
-import dev.mallard.testnet.demo.monitor.ProcessUsage;
-import dev.mallard.testnet.localnet.process.ChildProcess;
-import dev.mallard.testnet.localnet.process.CommandResult;
+import dev.mallard.testnet.harness.process.ChildProcess;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.scenarios.demo.monitor.ProcessUsage;
 import java.io.File;
 import java.io.IOException;
 import java.io.Writer;

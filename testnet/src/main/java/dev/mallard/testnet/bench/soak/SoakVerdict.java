@@ -5,7 +5,7 @@ import dev.mallard.node.store.FamilySize;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.kv.StoreLimits;
 import dev.mallard.testnet.bench.report.Spread;
-import dev.mallard.testnet.demo.report.Scorecard;
+import dev.mallard.testnet.scenarios.demo.report.Scorecard;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.campaign.node;
 
-import dev.mallard.bridge.family.model.traits.ChainTraits;
 import dev.mallard.chain.ChainConnector;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
@@ -21,6 +20,7 @@ import dev.mallard.node.link.RemoteStatusQuery;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.store.index.IndexObserver;
 import dev.mallard.node.watchdog.Watchdog;
+import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.picsou.internal.c3b.base.C3bParameters;
 import dev.mallard.picsou.internal.certify.Routing;
 import dev.mallard.picsou.internal.deliver.DeliveryLimits;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.testnet.demo.ScenarioRunner;
-import dev.mallard.testnet.localnet.node.JavaCommand;
-import dev.mallard.testnet.localnet.process.CommandResult;
-import dev.mallard.testnet.localnet.state.NetworkState;
+import dev.mallard.testnet.harness.node.JavaCommand;
+import dev.mallard.testnet.harness.process.CommandResult;
+import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

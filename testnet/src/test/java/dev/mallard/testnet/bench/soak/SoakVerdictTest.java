@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.node.store.FamilySize;
 import dev.mallard.testnet.bench.report.Spread;
-import dev.mallard.testnet.demo.report.Scorecard;
+import dev.mallard.testnet.scenarios.demo.report.Scorecard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,0 @@
-/** {@code mallard audit}, which checks that a bridge's escrows back its wrapped tokens. */
-@NullMarked
-package dev.mallard.app.cli.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * {@code mallard check}, which validates a node's configuration and tests the node's dependencies.
- */
-@NullMarked
-package dev.mallard.app.cli.check;
-
-import org.jspecify.annotations.NullMarked;

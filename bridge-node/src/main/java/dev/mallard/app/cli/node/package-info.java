@@ -1,5 +1,0 @@
-/** The commands with which an operator creates, runs and inspects a bridge node. */
-@NullMarked
-package dev.mallard.app.cli.node;
-
-import org.jspecify.annotations.NullMarked;

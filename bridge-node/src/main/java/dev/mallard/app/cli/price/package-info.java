@@ -1,5 +1,0 @@
-/** The {@code mallard price} command. */
-@NullMarked
-package dev.mallard.app.cli.price;
-
-import org.jspecify.annotations.NullMarked;

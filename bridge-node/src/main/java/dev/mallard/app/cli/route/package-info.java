@@ -1,5 +1,0 @@
-/** The commands of a token route's issuer and of a gas pool's sponsor. */
-@NullMarked
-package dev.mallard.app.cli.route;
-
-import org.jspecify.annotations.NullMarked;

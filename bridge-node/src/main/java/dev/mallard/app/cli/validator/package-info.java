@@ -1,5 +1,0 @@
-/** {@code mallard validator}, with which a validator manages its registration, bond and fees. */
-@NullMarked
-package dev.mallard.app.cli.validator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * The REST client with which CLI commands query running nodes, and the formatting of the responses.
- */
-@NullMarked
-package dev.mallard.app.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The main class, and the support code that only the command line needs. */
-@NullMarked
-package dev.mallard.app;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The files that an operator prepares for a node: its folder, and the chain file of a ledger. */
-@NullMarked
-package dev.mallard.app.setup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Algorand chain files, and clients that read a deployment and send transactions to it. */
-@NullMarked
-package dev.mallard.bridge.algorand.client;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Algorand's operations for probing a chain and deploying the contracts. */
-@NullMarked
-package dev.mallard.bridge.algorand.deploy;
-
-import org.jspecify.annotations.NullMarked;

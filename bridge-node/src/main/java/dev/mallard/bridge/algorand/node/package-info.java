@@ -1,5 +1,0 @@
-/** Algorand's operations for the data that a running node reads from the contracts. */
-@NullMarked
-package dev.mallard.bridge.algorand.node;
-
-import org.jspecify.annotations.NullMarked;

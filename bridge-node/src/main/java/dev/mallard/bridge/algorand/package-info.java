@@ -1,5 +1,0 @@
-/** Operates the bridge's applications on Algorand. */
-@NullMarked
-package dev.mallard.bridge.algorand;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The guardian's pause and the administrator's hold of payouts on Algorand. */
-@NullMarked
-package dev.mallard.bridge.algorand.pause;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Message prices and the cost of deliveries on Algorand. */
-@NullMarked
-package dev.mallard.bridge.algorand.price;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Algorand's operations for replacing a remote validator set after notice. */
-@NullMarked
-package dev.mallard.bridge.algorand.replace;
-
-import org.jspecify.annotations.NullMarked;

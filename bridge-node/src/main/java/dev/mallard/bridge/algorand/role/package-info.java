@@ -1,5 +1,0 @@
-/** The administrator's and the guardian's roles on Algorand. */
-@NullMarked
-package dev.mallard.bridge.algorand.role;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Algorand's operations for joining, leaving and listing the validator set. */
-@NullMarked
-package dev.mallard.bridge.algorand.validator;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Reads an EVM chain's streams, token accounts and governance at one block, for audits and nodes.
- */
-@NullMarked
-package dev.mallard.bridge.evm.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads and writes chain files, which describe the bridge contracts on one EVM chain. */
-@NullMarked
-package dev.mallard.bridge.evm.chainfile;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The EVM operations for checking a node's configuration against its chain. */
-@NullMarked
-package dev.mallard.bridge.evm.check;
-
-import org.jspecify.annotations.NullMarked;

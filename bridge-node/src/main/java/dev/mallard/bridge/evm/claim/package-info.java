@@ -1,5 +1,0 @@
-/** Claims, waiting payouts and retries on EVM chains. */
-@NullMarked
-package dev.mallard.bridge.evm.claim;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.mallard.bridge.evm.client;
-
-import dev.mallard.bridge.family.Deployment;
-
-/** An EVM deployment, for code that needs both its ports and the contracts behind them. */
-public interface OpenedChain extends Deployment {
-  DeployedChain chain();
-}

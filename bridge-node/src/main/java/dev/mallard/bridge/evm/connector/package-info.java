@@ -1,5 +1,0 @@
-/** An EVM chain as a node is configured for it, from which the node opens its connector. */
-@NullMarked
-package dev.mallard.bridge.evm.connector;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Probes an EVM chain, and plans the deployment of the contracts and the gateway from the options.
- */
-@NullMarked
-package dev.mallard.bridge.evm.install;
-
-import org.jspecify.annotations.NullMarked;

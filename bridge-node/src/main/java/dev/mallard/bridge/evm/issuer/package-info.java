@@ -1,8 +1,0 @@
-/**
- * Deploys, verifies and administers token routes for their issuers, and gas pools for their
- * sponsors.
- */
-@NullMarked
-package dev.mallard.bridge.evm.issuer;
-
-import org.jspecify.annotations.NullMarked;

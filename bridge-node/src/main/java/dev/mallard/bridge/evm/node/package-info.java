@@ -1,5 +1,0 @@
-/** Polls EVM contracts with few requests, for the data that a running node shows. */
-@NullMarked
-package dev.mallard.bridge.evm.node;
-
-import org.jspecify.annotations.NullMarked;

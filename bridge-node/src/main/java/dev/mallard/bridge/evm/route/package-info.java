@@ -1,5 +1,0 @@
-/** Reads and calls the token routes of an EVM chain. */
-@NullMarked
-package dev.mallard.bridge.evm.route;
-
-import org.jspecify.annotations.NullMarked;

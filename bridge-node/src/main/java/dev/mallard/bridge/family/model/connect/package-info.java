@@ -1,5 +1,0 @@
-/** The facts that two chains need to connect. */
-@NullMarked
-package dev.mallard.bridge.family.model.connect;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A delivery from a user's account, and the nodes that supply its bundles. */
-@NullMarked
-package dev.mallard.bridge.family.model.deliver;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The options and results of probing a chain and deploying the contracts. */
-@NullMarked
-package dev.mallard.bridge.family.model.deploy;
-
-import org.jspecify.annotations.NullMarked;

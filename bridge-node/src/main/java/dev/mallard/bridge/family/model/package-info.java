@@ -1,5 +1,0 @@
-/** Plans and findings. The sub-packages have the other values that ports return. */
-@NullMarked
-package dev.mallard.bridge.family.model;
-
-import org.jspecify.annotations.NullMarked;

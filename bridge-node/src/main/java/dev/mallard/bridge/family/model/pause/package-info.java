@@ -1,5 +1,0 @@
-/** The guardian's pause of the traffic with a chain, on any family. */
-@NullMarked
-package dev.mallard.bridge.family.model.pause;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The state of a recovery after a forgery, and its steps. */
-@NullMarked
-package dev.mallard.bridge.family.model.recover;
-
-import org.jspecify.annotations.NullMarked;

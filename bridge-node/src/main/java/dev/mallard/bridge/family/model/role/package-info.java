@@ -1,5 +1,0 @@
-/** The administrator's and the guardian's roles, and the accounts that hold them. */
-@NullMarked
-package dev.mallard.bridge.family.model.role;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package dev.mallard.bridge.family.model.route;
-
-import dev.mallard.stake.BridgeAddress;
-import java.util.Optional;
-
-/** The accounts that control a route's contract on one chain. */
-public record RouteRoles(
-    BridgeAddress issuer, Optional<BridgeAddress> guardian, Optional<BridgeAddress> verifier) {}

@@ -1,7 +1,0 @@
-package dev.mallard.bridge.family.model.stream;
-
-/** The position after a bundle's last entry, and that bundle's number. */
-public record BundleEnd(StreamPosition position, long sequence) {
-  /** The state before the first bundle. */
-  public static final BundleEnd START = new BundleEnd(StreamPosition.START, 0);
-}

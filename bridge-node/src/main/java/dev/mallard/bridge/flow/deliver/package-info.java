@@ -1,5 +1,0 @@
-/** Fetches bundles from untrusted nodes, for a delivery from a user's account. */
-@NullMarked
-package dev.mallard.bridge.flow.deliver;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares each chain's escrow with the stake that can be slashed for stealing it. */
-@NullMarked
-package dev.mallard.bridge.flow.escrow;
-
-import org.jspecify.annotations.NullMarked;

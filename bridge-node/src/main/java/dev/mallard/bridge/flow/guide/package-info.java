@@ -1,5 +1,0 @@
-/** Quotes, the token directory and message details, read from chains of any family. */
-@NullMarked
-package dev.mallard.bridge.flow.guide;
-
-import org.jspecify.annotations.NullMarked;

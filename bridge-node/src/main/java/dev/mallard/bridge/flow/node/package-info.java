@@ -1,5 +1,0 @@
-/** Opens and reads the deployments that a node's configuration names. */
-@NullMarked
-package dev.mallard.bridge.flow.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Derives the next steps of a recovery from its facts, and words them. It reads no chain. */
-@NullMarked
-package dev.mallard.bridge.flow.recover;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Registers tokens and their rate limits on both chains. */
-@NullMarked
-package dev.mallard.bridge.flow.register;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,219 @@
+package dev.mallard.cli.admin;
+
+import dev.mallard.cli.common.BaseCommand;
+import dev.mallard.cli.common.BridgeOptions;
+import dev.mallard.cli.common.ChainName;
+import dev.mallard.cli.common.Converters;
+import dev.mallard.cli.common.TokenChoice;
+import dev.mallard.cli.holder.AcceptOption;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.Planner;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.flow.connect.Comparison;
+import dev.mallard.operations.flow.register.BridgedAsset;
+import dev.mallard.operations.flow.register.LimitChoice;
+import dev.mallard.operations.flow.register.LimitSetup;
+import dev.mallard.operations.flow.register.OriginToken;
+import dev.mallard.operations.flow.register.TokenSetup;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code mallard token add}: registers a token on its origin chain, and wraps it on others. */
+@Command(
+    name = "add",
+    description = {
+      "Register a token on its origin chain, and create its wrapped token on the others.",
+      "Name, symbol and decimals are read from the token, and are permanent.",
+      "On Algorand, a wrapped asset has at most 8 decimals, and its name and symbol may be cut.",
+      "Sets the rate limit of --limit for each direction that has none."
+    },
+    footer = {"", TokenCommand.SIGNERS_HELP})
+final class TokenAddCommand extends BaseCommand {
+  private static final String SECOND_TOKEN = "second-token";
+  private static final String IF_MISSING =
+      "The value to use if the token reports none; otherwise it must match the token's.";
+
+  @Parameters(
+      paramLabel = "TOKEN",
+      description =
+          "The ERC-20 token's address on its origin chain, an Algorand asset's ID, or native.")
+  private String token = "";
+
+  @Option(
+      names = "--from",
+      paramLabel = "CHAIN",
+      converter = ChainName.class,
+      description = "The name or ID of the origin chain (default: the only one that has TOKEN).")
+  private @Nullable Long from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "CHAIN",
+      converter = ChainName.class,
+      description =
+          "The name or ID of a chain to wrap it on; may be repeated (default: all connected ones).")
+  private List<Long> to = List.of();
+
+  @Option(
+      names = "--name",
+      paramLabel = "TEXT",
+      converter = Converters.Name.class,
+      description = IF_MISSING)
+  private String name = "";
+
+  @Option(
+      names = "--symbol",
+      paramLabel = "TEXT",
+      converter = Converters.Name.class,
+      description = IF_MISSING)
+  private String symbol = "";
+
+  @Option(names = "--decimals", paramLabel = "N", description = IF_MISSING)
+  private @Nullable Integer decimals;
+
+  @Mixin private AcceptOption risks = new AcceptOption();
+  @Mixin private LimitOptions limitOptions = new LimitOptions(risks::accepts);
+  @Mixin private BridgeOptions bridge = new BridgeOptions();
+  @Mixin private AdminChanges changes = new AdminChanges();
+
+  @Override
+  public Integer call() throws IOException {
+    TokenChoice choice = new TokenChoice(this);
+    Optional<TokenArgument> assetId = TokenArgument.parseId(token);
+    BridgeAddress address =
+        assetId
+            .map(TokenArgument::address)
+            .or(() -> choice.address("TOKEN", token))
+            .orElseGet(() -> address("TOKEN", token));
+    require(
+        decimals == null || (decimals >= 0 && decimals <= TokenMetadata.DECIMALS_MAX),
+        "--decimals " + decimals + " is not between 0 and " + TokenMetadata.DECIMALS_MAX);
+    require(
+        from != null || !address.equals(BridgeAddress.ZERO),
+        "each chain has a native token: name its chain with --from");
+    TokenMetadata given =
+        new TokenMetadata(
+            name, symbol, decimals == null ? OptionalInt.empty() : OptionalInt.of(decimals));
+    List<ChainDescriptor> files = bridge.descriptors();
+    List<ChainDescriptor> named = to.stream().map(id -> choice.chain("--to", id, files)).toList();
+    List<ChainDescriptor> origins =
+        (from == null ? files : List.of(choice.chain("--from", from, files)))
+            .stream()
+                .filter(file -> assetId.isEmpty() || assetId.get().suits(Families.of(file)))
+                .toList();
+    require(
+        !origins.isEmpty(),
+        "TOKEN '"
+            + token
+            + "' is not a valid address, and an asset ID needs an Algorand origin chain");
+    AccountKey key = changes.openAccount();
+    List<Planner> ends = new ArrayList<>();
+    for (ChainDescriptor file : files) {
+      if (named.isEmpty() || named.contains(file) || origins.contains(file)) {
+        ends.add(openChains().open(file).as(key));
+      }
+    }
+    Planner origin =
+        origin(
+            ends.stream().filter(end -> origins.contains(end.deployment().file())).toList(),
+            address);
+    require(
+        !named.contains(origin.deployment().file()),
+        "--to " + origin.id() + " is the token's origin chain: name another one");
+    List<Planner> destinations = destinations(origin, ends, named);
+    for (Planner destination : destinations) {
+      Comparison.requireNoError(
+          Comparison.compareBindings(origin.deployment(), destination.deployment()));
+    }
+    TokenSetup.Addition addition = TokenSetup.planAddition(origin, address, destinations, given);
+    for (ChainDescriptor file : files) {
+      if (!named.isEmpty() && !named.contains(file) && addition.opensDepositsTo(file.id())) {
+        addition.requireSameDecimals(openChains().open(file));
+      }
+    }
+    requireNoRoute(addition.asset().token(), destinations);
+    return register(addition, destinations);
+  }
+
+  private void requireNoRoute(OriginToken original, List<Planner> destinations) throws IOException {
+    for (Planner destination : destinations) {
+      Optional<String> objection = original.routeObjection(destination.deployment());
+      if (objection.isPresent() && !risks.accepts(SECOND_TOKEN)) {
+        throw new Refusal(
+            objection.get()
+                + ". Ask the token's issuer to add that chain to the route, or add --accept "
+                + SECOND_TOKEN);
+      }
+    }
+  }
+
+  private int register(TokenSetup.Addition addition, List<Planner> destinations)
+      throws IOException {
+    BridgedAsset asset = addition.asset();
+    LimitChoice limit = limitOptions.choose(List.of(asset)).values().iterator().next();
+    LimitSetup limits = new LimitSetup();
+    for (Planner destination : destinations) {
+      try {
+        limits.add(asset, destination, limit);
+      } catch (LimitSetup.Unchosen unchosen) {
+        throw usageError(String.valueOf(unchosen.getMessage()));
+      }
+    }
+
+    return changes.execute(
+        addition.changes(), limits, asset.token().warnings(), "The token is registered.");
+  }
+
+  private Planner origin(List<Planner> candidates, BridgeAddress address) throws IOException {
+    if (candidates.size() == 1) {
+      return candidates.getFirst();
+    }
+    List<Planner> found = new ArrayList<>();
+    for (Planner end : candidates) {
+      if (end.deployment().tokenBridge().inspect(address).supply().isPresent()) {
+        found.add(end);
+      }
+    }
+    String subject =
+        TokenArgument.parseId(token)
+            .map(id -> "token with the ID " + id.text())
+            .orElse("contract at " + address.toHex());
+    if (found.isEmpty()) {
+      throw new IOException("there is no " + subject + " on any of the chains");
+    }
+    require(
+        found.size() == 1,
+        "several chains have a " + subject + ": name the token's origin chain with --from");
+    return found.getFirst();
+  }
+
+  private static List<Planner> destinations(
+      Planner origin, List<Planner> ends, List<ChainDescriptor> named) throws IOException {
+    List<Planner> destinations = new ArrayList<>();
+    for (Planner end : ends) {
+      if (named.isEmpty()
+          ? origin.deployment().tokenBridge().peer(end.id()).isPresent()
+          : named.contains(end.deployment().file())) {
+        destinations.add(end);
+      }
+    }
+    if (destinations.isEmpty()) {
+      throw new IOException(
+          (origin.deployment().label() + " is connected to none of the others:")
+              + " run `mallard connect` first, or name one with --to");
+    }
+    return destinations;
+  }
+}

@@ -1,0 +1,93 @@
+package dev.mallard.cli.governance;
+
+import dev.mallard.cli.admin.NomineeCheck;
+import dev.mallard.cli.common.CommandSupport;
+import dev.mallard.cli.holder.ForgeryCheck;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.operations.evm.admin.CouncilCall;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.family.model.role.Role;
+import dev.mallard.operations.family.model.token.Rate;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+
+/**
+ * Gives a raw contract call the guard of the command that usually makes it: {@code resume}, {@code
+ * role set} or {@code token limit}.
+ */
+final class CallGuards extends CommandSupport {
+  @Mixin private ResumeGuard resumption = new ResumeGuard();
+  @Mixin private NomineeCheck nominees = new NomineeCheck();
+
+  EvidenceOptions evidence() {
+    return resumption.evidence();
+  }
+
+  boolean accepts(String code) {
+    return resumption.accepts(code);
+  }
+
+  /** Returns the contract that a call pauses or resumes; the list is empty for the registry. */
+  static List<Part> partsOf(CouncilCall call) {
+    return Stream.of(Part.values())
+        .filter(part -> part.toString().equals(call.contract()))
+        .toList();
+  }
+
+  /** Checks a call that the user has typed. */
+  void check(
+      Deployment chain, CouncilCall call, List<String> arguments, List<ChainDescriptor> files)
+      throws IOException {
+    String first = arguments.getFirst();
+    switch (call.function()) {
+      case "setPaused" -> {
+        if (arguments.getLast().equals("false")) {
+          resumption.check(chain, new BigInteger(first), partsOf(call), files);
+        }
+      }
+      case "setAdmin" -> checkNominee(chain, Role.ADMIN, first);
+      case "setGuardian" -> checkNominee(chain, Role.GUARDIAN, first);
+      case "setLimit" -> checkLimit(chain, arguments, files);
+      default -> {}
+    }
+  }
+
+  /** Checks a proposal's call, whose addresses were decoded without their checksums. */
+  void check(Deployment chain, CouncilCall.Invocation proposed, List<ChainDescriptor> files)
+      throws IOException {
+    List<String> arguments = proposed.arguments();
+    if (List.of("setAdmin", "setGuardian").contains(proposed.call().function())) {
+      arguments = List.of(Eip55.checksummed(BridgeAddress.fromHex(arguments.getFirst())));
+    }
+    check(chain, proposed.call(), arguments, files);
+  }
+
+  private void checkNominee(Deployment chain, Role role, String address) throws IOException {
+    var nominee = chain.roles().inspect(Families.parseAccount(address));
+    nominees.verify(chain.file(), role, address, nominee).ifPresent(this::warn);
+  }
+
+  private void checkLimit(Deployment chain, List<String> arguments, List<ChainDescriptor> files)
+      throws IOException {
+    String token = arguments.getFirst();
+    long remote = Long.parseUnsignedLong(arguments.get(1));
+    // No other id can be that of a connected chain.
+    if (remote > 0 && remote != chain.id().value()) {
+      new ForgeryCheck(openChains(), files)
+          .requireSafeLimit(
+              chain,
+              token.equals("native") ? BridgeAddress.ZERO : BridgeAddress.fromHex(token),
+              new RsmId(remote),
+              new Rate(new BigInteger(arguments.get(2)), new BigInteger(arguments.getLast())),
+              this::accepts);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.mallard.cli.holder;
+
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.Planner;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.chain.Currency;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.transfer.ContractCall;
+import dev.mallard.operations.family.model.transfer.SentTransfer;
+import dev.mallard.operations.flow.guide.GasQuote;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.TransactionRecord;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * A holder's request to buy a recipient gas from a listed pool.
+ *
+ * @param amount in the destination's wei; empty for the quote's offer
+ */
+record GasOrder(Optional<BigInteger> amount) {
+  /** The stored label of the purchase's step. */
+  private static final String LABEL = "gas";
+
+  /** Returns the messages that an earlier run of this payment has bought, if it has. */
+  static Optional<List<SentTransfer>> ofEarlierRun(Deployment source, Plan.Payer payer)
+      throws IOException {
+    Optional<TransactionRecord> bought = Runner.executed(payer, LABEL);
+    return bought.isEmpty()
+        ? Optional.empty()
+        : Optional.of(source.history().gasPurchases(bought.get().id()));
+  }
+
+  /** Returns the plan of a purchase, which a repeat of the payment does not make again. */
+  static Plan plan(Planner planner, ContractCall purchase, Consumer<SentTransfer> onBought)
+      throws IOException {
+    Plan plan = planner.tokenBridge().buyGas(purchase, onBought);
+    return Runner.once(plan, List.of(LABEL));
+  }
+
+  /** Asks the pools for the named amount. */
+  GasQuote quote(Deployment source, Deployment destination, AccountAddress recipient)
+      throws IOException {
+    return GasQuote.read(
+        source, destination, amount.orElseThrow(), Optional.of(recipient.address()));
+  }
+
+  /** Returns the fatal warning of an order that no pool can fill. */
+  static Quote.Warning unavailable(List<String> obstacles) {
+    return new Quote.Warning(
+        "gas-unavailable",
+        "No gas can be bought"
+            + (obstacles.isEmpty()
+                ? " from a listed gas pool"
+                : ": " + String.join("; ", obstacles))
+            + ".",
+        "`mallard token list` shows the gas pools.",
+        true);
+  }
+
+  /** Reports an offer, and returns the call that accepts it. */
+  static ContractCall accept(
+      Quote.GasOffer offer,
+      Deployment source,
+      ChainDescriptor destination,
+      AccountAddress recipient,
+      TransferReport report) {
+    ContractCall purchase =
+        source.gasPools().stream()
+            .filter(pool -> pool.address().equals(offer.pool()))
+            .findFirst()
+            .orElseThrow()
+            .purchase(offer, destination, recipient);
+    report.gasOffer(offer);
+    Currency unit = source.file().currency();
+    report.out().println(GasQuote.describe(offer, source.file(), destination));
+    report
+        .out()
+        .println(
+            "  Its price is "
+                + unit.exact(offer.price())
+                + ", and its message fee "
+                + unit.exact(offer.fee())
+                + ".");
+    report.calls(List.of(purchase));
+    return purchase;
+  }
+}

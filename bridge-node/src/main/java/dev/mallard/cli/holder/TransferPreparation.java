@@ -1,0 +1,196 @@
+package dev.mallard.cli.holder;
+
+import dev.mallard.cli.common.HaltReports;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.ExportAccount;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.TokenCarrier;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteRequest;
+import dev.mallard.operations.family.model.guide.StreamWarning;
+import dev.mallard.operations.family.model.guide.TransferRequest;
+import dev.mallard.operations.family.model.transfer.ContractCall;
+import dev.mallard.operations.family.model.transfer.TransferPlan;
+import dev.mallard.operations.flow.guide.GasQuote;
+import dev.mallard.operations.flow.guide.SendCheck;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reports what the {@link SendCheck} finds, and plans the transactions unless it refuses.
+ *
+ * @param areNodesNamed whether the user has chosen the nodes that were asked for {@code halts}
+ */
+record TransferPreparation(
+    Chains chains,
+    List<ChainDescriptor> known,
+    Deployment source,
+    ChainDescriptor destination,
+    TransferReport report,
+    AcceptOption accepted,
+    HaltReports halts,
+    boolean areNodesNamed) {
+  /**
+   * A transfer that nothing refuses.
+   *
+   * @param optIn the recipient's opt-in on the destination, which must come first
+   * @param gas the purchase of gas for the recipient
+   */
+  record Passed(TransferPlan transfer, Optional<Plan> optIn, Optional<ContractCall> gas) {}
+
+  /**
+   * Returns the transfer, rounded down as its destination requires, or empty if it is refused.
+   *
+   * @param key the sender's key, which opts the recipient in if it controls that account
+   */
+  Optional<Passed> run(TransferRequest request, Optional<AccountKey> key, Optional<GasOrder> order)
+      throws IOException {
+    Quote quote;
+    try (SendCheck check = check()) {
+      quote = check.transfer(request, order.isPresent());
+    }
+    TransferRequest rounded =
+        quote.transfer().map(sent -> request.withAmount(sent.amount())).orElse(request);
+    quote.price().ifPresent(price -> report.fee(source.file(), price, rounded));
+    quote.transfer().ifPresent(report::amounts);
+    quote.route().ifPresent(report::route);
+    GasQuote gas = gas(order, quote, request.recipient().orElseThrow());
+    boolean buys = order.isPresent() && gas.offer().isPresent();
+    boolean optsIn =
+        quote.has(Warning.NOT_OPTED_IN)
+            && key.isPresent()
+            && controlledAccount(chains, destination, key.get()).equals(request.recipient());
+
+    List<Warning> findings = new ArrayList<>();
+    for (Warning found : quote.warnings()) {
+      if (optsIn && found.code().equals(Warning.NOT_OPTED_IN)) {
+        findings.add(
+            new Warning(found.code(), found.text(), "It opts in before the transfer.", false));
+      } else if (!(buys && found.code().equals(Warning.WITHOUT_GAS))) {
+        findings.add(found);
+      }
+    }
+    boolean lacksGas =
+        order.isPresent()
+            && !buys
+            && (order.get().amount().isPresent()
+                || quote.has(Warning.WITHOUT_GAS)
+                || quote.has(Warning.DESTINATION_UNCHECKED));
+    if (lacksGas) {
+      findings.add(GasOrder.unavailable(gas.obstacles()));
+    }
+    findings.addAll(nodeFindings(quote.isDeposit()));
+    if (order.isEmpty()) {
+      quote.gas().ifPresent(report::gasOffer);
+    }
+    if (!report.review(findings, accepted)) {
+      return Optional.empty();
+    }
+    if (order.isEmpty() && quote.gas().isPresent()) {
+      report.out().println("  To buy that gas with the transfer, add --buy-gas.");
+    } else if (order.isPresent() && !buys) {
+      report
+          .out()
+          .println(
+              "  The quote shows no need for gas, so none is bought; --buy-gas=AMOUNT buys it anyway.");
+    }
+    TransferPlan transfer =
+        carrier(request).planTransfer(rounded, destination, quote.price().orElseThrow());
+    Optional<ContractCall> purchase =
+        gas.offer()
+            .filter(_ -> buys)
+            .map(offer ->
+                GasOrder.accept(
+                    offer, source, destination, request.recipient().orElseThrow(), report));
+    report.calls(transfer.calls());
+    Optional<Plan> optIn = optsIn ? Optional.of(optIn(key.orElseThrow(), quote)) : Optional.empty();
+    return Optional.of(new Passed(transfer, optIn, purchase));
+  }
+
+  /**
+   * Returns the purchase of a named amount of gas without a transfer, or empty if it is refused.
+   */
+  Optional<ContractCall> runForGas(GasOrder order, AccountAddress recipient) throws IOException {
+    Quote quote;
+    try (SendCheck check = check()) {
+      quote =
+          check.purchase(
+              new QuoteRequest.OfPurchase(
+                  source.id(),
+                  destination.id(),
+                  order.amount().orElseThrow(),
+                  Optional.of(recipient.address())));
+    }
+    List<Warning> findings = new ArrayList<>(quote.warnings());
+    findings.addAll(nodeFindings(/* isDeposit= */ false));
+    return report.review(findings, accepted)
+        ? quote.gas().map(offer -> GasOrder.accept(offer, source, destination, recipient, report))
+        : Optional.empty();
+  }
+
+  private SendCheck check() {
+    return new SendCheck(known, chains::open, Access.COMMAND);
+  }
+
+  private GasQuote gas(Optional<GasOrder> order, Quote quote, AccountAddress recipient)
+      throws IOException {
+    if (quote.has(Warning.DESTINATION_UNCHECKED)) {
+      return new GasQuote(Optional.empty(), List.of("the destination's pools cannot be read"));
+    }
+    return order.flatMap(GasOrder::amount).isPresent()
+        ? order.get().quote(source, chains.open(destination), recipient)
+        : new GasQuote(quote.gas(), List.of());
+  }
+
+  /** Returns what only nodes know. A node adds the same of itself to its quotes. */
+  private List<Warning> nodeFindings(boolean isDeposit) {
+    StreamId stream = new StreamId(source.id(), destination.id());
+    List<Warning> findings = new ArrayList<>();
+    halts.faults().forEach(halt -> findings.add(halt.asHalt(stream, isDeposit)));
+    boolean refuses = isDeposit && areNodesNamed;
+    for (String failure : halts.failures()) {
+      findings.add(
+          new Warning(
+              Warning.STREAM_UNCHECKED,
+              StreamWarning.sentence(failure),
+              "Check --node or --config.",
+              refuses,
+              refuses));
+    }
+    return findings;
+  }
+
+  private TokenCarrier carrier(TransferRequest request) {
+    return source.routes().stream()
+        .filter(route -> request.route().equals(Optional.of(route.address())))
+        .findFirst()
+        .map(source::carrier)
+        .orElseGet(source::tokenBridge);
+  }
+
+  private Plan optIn(AccountKey key, Quote quote) throws IOException {
+    return chains.open(destination).as(key).tokenBridge().optIn(quote.arrives().orElseThrow());
+  }
+
+  /**
+   * Returns the account for which a key can sign on a chain now, if there is one. It opens the
+   * chain only if the account may have been rekeyed.
+   */
+  static Optional<AccountAddress> controlledAccount(
+      Chains chains, ChainDescriptor chain, AccountKey key) throws IOException {
+    if (key instanceof ExportAccount) {
+      return Optional.empty(); // On another chain, its address may have other owners or none.
+    }
+    return Families.of(chain).controlledAccount(chains, chain, key);
+  }
+}

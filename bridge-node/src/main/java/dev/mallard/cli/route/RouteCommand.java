@@ -1,0 +1,282 @@
+package dev.mallard.cli.route;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.model.Payout;
+import dev.mallard.cli.admin.ArrivalGasOptions;
+import dev.mallard.cli.common.ChainName;
+import dev.mallard.cli.common.CommandGroup;
+import dev.mallard.cli.common.ExitCode;
+import dev.mallard.cli.governance.ResumeGuard;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.issuer.KnownChains;
+import dev.mallard.operations.evm.issuer.LinkedRoute;
+import dev.mallard.operations.evm.issuer.RouteEnd;
+import dev.mallard.operations.evm.issuer.RouteRequest;
+import dev.mallard.operations.evm.issuer.RouteSearch;
+import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.price.ArrivalTarget;
+import dev.mallard.operations.family.model.token.Rate;
+import dev.mallard.operations.family.model.transfer.Carrier;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.text.Plural;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code mallard route} command, with its subcommands that need only a few lines. */
+@Command(
+    name = "route",
+    description =
+        "Deploy and manage token routes, with which an issuer keeps its own token on several chains.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {
+      RouteDeployCommand.class,
+      RouteStatusCommand.class,
+      RouteReplaceCommand.class,
+      RoutePauseCommand.class,
+      RouteCancelCommand.class,
+      RouteRolesCommand.class
+    },
+    footer = {"", "Start with `mallard route deploy`; docs/integrate/ROUTES.md has the guide."})
+public final class RouteCommand extends CommandGroup {
+  @Command(
+      name = "list",
+      description = {
+        "Verify an existing route, find its contracts on the other chains, and add them to the chain files. Needs no key.",
+        "Any account can deploy a route with any symbol, so take the address from the token's issuer."
+      },
+      mixinStandardHelpOptions = true)
+  int list(
+      @Mixin ListingArguments given,
+      @Option(names = "--dry-run", description = "Only verify and show the route.")
+          boolean isDryRun)
+      throws IOException {
+    ChainOptions files = given.files();
+    RouteSearch search = new RouteSearch(files.chains());
+    LinkedRoute route = find(given, search);
+    requireSound(files.chains(), route);
+    route
+        .ends()
+        .forEach(end ->
+            println(
+                end.label() + " " + end.describeCustody() + ".",
+                "  It has " + RouteEnd.describe(end.roles()) + "."));
+    println(route.describeTrust());
+    route.unverified().forEach(this::warn);
+    route.closures().forEach(this::warn);
+    LinkedRoute.partialVerification(route.roles()).ifPresent(this::warn);
+    for (LinkedRoute other : RouteOptions.matching(search.listed(), route.token().symbol())) {
+      if (other.isInService() && route.ends().stream().noneMatch(other.ends()::contains)) {
+        warn("the listed route " + other.label() + " has the same symbol");
+      }
+    }
+    if (isDryRun) {
+      return ExitCode.OK;
+    }
+    files.requireWritable(route.byChain().keySet());
+    boolean hasChanged = false;
+    for (RouteEnd end : route.ends()) {
+      hasChanged |= files.update(end.id(), listed -> listed.withRoute(end.address()));
+    }
+    println(hasChanged ? "The route is listed now." : "The route is listed already.");
+    files.reportChanges();
+    return ExitCode.OK;
+  }
+
+  static LinkedRoute find(ListingArguments given, RouteSearch search) throws IOException {
+    List<RouteEnd> found = new ArrayList<>();
+    for (ChainFile file : given.candidates()) {
+      search.read(file.id(), given.address()).ifPresent(found::add);
+    }
+    if (found.isEmpty()) {
+      throw new Refusal(given.describeMissing("token route"));
+    }
+    LinkedRoute route = search.around(List.of(found.getFirst()));
+    if (!route.ends().containsAll(found)) {
+      throw new Refusal(given.describeAmbiguous("routes"));
+    }
+    return route;
+  }
+
+  private void requireSound(KnownChains chains, LinkedRoute route) throws IOException {
+    // A replaced route may be listed beside its successor, for the history of its transfers.
+    boolean isSuccessorListed =
+        !route.successors().isEmpty()
+            && new RouteSearch(chains).listed().routes().stream().anyMatch(route::isReplacedBy);
+    Optional<String> flaw =
+        Stream.of(
+                route.unproven(this::warn),
+                isSuccessorListed ? List.<String>of() : route.successors(),
+                route.errors(),
+                route.missingLinks())
+            .flatMap(List::stream)
+            .findFirst();
+    if (flaw.isPresent()) {
+      throw new Refusal("the route was not listed: " + flaw.get());
+    }
+    for (RouteEnd end : route.ends()) {
+      for (RsmId remote : end.links().keySet()) {
+        if (chains.has(remote) && !chains.verifyConnection(end.id(), remote)) {
+          throw new Refusal(
+              "the route was not listed: "
+                  + chainLabel(end.id())
+                  + " and "
+                  + chainLabel(remote)
+                  + " are not connected");
+        }
+      }
+    }
+  }
+
+  @Command(
+      name = "unlist",
+      description = {
+        "Remove a route from the chain files: the given contract, and those that are linked with it. Needs no key.",
+        "The route itself goes on working."
+      },
+      mixinStandardHelpOptions = true)
+  int unlist(@Mixin ListingArguments given) throws IOException {
+    RouteSearch search = new RouteSearch(given.files().chains());
+    given.unlist(
+        ListedApplications::routes,
+        ListedApplications::withoutRoute,
+        chain -> {
+          Map<RsmId, BridgeAddress> linked = new LinkedHashMap<>();
+          search
+              .read(chain, given.address())
+              .ifPresent(end -> {
+                LinkedRoute route = search.around(List.of(end));
+                // A faulty route can name another route's contract, which must stay.
+                route.ends().stream()
+                    .filter(peer ->
+                        search.around(List.of(peer)).ends().contains(end) || peer.links().isEmpty())
+                    .forEach(peer -> linked.put(peer.id(), peer.address()));
+                route.unread().values().forEach(unread -> warn(unread.reason()));
+              });
+          return linked;
+        });
+    return ExitCode.OK;
+  }
+
+  @Command(
+      name = "resume",
+      description = {
+        "End a route's pause, as its issuer.",
+        "It refuses while a forged payout or refund waits, and unless it can rule out a forgery that no rewind has undone."
+      },
+      mixinStandardHelpOptions = true)
+  int resume(
+      @Option(
+              names = "--with",
+              paramLabel = "CHAIN",
+              converter = ChainName.class,
+              description = "Only the transfers to and from this chain, by name or ID.")
+          @Nullable Long with,
+      @Mixin ResumeGuard guard,
+      @Mixin RouteOptions route)
+      throws IOException {
+    route.requireLink("--with", with);
+    KnownChains chains = route.files().chains();
+    return route.applyAsIssuer((end, wallet) -> {
+      List<Step> steps = new ArrayList<>();
+      for (RsmId remote : RouteOptions.remotes(end, with)) {
+        Step step = end.setPaused(wallet, remote, false);
+        if (!step.isDone().holds()) {
+          guard.checkRoute(chains.deployment(end.id()), end.contract(), remote, chains.files());
+          warnOfPayouts(end, remote);
+          steps.add(step);
+        }
+      }
+      return steps;
+    });
+  }
+
+  private void warnOfPayouts(RouteEnd end, RsmId remote) throws IOException {
+    int waiting = end.contract().payoutsOf(Payout.Selection.from(remote)).size();
+    if (waiting > 0) {
+      warn(
+          ("this lets "
+                  + chainLabel(end.id())
+                  + " release "
+                  + Plural.of(waiting, "waiting payout")
+                  + " from "
+                  + chainLabel(remote))
+              + " when due; `mallard route status` lists them");
+    }
+  }
+
+  @Command(
+      name = "limit",
+      description = {
+        "Change a route's rate limits, as its issuer.",
+        "A changed limit begins with its whole capacity free."
+      },
+      mixinStandardHelpOptions = true)
+  int limit(
+      @Mixin RouteLimitOptions options, @Mixin LooseningGuard guard, @Mixin RouteOptions route)
+      throws IOException {
+    RouteRequest.Limits limits = options.parse(route.files(), guard);
+    for (RsmId remote : limits.capacities().specific().keySet()) {
+      route.requireLink("--limit", remote.value());
+    }
+    return route.applyAsIssuer((end, wallet) -> {
+      List<Step> steps = new ArrayList<>();
+      for (RsmId remote : end.links().keySet()) {
+        if (limits.capacities().on(remote).isPresent()) {
+          Rate rate = limits.rate(end.id(), end.custody().decimals(), end.roles(), remote);
+          if (end.isLoosenedBy(remote, rate)) {
+            guard.check(route.files(), remote, end.id());
+          }
+          steps.add(end.setLimit(wallet, remote, rate));
+        }
+      }
+      return steps;
+    });
+  }
+
+  @Command(
+      name = "arrival-gas",
+      description = {
+        "Give each transfer the gas that its destination needs, now and after a scheduled hard fork.",
+        "The route's issuer sets it, and senders pay for it. GAS is from 200000 to 1000000."
+      },
+      mixinStandardHelpOptions = true)
+  int arrivalGas(@Mixin ArrivalGasOptions gas, @Mixin RouteOptions route) throws IOException {
+    Optional<ArrivalTarget> chosen = gas.chosen(Carrier.Kind.ROUTE);
+    Long to = gas.to();
+    route.requireLink("--to", to);
+    return route.applyAsIssuer((end, wallet) -> {
+      List<Step> steps = new ArrayList<>();
+      for (RsmId remote : RouteOptions.remotes(end, to)) {
+        RouteEnd peer = route.route().byChain().get(remote);
+        if (chosen.isPresent()) {
+          long needed = peer == null ? 0 : RouteEnd.neededOn(peer.chain()).gas();
+          if (chosen.get().gas() < needed) {
+            warn(chainLabel(remote) + " needs " + needed + " gas, so some transfers will fail");
+          }
+          steps.add(end.setArrivalGas(wallet, remote, chosen.get()));
+        } else if (peer != null) {
+          steps.add(end.setArrivalGas(wallet, remote, RouteEnd.neededOn(peer.chain())));
+        } else {
+          route.fail(
+              "cannot tell what "
+                  + chainLabel(remote)
+                  + " needs: give its file and a working RPC, or GAS");
+        }
+      }
+      return steps;
+    });
+  }
+}

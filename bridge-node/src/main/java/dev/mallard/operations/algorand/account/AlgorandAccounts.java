@@ -1,0 +1,40 @@
+package dev.mallard.operations.algorand.account;
+
+import dev.mallard.chain.algorand.AlgorandProvider;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+
+/** Addresses and amounts on Algorand. */
+public final class AlgorandAccounts {
+  /** The supply of ALGO, in microALGO. */
+  public static final long SUPPLY = 10_000_000_000_000_000L;
+
+  private AlgorandAccounts() {}
+
+  /** Returns an account's address in the form that all families share. */
+  public static AccountAddress of(Address account) {
+    return new AccountAddress(
+        AlgorandProvider.FAMILY,
+        account.toString(),
+        ShortAddresses.ofAccount(account),
+        account.bytes());
+  }
+
+  /** Formats microALGO exactly, as in "1.5 ALGO". */
+  public static String algo(long microAlgos) {
+    return AlgorandChain.ALGO.exact(BigInteger.valueOf(microAlgos));
+  }
+
+  /** Returns a user's amount as a number to which fees and deposits can be added safely. */
+  public static long withinSupply(BigInteger microAlgos) throws IOException {
+    if (microAlgos.compareTo(BigInteger.valueOf(SUPPLY)) > 0) {
+      throw new IOException(
+          AlgorandChain.ALGO.exact(microAlgos) + " exceed the total supply: give amounts in ALGO");
+    }
+    return microAlgos.longValueExact();
+  }
+}

@@ -1,0 +1,97 @@
+package dev.mallard.operations.algorand.claim;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.claim.EntryLog;
+import dev.mallard.operations.family.model.claim.LoggedEntry;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Has the Outbox record its accumulator at an entry, working back from the current one. The batches
+ * have fixed boundaries, so an interrupted proof resumes.
+ */
+record AccumulatorProof(Claimant claimant, EntryLog outgoing, MessageId id) {
+  private static final int BATCH_ENTRIES = 127;
+  private static final long BATCH_MICROALGOS = Deposits.ACCUMULATOR + 4_000;
+  private static final long ENTRY_MICROALGOS = 250;
+
+  Step step() throws IOException {
+    long later = count() - id.index();
+    long groups = 1 + Math.ceilDiv(later, BATCH_ENTRIES);
+    return new Step(
+        "prove to the Outbox that "
+            + id
+            + " was sent"
+            + (groups == 1 ? "" : ", in up to " + groups + " groups"),
+        groups * BATCH_MICROALGOS + later * ENTRY_MICROALGOS,
+        () -> isRecorded(id.index()),
+        this::prove);
+  }
+
+  private void prove() throws IOException {
+    List<LoggedEntry> entries = outgoing.range(id.index(), lowestRecorded());
+    int to = entries.size() - 1;
+    while (to > 0) {
+      int from = (to - 1) / BATCH_ENTRIES * BATCH_ENTRIES;
+      List<Hash32> hashes =
+          entries.subList(from + 1, to + 1).stream().map(LoggedEntry::hash).toList();
+      claimant.execute(
+          outbox()
+              .noteFormerAcc(
+                  claimant.signer(),
+                  destination(),
+                  id.index() + from,
+                  entries.get(from).acc(),
+                  hashes));
+      to = from;
+    }
+  }
+
+  /** Returns the lowest recorded batch boundary. If there is none, it records the current count. */
+  private long lowestRecorded() throws IOException {
+    long before = count();
+    OptionalLong boundary = firstRecorded(id.index(), before, BATCH_ENTRIES);
+    if (boundary.isPresent()) {
+      return boundary.getAsLong();
+    }
+    if (isRecorded(before)) {
+      return before;
+    }
+    claimant.execute(outbox().noteAcc(claimant.signer(), destination()));
+    return firstRecorded(before, count(), 1)
+        .orElseThrow(() ->
+            new IOException(
+                "algod does not show the recorded accumulator yet: repeat this command"));
+  }
+
+  private OptionalLong firstRecorded(long first, long last, int step) throws IOException {
+    for (long count = first; count <= last; count += step) {
+      if (isRecorded(count)) {
+        return OptionalLong.of(count);
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private boolean isRecorded(long count) throws IOException {
+    return claimant.chain().reader().accumulator(destination(), count).isPresent();
+  }
+
+  private long count() throws IOException {
+    return claimant.stream(destination()).count();
+  }
+
+  private OutboxClient outbox() {
+    return claimant.chain().apps().outbox();
+  }
+
+  private RsmId destination() {
+    return id.stream().destination();
+  }
+}

@@ -1,0 +1,171 @@
+package dev.mallard.operations.algorand.claim;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Tickets;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.token.TokenEvent;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.model.Payout;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.token.TokenText;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bouncycastle.util.BigIntegers;
+
+/**
+ * The payouts that wait in Algorand's TokenBridge ([AVM-8]). A transfer has at most one, so its ID
+ * names it.
+ */
+public record AlgorandPayouts(Claimant claimant) {
+  private static final String GONE = "it has just been paid or cancelled";
+
+  /** A payout's name does not show its remote chain, so all are read unless a transfer is named. */
+  public List<Payout> waiting(Payout.Selection selection) throws IOException {
+    if (selection.transfer().isPresent()) {
+      return named(selection.transfer().get());
+    }
+    return read(claimant.tokens().payouts()).stream()
+        .filter(payout -> selection.remote().stream().allMatch(id -> id.value() == payout.remote()))
+        .toList();
+  }
+
+  /** Returns why a payout cannot be released now, to its owner or to another account. */
+  public Optional<String> obstacle(Payout payout, Optional<String> to) throws IOException {
+    if (to.isPresent() && !to.get().equals(payout.owner()) && !isOwn(payout)) {
+      return Optional.of(
+          "only its owner, " + payout.owner() + ", may redirect the payout to another account");
+    }
+    Optional<TransferBox> box = claimant.tokens().payout(boxName(payout));
+    return box.isEmpty()
+        ? Optional.of(GONE)
+        : new ReleaseCheck(claimant, box.get()).obstacle(receiver(payout, to));
+  }
+
+  /** Plans to release payouts that have no obstacle. */
+  public Plan planRelease(List<Payout> payouts, Optional<String> to) throws IOException {
+    List<Step> steps = new ArrayList<>();
+    // An unfunded refund goes last, because it ends the plan if the rate limit delays it.
+    List<Step> last = new ArrayList<>();
+    for (Payout payout : payouts) {
+      List<Step> part = isUnfunded(payout) ? last : steps;
+      part.add(step("release", payout, receiver(payout, to), () -> release(payout, to)));
+    }
+    steps.addAll(last);
+    return claimant.plan(steps);
+  }
+
+  /** Plans the administrator's cancellation of a payout. */
+  public Plan planCancellation(String name) throws IOException {
+    RsmId chain = claimant.chain().id();
+    Payout payout =
+        named(MessageId.parse(name).orElseThrow()).stream()
+            .findFirst()
+            .orElseThrow(() ->
+                new IOException(
+                    "no payout is waiting for "
+                        + name
+                        + " on "
+                        + chainLabel(chain)
+                        + ": see `mallard release --list`"));
+    TokenClient bridge = claimant.tokens().client();
+    String signature = "cancel(" + boxName(payout).toHex() + ")";
+    claimant.chain().requireAdmin(claimant.wallet().address(), bridge.id(), signature);
+    Transaction call = bridge.cancel(claimant.signer(), boxName(payout));
+    Step step =
+        step(
+            "cancel",
+            payout,
+            receiver(payout, Optional.empty()),
+            () -> claimant.execute(List.of(call)));
+    String effect = "a cancelled payout cannot be released";
+    if (claimant.wallet().isExported()) {
+      // The file of a permanent step cannot be discarded, so an unusable one could outlast the
+      // hold.
+      Runner.tell("Permanent: " + effect + ".");
+      return claimant.plan(List.of(step));
+    }
+    return claimant.plan(List.of(step.permanent(effect)));
+  }
+
+  /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */
+  private Step step(String verb, Payout payout, Address receiver, Step.Task task) {
+    String amount = TokenText.amount(claimant.deployment(), payout.token(), payout.amount());
+    return new Step(
+        verb + " payout " + payout.name() + " to " + receiver + ": " + amount,
+        Claimant.CALL_MICROALGOS,
+        () -> false,
+        task);
+  }
+
+  private void release(Payout payout, Optional<String> to) throws IOException {
+    TokenClient bridge = claimant.tokens().client();
+    ExecutedTransaction result =
+        claimant.execute(
+            List.of(bridge.release(claimant.signer(), boxName(payout), receiver(payout, to))));
+    for (TokenEvent event : TokenEvent.of(bridge, result)) {
+      // A refund that had no funds enters the rate limit only now.
+      if (event instanceof TokenEvent.Delayed delayed) {
+        throw new IOException(
+            "payout "
+                + payout.name()
+                + " has its funds now, and the rate limit delays it until "
+                + Instant.ofEpochSecond(delayed.readyAt())
+                + ": repeat this command then");
+      }
+    }
+  }
+
+  /** Returns a transfer's arrival or refund, if it waits. */
+  private List<Payout> named(MessageId id) throws IOException {
+    boolean isArrival = id.stream().destination().equals(claimant.chain().id());
+    List<Payout> candidates =
+        isArrival
+            ? read(List.of(Tickets.ofArrival(id.stream().source(), id.index())))
+            : read(claimant.tokens().payouts());
+    return candidates.stream().filter(payout -> payout.transfer().equals(Optional.of(id))).toList();
+  }
+
+  private List<Payout> read(List<BridgeAddress> names) throws IOException {
+    List<Payout> found = new ArrayList<>();
+    for (BridgeAddress name : names) {
+      claimant
+          .tokens()
+          .payout(name)
+          .ifPresent(box -> found.add(box.payout(claimant.chain().id(), name.toBytes())));
+    }
+    return found;
+  }
+
+  private boolean isUnfunded(Payout payout) throws IOException {
+    return claimant
+        .tokens()
+        .payout(boxName(payout))
+        .filter(box -> box.state() == TransferBox.State.UNFUNDED_REFUND)
+        .isPresent();
+  }
+
+  private boolean isOwn(Payout payout) {
+    return payout.owner().equals(claimant.wallet().address().toString());
+  }
+
+  private static Address receiver(Payout payout, Optional<String> to) {
+    return Address.parse(to.orElse(payout.owner()));
+  }
+
+  private static BridgeAddress boxName(Payout payout) {
+    return BridgeAddress.of(
+        BigIntegers.asUnsignedByteArray(BridgeAddress.ADDRESS_BYTES, payout.key()));
+  }
+}

@@ -1,0 +1,202 @@
+package dev.mallard.operations.algorand.claim;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.BoxNames;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.Trial;
+import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.claim.EntryLog;
+import dev.mallard.operations.family.model.claim.LoggedEntry;
+import dev.mallard.operations.family.model.claim.Retry;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The answers and cancellations from one chain that wait for a retry or a claim ([AVM-5]). Algorand
+ * stores only their hashes.
+ */
+public final class KeptEntries {
+  private static final long RESTORE_FEE = 2_000;
+
+  private final Claimant claimant;
+  private final AlgorandChain chain;
+  private final RsmId remote;
+  private final List<String> gaps = new ArrayList<>();
+  private Hash32 top = Hash32.ZERO;
+  private OverflowStack stack = new OverflowStack(List.of(), Optional.empty());
+
+  public KeptEntries(Claimant claimant, RsmId remote) {
+    this.claimant = claimant;
+    this.chain = claimant.chain();
+    this.remote = remote;
+  }
+
+  /** Returns the kept entries that the other chain has really sent, newest first. */
+  List<LoggedEntry> find(EntryLog incoming) throws IOException {
+    Set<Hash32> hashes = new HashSet<>(stack().entryHashes());
+    stack.gap().ifPresent(this::noteGap);
+    BoxNames boxes =
+        chain.algod().boxNames(chain.apps().outbox().id(), Bytes.of('k'), BoxNames.LIMIT_MAX);
+    boxes.names().stream()
+        .filter(name -> name.size() == 1 + Hash32.HASH_BYTES)
+        .forEach(name -> hashes.add(Hash32.of(name.toArray(), 1)));
+    List<LoggedEntry> found = new ArrayList<>();
+    if (hashes.isEmpty()) {
+      return found;
+    }
+    try {
+      var _ =
+          incoming.newest(
+              Long.MAX_VALUE,
+              entry -> {
+                // With too many boxes to list, each entry's own box is read, so that a flood hides
+                // no claim.
+                if (hashes.remove(entry.hash()) || (boxes.hasMore() && hasBox(entry))) {
+                  found.add(entry);
+                }
+                return hashes.isEmpty() && !boxes.hasMore();
+              });
+    } catch (IOException | UncheckedIOException unreadable) {
+      noteGap(String.valueOf(unreadable.getMessage()));
+    }
+    return found;
+  }
+
+  /** Returns why {@link #find} may have missed entries. */
+  List<String> gaps() {
+    return List.copyOf(gaps);
+  }
+
+  /** Returns the retry of the response to an outgoing message, if it is kept. */
+  public Optional<Retry> response(MessageId message, EntryLog incoming) throws IOException {
+
+    Optional<LoggedEntry> response =
+        find(incoming).stream()
+            .filter(entry ->
+                entry.answer().filter(answer -> answer.index() == message.index()).isPresent())
+            .findFirst();
+    if (response.isEmpty() && !gaps().isEmpty()) {
+      throw new IOException(gaps().getFirst());
+    }
+    return response.isEmpty()
+        ? Optional.empty()
+        : Optional.of(retry(message, response.get(), _ -> {}));
+  }
+
+  /** Plans the retry of an answer. */
+  Retry retry(MessageId message, LoggedEntry answer, Consumer<ExecutedTransaction> onDone)
+      throws IOException {
+    String name = Retry.responseName(message, answer.id());
+    Transaction call = chain.apps().inbox().retry(claimant.signer(), remote, answer.entry());
+    boolean isRefund =
+        answer.answer().filter(payload -> payload.sender().equals(claimant.bridge())).isPresent();
+    Optional<String> obstacle = isRefund ? claimant.refundObstacle(remote) : claimant.pause(remote);
+    long fee = Claimant.CALL_MICROALGOS;
+    if (obstacle.isEmpty()
+        && chain.reader().isKept(answer.hash())
+        && claimant.wallet().spendable() >= fee) {
+      Trial trial = Trial.of(chain, claimant.wallet(), List.of(call));
+      obstacle = trial.refusal();
+      fee = obstacle.isEmpty() ? trial.plan().orThrow().fee() : fee;
+    }
+    return new Retry(
+        name,
+        obstacle,
+        claimant.plan(
+            List.of(restoring(answer), settling("retry " + name, fee, answer, call, onDone))));
+  }
+
+  /**
+   * Returns the step that gives an entry a box. It is complete unless the entry is on the stack.
+   */
+  Step restoring(LoggedEntry kept) throws IOException {
+    int count = stack().downTo(kept.hash()).size();
+    return new Step(
+        "pay for the storage of "
+            + kept.id()
+            + (count > 1 ? " and of up to " + (count - 1) + " kept after it" : "")
+            + ", because the reserve was empty",
+        count * (Deposits.KEPT_ENTRY + RESTORE_FEE),
+        () -> stack().downTo(kept.hash()).isEmpty(),
+        () -> {
+          for (AppEvent.Overflowed next : stack().downTo(kept.hash())) {
+            claimant.execute(chain.apps().outbox().restoreKept(claimant.signer(), next));
+          }
+        });
+  }
+
+  /**
+   * Returns the step whose call uses up a kept entry. It also succeeds if another account has done
+   * that.
+   */
+  Step settling(
+      String description,
+      long fee,
+      LoggedEntry kept,
+      Transaction call,
+      Consumer<ExecutedTransaction> onDone) {
+    Step.Check isSettled =
+        () -> stack().downTo(kept.hash()).isEmpty() && !chain.reader().isKept(kept.hash());
+    return new Step(
+        description,
+        fee,
+        isSettled,
+        () -> {
+          try {
+            onDone.accept(claimant.execute(List.of(call)));
+          } catch (AlgodException.Rejected refused) {
+            if (!isSettled.holds()) {
+              throw refused;
+            }
+          }
+        });
+  }
+
+  private boolean hasBox(LoggedEntry entry) {
+    try {
+      return (entry.answer().isPresent() || entry.cancelled().isPresent())
+          && chain.reader().isKept(entry.hash());
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure.getMessage(), failure);
+    }
+  }
+
+  private OverflowStack stack() throws IOException {
+    StreamBox stream = claimant.stream(remote);
+    if (!stream.overflow().equals(top)) {
+      stack =
+          OverflowStack.read(
+              stream.overflow(), stream.overflowRound(), new EventSearch(chain)::inRound);
+      top = stream.overflow();
+    }
+    return stack;
+  }
+
+  private void noteGap(String why) {
+    gaps.add(
+        "not all entries that "
+            + chain.file().label()
+            + " keeps from "
+            + chainLabel(remote)
+            + " were checked: "
+            + why);
+  }
+}

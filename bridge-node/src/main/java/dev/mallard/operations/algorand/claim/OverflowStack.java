@@ -1,0 +1,84 @@
+package dev.mallard.operations.algorand.claim;
+
+import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The kept entries that have no box, from the top down, as far as algod has their blocks ([AVM-5]).
+ *
+ * @param gap why the rest of the stack cannot be read
+ */
+public record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
+  static final int DEPTH_MAX = 4_096;
+
+  /** The events of a deployment. */
+  @FunctionalInterface
+  interface Events {
+    /** Returns the events of a round, or empty if its block is pruned. */
+    Optional<List<AppEvent>> inRound(long round) throws IOException;
+  }
+
+  static OverflowStack read(Hash32 top, long topRound, Events events) throws IOException {
+    List<AppEvent.Overflowed> entries = new ArrayList<>();
+    Map<Hash32, AppEvent.Overflowed> inRound = new HashMap<>();
+    Hash32 next = top;
+    long round = topRound;
+    while (!next.equals(Hash32.ZERO)) {
+      if (entries.size() == DEPTH_MAX) {
+        return new OverflowStack(
+            entries, Optional.of("only the top " + DEPTH_MAX + " entries without a box were read"));
+      }
+      if (!inRound.containsKey(next)) {
+        inRound.clear();
+        for (AppEvent event : events.inRound(round).orElse(List.of())) {
+          if (event instanceof AppEvent.Overflowed overflowed) {
+            inRound.put(hash(overflowed), overflowed);
+          }
+        }
+      }
+      AppEvent.Overflowed entry = inRound.get(next);
+      if (entry == null) {
+        return new OverflowStack(
+            entries,
+            Optional.of(
+                "an entry was kept without a box in round "
+                    + round
+                    + ", whose block algod lacks: use an archival algod"));
+      }
+      entries.add(entry);
+      next = entry.below();
+      round = entry.belowRound();
+    }
+    return new OverflowStack(entries, Optional.empty());
+  }
+
+  /** Returns the stack's hash while the given entry is its top. */
+  public static Hash32 hash(AppEvent.Overflowed top) {
+    return PayloadHash.SHA_256.digest(
+        Bytes.concatenate(
+            Bytes.ofUnsignedLong(top.source().value()),
+            Bytes.wrap(top.entryHash().toBytes()),
+            Bytes.wrap(top.below().toBytes()),
+            Bytes.ofUnsignedLong(top.belowRound())));
+  }
+
+  List<Hash32> entryHashes() {
+    return entries.stream().map(AppEvent.Overflowed::entryHash).toList();
+  }
+
+  /**
+   * Returns the entries to restore, in order, to reach the given one; none if it is not on the
+   * stack.
+   */
+  List<AppEvent.Overflowed> downTo(Hash32 entryHash) {
+    return entries.subList(0, entryHashes().indexOf(entryHash) + 1);
+  }
+}

@@ -1,0 +1,5 @@
+/** Claims, waiting payouts and retries on Algorand. */
+@NullMarked
+package dev.mallard.operations.algorand.claim;
+
+import org.jspecify.annotations.NullMarked;

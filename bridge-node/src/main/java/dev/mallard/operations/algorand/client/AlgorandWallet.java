@@ -1,0 +1,230 @@
+package dev.mallard.operations.algorand.client;
+
+import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
+import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
+import dev.mallard.chain.algorand.internal.tx.KeylessSigner;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.BridgeKey;
+import dev.mallard.keys.Ed25519Key;
+import dev.mallard.keys.ExportAccount;
+import dev.mallard.keys.RekeyedAccount;
+import dev.mallard.keys.RemoteKey;
+import dev.mallard.keys.UnrecordedKey;
+import dev.mallard.keys.WalletAccount;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.TransactionPort;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes32;
+
+/**
+ * An account that signs only for the network with the given genesis hash.
+ *
+ * @param maySendUnrecorded whether its key is an {@link UnrecordedKey}
+ */
+public record AlgorandWallet(
+    Algod algod, Bytes32 genesisHash, Signer signer, boolean maySendUnrecorded) {
+  /** Stands for a key without an Algorand account. It has no role, and its plans fail. */
+  private static final Signer NO_ACCOUNT =
+      new KeylessSigner(new Address(Sha512t256.hash("no account")));
+
+  private static final String NO_ACCOUNT_REASON =
+      "--account names an EVM account, which cannot sign on Algorand";
+
+  /** Creates a wallet that sends only through a runner. */
+  public AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
+    this(algod, genesisHash, signer, /* maySendUnrecorded= */ false);
+  }
+
+  /** Returns a key's address, or fails if it has no Algorand account. */
+  public static Address requireAddress(AccountKey key) throws IOException {
+    Signer signer = signerOf(key);
+    if (signer.equals(NO_ACCOUNT)) {
+      throw new IOException(NO_ACCOUNT_REASON);
+    }
+    return signer.address();
+  }
+
+  /** Returns the account that a key acts as. */
+  public static AlgorandWallet of(Algod algod, Bytes32 genesisHash, AccountKey key) {
+    return new AlgorandWallet(algod, genesisHash, signerOf(key), key instanceof UnrecordedKey);
+  }
+
+  /** Returns a key's signer. A secp256k1 key signs through a logic signature ([AVM-1]). */
+  public static Signer signerOf(AccountKey key) {
+    return switch (key) {
+      case BridgeKey own ->
+          BridgeKeyAccount.signer(own.address(), text -> own.sign(text).compact());
+      case Ed25519Key own -> new Ed25519Signer(own.publicKey(), own::sign);
+      case RekeyedAccount(String address, AccountKey authorizer) ->
+          signerOf(authorizer).signingFor(Address.parse(address));
+      case UnrecordedKey unrecorded -> signerOf(unrecorded.key());
+      case RemoteKey remote ->
+          BridgeKeyAccount.signer(remote.address(), text -> remote.sign(text).compact());
+      case ExportAccount.Algorand(String address) -> new KeylessSigner(Address.parse(address));
+      case WalletAccount _, ExportAccount.Safe _ -> NO_ACCOUNT;
+    };
+  }
+
+  /**
+   * Finishes what an interrupted run of the command has left pending, because plans depend on its
+   * effect, and returns this wallet.
+   */
+  public AlgorandWallet resumed() throws IOException {
+    Runner.resume(new AlgorandTransactions(this));
+    return this;
+  }
+
+  /** Returns whether this account's transactions are exported unsigned. */
+  public boolean isExported() {
+    return !isReadOnly() && signer.authorizer() instanceof KeylessSigner;
+  }
+
+  /** Returns this wallet, with the authorizer that the chain names if no key was given. */
+  public AlgorandWallet withAuthorizer() throws IOException {
+    if (!isExported()) {
+      return this;
+    }
+    Address authorizer = algod.account(address()).rekeyedTo().orElse(address());
+    return new AlgorandWallet(
+        algod, genesisHash, new KeylessSigner(authorizer).signingFor(address()));
+  }
+
+  /** Returns whether the wallet has no account, so that its address must not be shown. */
+  public boolean isReadOnly() {
+    return signer.equals(NO_ACCOUNT);
+  }
+
+  public Address address() {
+    return signer.address();
+  }
+
+  /**
+   * Returns the microALGO that the account has above its minimum balance. Fails if the key cannot
+   * sign for it, so that a plan fails before it is shown.
+   */
+  public long spendable() throws IOException {
+    Account state = algod.account(address());
+    Optional<String> obstacle = signingObstacle(state);
+    if (obstacle.isPresent()) {
+      throw new IOException(obstacle.get());
+    }
+    return state.spendable();
+  }
+
+  /**
+   * Returns a plan that this account pays for.
+   *
+   * @param chain the chain's id, or its network's name if it has no id yet
+   */
+  public Plan plan(String chain, List<Step> steps) {
+    return new Plan(new Payer(chain, this), BigInteger.ZERO, steps);
+  }
+
+  private record Payer(String chain, AlgorandWallet wallet) implements TransactionPort.Payer {
+    @Override
+    public TransactionPort<?> port() {
+      return new AlgorandTransactions(wallet);
+    }
+
+    @Override
+    public Plan.Estimate estimate(BigInteger microAlgos, BigInteger sent) throws IOException {
+      return new Plan.Estimate(
+          chain,
+          wallet.address().toString(),
+          sent,
+          microAlgos,
+          BigInteger.valueOf(wallet.spendable()),
+          AlgorandChain.ALGO,
+          /* mayIncludeDeposits= */ true);
+    }
+
+    @Override
+    public IOException explain(Step step, IOException failure) {
+      return switch (failure) {
+        case AlgodException.Rejected _ ->
+            new IOException(
+                "could not " + step.description() + ": " + failure.getMessage(), failure);
+        // The group may have reached the pool, so reporting a failure could make the user pay
+        // twice.
+        case AlgodException _ ->
+            new IOException(
+                ("could not confirm the step \""
+                        + step.description()
+                        + "\": "
+                        + failure.getMessage())
+                    + "; it may still take effect, so check the account before you repeat a payment",
+                failure);
+        default -> failure;
+      };
+    }
+  }
+
+  /** Sends the calls as one group, waits for their block, and returns one result for each call. */
+  public List<ExecutedTransaction> execute(BridgeApps apps, List<Transaction> calls)
+      throws IOException {
+    TransactionParams params = algod.transactionParams();
+    if (!genesisHash.equals(params.genesisHash())) {
+      throw new AlgodException.Rejected(
+          ("algod at " + algod.name() + " is on another network: its genesis hash is ")
+              + (params.genesisHash().toBase64String() + ", not " + genesisHash.toBase64String()));
+    }
+    try {
+      Ready built = apps.planner(algod, signer).build(calls, params).orThrow();
+      return send(built).subList(built.firstCall(), built.firstCall() + calls.size());
+    } catch (AlgodException.Rejected refused) {
+      throw new AlgodException.Rejected(apps.explain(algod, String.valueOf(refused.getMessage())));
+    }
+  }
+
+  /** Sends a group through the runner, waits for its block, and returns all its results. */
+  public List<ExecutedTransaction> send(Ready built) throws IOException {
+    return send(built, built.firstCall(), Optional.empty());
+  }
+
+  /**
+   * Like {@link #send(Ready)}, for a group that the user knows by the transaction at the position
+   * {@code main}, or by a transfer's ticket.
+   */
+  public List<ExecutedTransaction> send(Ready built, int main, Optional<String> ticket)
+      throws IOException {
+    AlgorandTransactions port = new AlgorandTransactions(this);
+    String _ =
+        Runner.send(port, () -> new AlgorandTransactions.Unsigned(built.group(), main, ticket));
+    return port.results();
+  }
+
+  /** Returns why the key cannot sign for the account in the given state, or empty if it can. */
+  public Optional<String> signingObstacle(Account state) {
+    if (isReadOnly()) {
+      return Optional.of(NO_ACCOUNT_REASON);
+    }
+    Address expected = state.rekeyedTo().orElse(address());
+    Address actual = signer.authorizer().address();
+    if (expected.equals(actual)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        state.rekeyedTo().isPresent()
+            ? ("account " + address() + " was rekeyed to " + expected)
+                + (", so this key cannot sign for it: give that address's keystore, and --account "
+                    + address())
+            : ("account " + address() + " is not rekeyed on this network, so the key of " + actual)
+                + " cannot sign for it: check --account");
+  }
+}

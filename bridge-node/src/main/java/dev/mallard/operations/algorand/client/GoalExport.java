@@ -1,0 +1,195 @@
+package dev.mallard.operations.algorand.client;
+
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.flow.send.ExportPort;
+import dev.mallard.operations.flow.send.ExportRequest;
+import dev.mallard.operations.flow.send.SignedTransaction;
+import dev.mallard.operations.flow.send.TransactionRecord;
+import dev.mallard.operations.flow.send.TransactionRecord.Status;
+import dev.mallard.text.Plural;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * Writes one unsigned group as a {@code goal clerk} file. Its ids do not depend on the signatures,
+ * so the network executes the file at most once, and it is looked up like a signed group.
+ */
+record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
+    implements ExportPort<AlgorandTransactions.Unsigned> {
+  /** Slightly above the public networks' average. */
+  private static final Duration ROUND = Duration.ofSeconds(3);
+
+  /**
+   * About a month. A file can block its command until it expires, so a mistyped round must fail.
+   */
+  private static final long LEAD_ROUNDS_MAX = 1_000_000;
+
+  @Override
+  public SignedTransaction prepare(
+      AlgorandTransactions.Unsigned unsigned, ExportRequest request, Optional<String> payment)
+      throws IOException {
+    List<Transaction> members = new ArrayList<>(unsigned.group().transactions());
+    if (!members.stream().allMatch(one -> one.sender().address().equals(wallet.address()))) {
+      throw new Refusal(
+          "--export is not possible, because the group also has logic signatures, which goal's signing would break: any funded account can send it with --key or --signer");
+    }
+    // The lease also excludes a file from another machine, in shared rounds.
+    payment.ifPresent(name ->
+        members.set(
+            unsigned.main(),
+            members.get(unsigned.main()).withLease(Sha512t256.hash("Mallard export " + name))));
+    long now = unsigned.group().params().firstValid();
+    Group group = new Group(members, window(unsigned.group().params(), request));
+    long first = group.params().firstValid();
+    long leadHours = ROUND.multipliedBy(first - now).toHours();
+    String id = group.ids().get(unsigned.main()).toString();
+    return new SignedTransaction(
+        group.params().lastValid(),
+        List.of(id),
+        unsigned.ticket().orElse(id),
+        Map.of(
+            // A search begins after this round.
+            "firstValid",
+            Long.toString(Math.max(now, first - 1)),
+            "window",
+            "from round "
+                + first
+                + " to "
+                + group.params().lastValid()
+                + ", and was planned in round "
+                + now
+                + (leadHours > 0 ? ", about " + Plural.of(leadHours, "hour") + " earlier" : ""),
+            CALLS,
+            group.callsDigest().toHexString(),
+            "spends",
+            Boolean.toString(members.stream().anyMatch(one -> one.balanceNeeded() > 0)),
+            "bytes",
+            Bytes.concatenate(group.unsigned().stream().map(MsgpackMap::encoded).toList())
+                .toBase64String()));
+  }
+
+  /**
+   * The window never begins in the past, where an equal group may have executed with the same ids.
+   */
+  private static TransactionParams window(TransactionParams now, ExportRequest request)
+      throws Refusal {
+    long first = request.firstRound().orElse(now.firstValid());
+    long last = first + request.validRounds();
+    if (last <= now.firstValid()) {
+      throw new Refusal(
+          "the file would expire in round "
+              + last
+              + ", and the network is in round "
+              + now.firstValid()
+              + ": give a later --first-round");
+    }
+    if (first - now.firstValid() > LEAD_ROUNDS_MAX) {
+      throw new Refusal(
+          "--first-round "
+              + first
+              + " is more than "
+              + LEAD_ROUNDS_MAX
+              + " rounds after the current round "
+              + now.firstValid());
+    }
+    return new TransactionParams(
+        now.genesisId(),
+        now.genesisHash(),
+        now.minFee(),
+        now.feePerByte(),
+        Math.max(first, now.firstValid()),
+        last);
+  }
+
+  @Override
+  public boolean spends(SignedTransaction prepared) {
+    return Boolean.parseBoolean(prepared.get("spends"));
+  }
+
+  /** Algod simulates one group, and the next one's references depend on its effect. */
+  @Override
+  public boolean fits(List<TransactionRecord> batch) {
+    return batch.size() == 1;
+  }
+
+  @Override
+  public TransactionRecord lookUp(TransactionRecord exported, ExportPort.Claims claims)
+      throws IOException {
+    boolean isEarly = port.firstOpenSlot() <= AlgorandTransactions.firstValid(exported.signed());
+    if (isEarly && exported.status().isOpen()) {
+      return exported.with(Status.MISSING);
+    }
+    TransactionRecord found = port.lookUp(exported);
+    // Without a label, the chain's state shows whether the step is done.
+    return found.status() == Status.UNKNOWN && found.label().isEmpty()
+        ? found.with(Status.LAPSED)
+        : found;
+  }
+
+  @Override
+  public Duration sinceExecution(TransactionRecord executed) throws IOException {
+    return ROUND.multipliedBy(
+        port.firstOpenSlot() - AlgorandTransactions.firstValid(executed.signed()));
+  }
+
+  @Override
+  public String describeUnknown() {
+    return "may have executed in blocks that algod lacks. Use an archival algod, or check the account";
+  }
+
+  @Override
+  public boolean expires() {
+    return true;
+  }
+
+  @Override
+  public String target(TransactionRecord exported) {
+    return exported.label();
+  }
+
+  @Override
+  public String extension() {
+    return ".txn";
+  }
+
+  @Override
+  public Bytes encode(String name, List<TransactionRecord> batch) {
+    return Bytes.fromBase64String(batch.getFirst().signed().get("bytes"));
+  }
+
+  @Override
+  public List<String> instructions(Path file, List<TransactionRecord> batch) {
+    Address authorizer = wallet.signer().authorizer().address();
+    return List.of(
+        "Transaction "
+            + batch.getFirst().id()
+            + " is valid "
+            + batch.getFirst().signed().get("window")
+            + ".",
+        "  goal clerk inspect " + file,
+        authorizer.equals(wallet.address())
+            ? "  goal clerk multisig sign -t "
+                + file
+                + " -a MEMBER    (each signer; for one key, goal clerk sign)"
+            : "  goal clerk sign -i "
+                + file
+                + " -o "
+                + file
+                + " -S "
+                + authorizer
+                + "    (one key; goal cannot begin a multisignature for a rekeyed account)",
+        "  goal clerk rawsend -f " + file);
+  }
+}

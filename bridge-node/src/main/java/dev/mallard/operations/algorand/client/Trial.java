@@ -1,0 +1,54 @@
+package dev.mallard.operations.algorand.client;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.EventDecoder;
+import dev.mallard.chain.algorand.internal.plan.Plan;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** A group that was planned by simulation, and can be sent exactly so. */
+public record Trial(
+    AlgorandChain chain, AlgorandWallet payer, TransactionParams params, Plan plan) {
+  /** Simulates the calls, and signs nothing. Fails if algod is on another network. */
+  public static Trial of(AlgorandChain chain, AlgorandWallet payer, List<Transaction> calls)
+      throws IOException {
+    TransactionParams params = chain.algod().transactionParams();
+    if (!params.genesisHash().equals(payer.genesisHash())) {
+      throw new IOException(
+          "algod at "
+              + chain.algod().name()
+              + " is not on the network of "
+              + chainLabel(chain.id()));
+    }
+    return new Trial(
+        chain,
+        payer,
+        params,
+        chain.apps().planner(chain.algod(), payer.signer()).build(calls, params));
+  }
+
+  /** Returns why the calls fail, or empty if they pass. */
+  public Optional<String> refusal() throws IOException {
+    return plan instanceof Plan.Failed(String reason)
+        ? Optional.of(chain.apps().explain(chain.algod(), reason))
+        : Optional.empty();
+  }
+
+  /** Sends the group, waits for its block, and returns the applications' events. */
+  public List<AppEvent> send() throws IOException {
+    try {
+      return payer.send(plan.orThrow()).stream()
+          .flatMap(sent -> EventDecoder.events(chain.apps(), sent).stream())
+          .toList();
+    } catch (AlgodException.Rejected e) {
+      throw new AlgodException.Rejected(
+          chain.apps().explain(chain.algod(), String.valueOf(e.getMessage())));
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package dev.mallard.operations.algorand.deliver;
+
+import dev.mallard.chain.Delivery;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.operations.flow.deliver.BundleFetch;
+import dev.mallard.picsou.internal.bundle.BundleSource;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The pending entries of a page, which an untrusted node has supplied and the Inbox's state has
+ * confirmed.
+ *
+ * @param hashes the proof of these entries; empty while the page is not full
+ */
+record PageEntries(List<OutboxEntry> entries, Bytes hashes) {
+  /** Fetches the entries after the page's base that the Inbox had accepted in the given state. */
+  static PageEntries fetch(BundleSource node, StreamId stream, Page page, long count, Hash32 acc)
+      throws IOException {
+    long base = page.base().count();
+    MessageId last = new MessageId(stream, Math.min(count, page.lastIndex()));
+    List<OutboxEntry> fetched = new ArrayList<>();
+    long sequence = page.base().sequence();
+    while (base + fetched.size() < last.index()) {
+      Delivery delivery =
+          new BundleFetch(node, last, base + fetched.size(), sequence, (_, _) -> true).delivery();
+      fetched.addAll(delivery.entries());
+      sequence = delivery.sequence();
+    }
+    return verify(stream, page, fetched.subList(0, Math.toIntExact(last.index() - base)), acc);
+  }
+
+  /**
+   * Checks the entries after the base against a full page's digest, or else against the Inbox's
+   * accumulator.
+   */
+  static PageEntries verify(StreamId stream, Page page, List<OutboxEntry> entries, Hash32 acc)
+      throws IOException {
+    List<Hash32> hashed =
+        entries.stream().map(entry -> new KeccakAccumulator().entryHash(stream, entry)).toList();
+    Hash32 reached = page.base().acc();
+    for (Hash32 hash : hashed) {
+      reached = KeccakAccumulator.extend(reached, hash);
+    }
+    boolean isFull = entries.getLast().index() == page.lastIndex();
+    Bytes hashes =
+        isFull
+            ? page.hashes(index -> hashed.get(Math.toIntExact(index - page.base().count() - 1)))
+            : Bytes.EMPTY;
+    if (!(isFull
+        ? PayloadHash.SHA_256.digest(hashes).equals(page.digest())
+        : reached.equals(acc))) {
+      throw new IOException("serves other entries than the Inbox has accepted");
+    }
+    return new PageEntries(
+        entries.stream().filter(entry -> page.due(entry.index()) != 0).toList(), hashes);
+  }
+}

@@ -1,0 +1,403 @@
+package dev.mallard.operations.algorand.deploy;
+
+import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
+
+import dev.mallard.chain.algorand.AlgorandProvider;
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.CompiledApp;
+import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.RegistryClient;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.algorand.account.AlgodEndpoint;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.AlgorandChainFile;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.family.chain.ChainFileReader;
+import dev.mallard.operations.family.chain.ChainListing;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.guide.OldContracts;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.regex.Pattern;
+
+/**
+ * Creates and links the four applications. It can be interrupted at any instant.
+ *
+ * <p>Application ids cannot be predicted, so a repeated run finds its applications through {@link
+ * CreatedApps} until all four exist. The chain file is written then, before the step that links
+ * them. A complete deployment therefore always has its file.
+ */
+public final class AppDeployment {
+  /** Stands for the applications in cost estimates, which do not depend on their ids. */
+  private static final BridgeApps PLACEHOLDERS = BridgeApps.of(1, 2, 3);
+
+  private final AlgodEndpoint node;
+  private final AlgorandWallet wallet;
+  private final Signer admin;
+  private final Deployer.Settings settings;
+  private final Path path;
+
+  AppDeployment(AlgodEndpoint node, AccountKey key, Deployer.Settings settings, Path path)
+      throws IOException {
+    this.node = node;
+    this.wallet = node.wallet(key);
+    this.admin = wallet.signer();
+    this.settings = settings;
+    this.path = path;
+  }
+
+  /**
+   * Deploys or resumes without confirmation, and returns the chain file that it has written.
+   *
+   * @param rpc the URL of an algod, with its API token
+   */
+  public static AlgorandChainFile run(
+      URI rpc, AccountKey admin, Deployer.Settings settings, Path out) throws IOException {
+    AlgodEndpoint node = AlgodEndpoint.detect(rpc);
+    AppDeployment deployment = new AppDeployment(node, admin, settings, out);
+    Plan plan;
+    if (Files.exists(out)) {
+      AlgorandChainFile file = read(out);
+      DeploySettings.requireUnchanged(deployedSettings(node, file, out), settings);
+      plan = deployment.planCompletion(file.apps());
+    } else {
+      plan = deployment.plan(deployment.created(), rpc, ChainListing.NONE, List.of());
+    }
+    plan.remaining().run(_ -> {});
+    return read(out);
+  }
+
+  static AlgorandChainFile read(Path path) throws IOException {
+    return ChainFileReader.read(
+        path,
+        (family, fields) -> {
+          if (!family.equals(AlgorandProvider.FAMILY)) {
+            throw new IOException(path + " describes a chain of another family: name another file");
+          }
+          return AlgorandChainFile.parse(fields);
+        },
+        AlgorandChainFile::withPrivateRpc);
+  }
+
+  /**
+   * Verifies the applications of a file, which need not be linked yet, and reads their settings.
+   */
+  static Deployer.Settings deployedSettings(AlgodEndpoint node, AlgorandChainFile file, Path path)
+      throws IOException {
+    if (!file.genesisHash().equals(node.genesisHash())) {
+      throw new IOException(
+          (path + " describes chain " + file.id() + ", and " + node.algod().name())
+              + (" serves another network, " + node.network() + ": name another file"));
+    }
+    if (!belongTogether(node.algod(), file)) {
+      throw new IOException(
+          ("the applications in " + path + " are not one deployment that this release serves")
+              + (" with the chain id " + file.id() + ": name another file"));
+    }
+    return new BridgeReader(node.algod(), file.apps()).globals().settings();
+  }
+
+  private static boolean belongTogether(Algod algod, AlgorandChainFile file) throws IOException {
+    BridgeApps apps = file.apps();
+    try {
+      Application outbox = algod.application(apps.outbox().id());
+      if (Generation.of(outbox).isEmpty()
+          || !outbox.uint64("chain").equals(Optional.of(file.id().value()))) {
+        return false;
+      }
+      if (CreatedApps.isLinked(outbox)) {
+        return BridgeReader.find(algod, apps.outbox().id()).equals(Optional.of(apps));
+      }
+      for (long id : List.of(apps.inbox().id(), apps.registry().id())) {
+        Application app = algod.application(id);
+        // Any account can create an application that names this Outbox.
+        if (!apps.programs(outbox).apply(id).orElseThrow().matches(app)
+            || !app.creator().equals(outbox.creator())
+            || !app.uint64("outbox").equals(Optional.of(apps.outbox().id()))) {
+          return false;
+        }
+      }
+      return apps.inbox().id() != apps.registry().id();
+    } catch (AlgodException.NotFound absent) {
+      return false;
+    }
+  }
+
+  CreatedApps created() throws IOException {
+    return new CreatedApps(node.inventory().createdBy(admin.address()), admin.address(), settings);
+  }
+
+  /** Plans a deployment that has no chain file yet, given the applications that exist so far. */
+  Plan plan(CreatedApps before, URI rpc, ChainListing listing, List<BridgeAddress> tokens)
+      throws IOException {
+    Path folder = Objects.requireNonNull(path.toAbsolutePath().getParent());
+    if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+      throw new IOException("cannot write " + path + ": " + folder + " is not a writable folder");
+    }
+    long round = node.params().firstValid();
+    List<Step> steps =
+        List.of(
+            creation(
+                before,
+                CompiledApp.OUTBOX,
+                CreatedApps::outbox,
+                _ ->
+                    OutboxClient.create(
+                        Generation.CURRENT,
+                        admin,
+                        settings.chain(),
+                        settings.guardian(),
+                        settings.noticeSeconds())),
+            creation(
+                before,
+                CompiledApp.REGISTRY,
+                CreatedApps::registry,
+                outbox ->
+                    RegistryClient.create(Generation.CURRENT, admin, outbox, settings.rules())),
+            creation(
+                before,
+                CompiledApp.INBOX,
+                CreatedApps::inbox,
+                outbox ->
+                    InboxClient.create(Generation.CURRENT, admin, outbox, settings.windowRounds())),
+            creation(
+                before,
+                CompiledApp.TOKEN_BRIDGE,
+                CreatedApps::tokenBridge,
+                outbox -> Deployer.createTokenBridge(Generation.CURRENT, admin, outbox)),
+            linking(
+                () -> false,
+                () -> {
+                  BridgeApps apps = createdSince(before).apps().orElseThrow(AppDeployment::lagging);
+                  new AlgorandChainFile(
+                          settings.chain(), rpc, node.genesisHash(), apps, round, listing, tokens)
+                      .write(path);
+                  link(apps);
+                }));
+    return wallet.plan(settings.chain().toString(), steps);
+  }
+
+  /** Plans the rest of a deployment whose chain file exists. */
+  Plan planCompletion(BridgeApps apps) throws IOException {
+    BridgeReader.Globals globals = new BridgeReader(node.algod(), apps).globals();
+    boolean isUnfinished = !isLinked(apps);
+    Optional<OldContracts> old = AlgorandChain.oldContracts(globals);
+    if (isUnfinished && old.isPresent()) {
+      throw new IOException(
+          ("release " + old.get().version() + " left the deployment in " + path + " unfinished,")
+              + " and its programs have known weaknesses: deploy again with another file");
+    }
+    Address present = globals.admin();
+    if (isUnfinished && !present.equals(admin.address())) {
+      throw new IOException(
+          "account "
+              + admin.address()
+              + " did not start this deployment: use the key of "
+              + present);
+    }
+    return wallet.plan(
+        settings.chain().toString(), List.of(linking(() -> isLinked(apps), () -> link(apps))));
+  }
+
+  /** Reads the applications again, and fails if a concurrent run has overtaken this one. */
+  private CreatedApps createdSince(CreatedApps before) throws IOException {
+    CreatedApps now = created();
+    if (Files.exists(path)) {
+      throw new IOException("another command has written " + path + " in the meantime");
+    }
+    if (!now.completed().equals(before.completed())) {
+      throw new IOException(
+          "another command has deployed chain " + settings.chain() + " in the meantime");
+    }
+    return now;
+  }
+
+  /**
+   * Returns the step that creates an application.
+   *
+   * @param call returns the creating call, given the Outbox's id
+   */
+  private Step creation(
+      CreatedApps before,
+      CompiledApp program,
+      Function<CreatedApps, Optional<Long>> find,
+      LongFunction<Transaction> call)
+      throws IOException {
+    Step.Check isDone = () -> find.apply(createdSince(before)).isPresent();
+    String step = program.name() + settings + before.completed();
+    LeasedSender.Calls calls =
+        () ->
+            List.of(
+                call.apply(
+                    program.equals(CompiledApp.OUTBOX)
+                        ? 0
+                        : createdSince(before).outbox().orElseThrow(AppDeployment::lagging)));
+    return step(
+        "deploy the " + program.name(),
+        List.of(call.apply(PLACEHOLDERS.outbox().id())),
+        0,
+        isDone,
+        () ->
+            new LeasedSender(node, wallet)
+                .complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
+  }
+
+  private Step linking(Step.Check isDone, Step.Task task) throws IOException {
+    return step(
+        "register the other applications with the Outbox",
+        linkCalls(PLACEHOLDERS, 0, false),
+        node.shortfall(admin.address()),
+        isDone,
+        task);
+  }
+
+  private void link(BridgeApps apps) throws IOException {
+    BridgeReader reader = new BridgeReader(node.algod(), apps);
+    long tokenBridge =
+        created().tokenBridgeOf(apps.outbox().id()).orElseThrow(AppDeployment::lagging);
+    try {
+      new LeasedSender(node, wallet)
+          .complete(
+              "link " + apps.outbox().id(),
+              () -> isLinked(apps),
+              apps.planner(node.algod(), admin),
+              () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()));
+    } catch (AlgodException.Rejected refused) {
+      throw new AlgodException.Rejected(
+          apps.explain(node.algod(), String.valueOf(refused.getMessage())));
+    }
+  }
+
+  /** Any account can initialize the StakeRegistry, and a second initialization fails. */
+  private List<Transaction> linkCalls(BridgeApps apps, long tokenBridge, boolean isInitialized) {
+    List<Transaction> calls =
+        new ArrayList<>(
+            apps.outbox().setWriters(admin, apps.inbox().id(), apps.registry().id(), tokenBridge));
+    if (!isInitialized) {
+      calls.addAll(apps.registry().initialize(admin, settings.rules()));
+    }
+    return calls;
+  }
+
+  private boolean isLinked(BridgeApps apps) throws IOException {
+    return BridgeReader.find(node.algod(), apps.outbox().id()).equals(Optional.of(apps));
+  }
+
+  private Step step(
+      String action,
+      List<Transaction> calls,
+      long minimumBalance,
+      Step.Check isDone,
+      Step.Task task)
+      throws IOException {
+    long locked = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
+    return new Step(
+        action + ", which locks " + algo(locked),
+        AlgodEndpoint.cost(calls, node.params()) + minimumBalance,
+        isDone,
+        () -> {
+          try {
+            task.execute();
+          } catch (AlgodException failed) {
+            throw new IOException(
+                "could not "
+                    + action
+                    + ": "
+                    + failed.getMessage()
+                    + "; repeat the command to resume",
+                failed);
+          }
+        });
+  }
+
+  private static IOException lagging() {
+    return new IOException(
+        "algod does not list the new applications yet; repeat the command to resume");
+  }
+
+  /**
+   * Sends a step's group so that it takes effect once, even if the group of a killed or concurrent
+   * run is still in a pool.
+   *
+   * <p>All groups of a step have the same lease, and expire at the next multiple of 1,000 rounds.
+   * Two groups with the same expiry exclude each other by the lease. A group with an earlier expiry
+   * is already in a block or has expired when this class checks whether the step is done.
+   */
+  record LeasedSender(AlgodEndpoint node, AlgorandWallet admin) {
+    private static final int ATTEMPTS = 10;
+
+    /** Matches the refusals of a group that has a competitor, or has expired. */
+    private static final Pattern TEMPORARY =
+        Pattern.compile("overlapping lease|already in ledger|txn dead|group expired");
+
+    /** Builds a step's calls from the current state. */
+    @FunctionalInterface
+    interface Calls {
+      List<Transaction> build() throws IOException;
+    }
+
+    static TransactionParams aligned(TransactionParams params) {
+      int period = TransactionParams.LIFETIME_MAX;
+      return params.validFor(period - Math.floorMod(params.firstValid(), period));
+    }
+
+    /**
+     * Returns when the step is done.
+     *
+     * @param step a text that is equal in all runs that take this step, from which the lease is
+     *     derived
+     */
+    void complete(String step, Step.Check isDone, GroupPlanner planner, Calls calls)
+        throws IOException {
+      for (int attempt = 1; ; attempt++) {
+        // The state must be read after the round.
+        TransactionParams params = aligned(node.params());
+        if (isDone.holds()) {
+          return;
+        }
+        List<Transaction> group = new ArrayList<>(calls.build());
+        group.set(0, group.getFirst().withLease(Sha512t256.hash("Mallard deploy " + step)));
+        try {
+          admin.send(planner.build(group, params).orThrow());
+          return;
+        } catch (AlgodException.Rejected refused) {
+          if (isDone.holds()) {
+            return;
+          }
+          if (attempt == ATTEMPTS
+              || !TEMPORARY.matcher(String.valueOf(refused.getMessage())).find()) {
+            throw refused;
+          }
+          node.algod().waitForBlockAfter(params.firstValid());
+        } catch (AlgodException.NotFound lost) {
+          if (attempt == ATTEMPTS) {
+            throw lost;
+          }
+        }
+      }
+    }
+  }
+}

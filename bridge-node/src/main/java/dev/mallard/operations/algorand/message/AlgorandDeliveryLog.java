@@ -1,0 +1,188 @@
+package dev.mallard.operations.algorand.message;
+
+import dev.mallard.chain.AttestationText;
+import dev.mallard.chain.BlockRef;
+import dev.mallard.chain.ChainUnavailableException;
+import dev.mallard.chain.FailureKind;
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.internal.abi.AbiValues;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.EntryHeader;
+import dev.mallard.chain.algorand.internal.app.EventDecoder;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.family.model.stream.DeliveryLog;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Reads deliveries from past blocks. A call of {@code accept} holds the hashes of its entries, and
+ * the later calls that settle them hold the entries themselves ([AVM-3]). Both are always top-level
+ * calls.
+ */
+public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements DeliveryLog {
+  private static final int PAGE_BLOCKS = 4;
+
+  /** How many epochs before the current one a certificate is tried with. */
+  private static final int EPOCHS_MAX = 100_000;
+
+  // These are positions in the arguments of accept.
+  private static final int FIRST_INDEX = 1;
+  private static final int ENTRY_HASHES = 2;
+  private static final int BUNDLE_HEADER = 4;
+
+  // These are positions in the arguments of execute and give_up.
+  private static final int HEADER = 3;
+  private static final int PAYLOAD = 5;
+
+  @Override
+  public Page endingAt(long block) throws IOException {
+    long deployed = chain.file().deploymentBlock();
+    List<Logged> deliveries = new ArrayList<>();
+    List<OutboxEntry> settled = new ArrayList<>();
+    long round = block;
+    try {
+      for (; round >= deployed && round > block - PAGE_BLOCKS; round--) {
+        Page older = decode(chain.algod().block(round));
+        deliveries.addAll(0, older.deliveries());
+        settled.addAll(older.settled());
+      }
+    } catch (AlgodException.NotFound pruned) {
+      if (round == block) {
+        throw lacks(round);
+      }
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException("block " + round + " has a malformed call of the Inbox", malformed);
+    }
+    return new Page(deliveries, settled, round < deployed ? -1 : round);
+  }
+
+  private Page decode(Block block) {
+    List<Logged> deliveries = new ArrayList<>();
+    List<OutboxEntry> entries = new ArrayList<>();
+    for (int position = 0; position < block.transactions().size(); position++) {
+      ExecutedTransaction call = block.transactions().get(position).transaction();
+      for (AppEvent event : EventDecoder.events(chain.apps(), call)) {
+        if (event instanceof AppEvent.Accepted accepted && accepted.source().equals(source)) {
+          deliveries.add(
+              new Logged(
+                  accepted.firstIndex(),
+                  accepted.count(),
+                  accepted.sequence(),
+                  accepted.acc(),
+                  reference(block),
+                  position));
+        } else if (event instanceof AppEvent.Settled settled && settled.source().equals(source)) {
+          shownEntry(call, settled.index()).ifPresent(entries::add);
+        }
+      }
+    }
+    return new Page(deliveries, entries, block.round() - 1);
+  }
+
+  /** Returns empty if the entry was given up without its payload ([AVM-4]). */
+  private static Optional<OutboxEntry> shownEntry(ExecutedTransaction call, long index) {
+    return InboxClient.EXECUTE
+        .decodeArguments(call.arguments())
+        .or(() -> InboxClient.GIVE_UP.decodeArguments(call.arguments()))
+        .flatMap(shown -> EntryHeader.of(shown.tuple(HEADER)).entry(index, shown.bytes(PAYLOAD)));
+  }
+
+  @Override
+  public Contents contents(Logged delivery) throws IOException {
+    long round = delivery.block().number();
+    Block block;
+    try {
+      block = chain.algod().block(round);
+    } catch (AlgodException.NotFound pruned) {
+      throw lacks(round);
+    }
+    if (!reference(block).equals(delivery.block())) {
+      throw lacks(round);
+    }
+    try {
+      return contents(delivery, block.transactions());
+    } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
+      throw new IOException("block " + round + " has a malformed delivery", malformed);
+    }
+  }
+
+  private Contents contents(Logged delivery, List<Block.Entry> calls) throws IOException {
+    int position = (int) delivery.position();
+    AbiValues accept =
+        InboxClient.ACCEPT
+            .decodeArguments(calls.get(position).transaction().arguments())
+            .orElseThrow(
+                () -> new IllegalArgumentException("another method has logged a delivery"));
+    byte[] packed = accept.bytes(ENTRY_HASHES).toArray();
+    // The call may begin with entries that were already accepted ([DLV-3]).
+    List<Hash32> hashes =
+        LongStream.rangeClosed(delivery.first(), delivery.last())
+            .mapToObj(index ->
+                Hash32.of(packed, (int) (index - accept.uint64(FIRST_INDEX)) * Hash32.HASH_BYTES))
+            .toList();
+    Hash32 signed = Hash32.of(calls.get(position - 1).transaction().arguments().get(1).toArray());
+    return new Contents(epoch(delivery, accept.hash(BUNDLE_HEADER), signed), List.of(), hashes);
+  }
+
+  /**
+   * No argument names the epoch, but the digest in the CertificateVerifier's call covers it
+   * ([AVM-2]).
+   */
+  private long epoch(Logged delivery, Hash32 header, Hash32 signed) throws IOException {
+    long current = chain.reader().source(source).orElseThrow(this::notConnected).value().epoch();
+    BridgeAddress outbox =
+        chain.reader().stream(source).orElseThrow(this::notConnected).value().remoteOutbox();
+    AttestationText text =
+        new AttestationText(
+            chain.id(),
+            ShortAddresses.ofApplication(chain.apps().inbox().id()),
+            Optional.of(outbox));
+    StreamId stream = new StreamId(source, chain.id());
+    for (long epoch = current; epoch > 0 && epoch >= current - EPOCHS_MAX; epoch--) {
+      byte[] attested =
+          text.of(
+              stream,
+              new Epoch(epoch),
+              delivery.sequence(),
+              delivery.last(),
+              delivery.acc(),
+              header);
+      if (KeccakAccumulator.keccak(attested).equals(signed)) {
+        return epoch;
+      }
+    }
+    throw new IOException("no epoch matches the certificate of bundle " + delivery.sequence());
+  }
+
+  private static BlockRef reference(Block block) {
+    return new BlockRef(block.round(), Hash32.of(block.hash().toArray()));
+  }
+
+  private IOException notConnected() {
+    return new IOException(chain.file().label() + " is not connected to chain " + source);
+  }
+
+  private IOException lacks(long round) {
+    return new ChainUnavailableException(
+        FailureKind.HISTORY_LOST,
+        "the algod of "
+            + chain.file().label()
+            + " lacks block "
+            + round
+            + ": use an archival algod");
+  }
+}

@@ -1,0 +1,85 @@
+package dev.mallard.operations.algorand.node;
+
+import dev.mallard.chain.algorand.internal.algod.Account;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.algod.Holding;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes32;
+
+/**
+ * The state that applies to one token's transfers between an Algorand network and one other chain.
+ *
+ * @param asset empty for ALGO, and for an asset that its issuer has destroyed
+ */
+public record AssetRoute(
+    TokenReader reader,
+    Origin origin,
+    TokenBox token,
+    Optional<Asset> asset,
+    RouteBox traffic,
+    PeerBox peer,
+    ConnectionState state) {
+  /** Returns an account's address. An application id and a 20-byte form are none. */
+  static Optional<Address> addressOf(Optional<AccountAddress> account) {
+    return account
+        .map(AccountAddress::bytes)
+        .filter(bytes -> bytes.size() == Bytes32.SIZE)
+        .map(bytes -> new Address(Bytes32.wrap(bytes)));
+  }
+
+  boolean isAlgo() {
+    return token.asset() == 0;
+  }
+
+  Account account(Address address) throws IOException {
+    return reader.deployment().algod().account(address);
+  }
+
+  /** Returns an account's holding of the asset, or empty if it has not opted in. */
+  Optional<Holding> holding(Address account) throws IOException {
+    return reader.deployment().algod().holding(account, token.asset());
+  }
+
+  /** Returns the TokenBridge's holding of the asset. */
+  Holding escrow() throws IOException {
+    return holding(reader.client().address()).orElse(new Holding(0, BigInteger.ZERO, false));
+  }
+
+  Warning escrowFrozen() {
+    return new Warning(
+        "escrow-frozen",
+        "The issuer of asset " + token.asset() + " has frozen the bridge's escrow.",
+        "Ask the issuer to unfreeze it.",
+        true);
+  }
+
+  /** Reads the state, or returns empty if the token has no route to a connected chain. */
+  public static Optional<AssetRoute> read(
+      ConnectionReader access, TokenReader tokens, Origin origin, RsmId remote) throws IOException {
+    Optional<RouteBox> route = tokens.route(origin, remote);
+    if (route.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<TokenBox> token = tokens.token(origin);
+    Optional<PeerBox> peer = tokens.peer(remote);
+    Optional<ConnectionState> state = access.connection(remote);
+    if (token.isEmpty() || peer.isEmpty() || state.isEmpty()) {
+      return Optional.empty();
+    }
+    long id = token.get().asset();
+    Optional<Asset> asset = id == 0 ? Optional.empty() : access.chain().algod().asset(id);
+    return Optional.of(
+        new AssetRoute(tokens, origin, token.get(), asset, route.get(), peer.get(), state.get()));
+  }
+}

@@ -1,0 +1,50 @@
+package dev.mallard.operations.algorand.node;
+
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * The state of an Algorand deployment's connection with one remote chain.
+ *
+ * @param trustedUntil the end of the remote validator set's trusting period
+ * @param blockTime the time that the applications see, which lags after a halt
+ */
+record ConnectionState(
+    StreamBox outgoing, Instant trustedUntil, Instant blockTime, Instant wallTime) {
+  /** The last second of the year 9999. Later times would overflow in sums and in milliseconds. */
+  private static final long SECONDS_MAX = 253_402_300_799L;
+
+  /** Converts an unsigned time from an application. */
+  static Instant time(long seconds) {
+    return Instant.ofEpochSecond(seconds < 0 ? SECONDS_MAX : Math.min(seconds, SECONDS_MAX));
+  }
+
+  /** Returns the end of the current pause, which stops both directions. */
+  Optional<Instant> pausedUntil() {
+    return Optional.of(time(outgoing.pausedUntil())).filter(blockTime::isBefore);
+  }
+
+  /** Returns the end of the administrator's current hold, which stops payouts and deposits. */
+  Optional<Instant> heldUntil() {
+    return Optional.of(time(outgoing.holdEnd())).filter(blockTime::isBefore);
+  }
+
+  /** Returns since when the Outbox refuses deposits for its own last confirmed validator set. */
+  Optional<Instant> ownSetExpiredAt() {
+    return outgoing.confirmedEnd() == 0
+        ? Optional.empty()
+        : Optional.of(time(outgoing.confirmedEnd())).filter(blockTime::isAfter);
+  }
+
+  /** Either clock ends the trust: the Inbox uses the block's time, and nodes use their own. */
+  boolean expiresWithin(Duration period) {
+    return trustedUntil.isBefore(blockTime.plus(period))
+        || trustedUntil.isBefore(wallTime.plus(period));
+  }
+
+  boolean isExpired() {
+    return expiresWithin(Duration.ZERO);
+  }
+}

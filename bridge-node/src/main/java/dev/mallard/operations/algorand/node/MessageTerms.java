@@ -1,0 +1,218 @@
+package dev.mallard.operations.algorand.node;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.algorand.AlgorandNotation;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.Deposits;
+import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteRequest;
+import dev.mallard.operations.family.model.guide.StreamWarning;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies the rules of Algorand's Outbox and Inbox to a message that is about to be sent ([AVM-4]).
+ */
+public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state) {
+  // These must match prices.py and backlog.py. A simulated call of quote would need a funded
+  // sender.
+  private static final int ANSWER_BYTES_MAX = 1_024;
+  private static final int BYTE_GAS = 100;
+  private static final BigInteger GAS_PER_PRICE = BigInteger.valueOf(1_000_000);
+  static final int SEGMENTS_MAX = 8;
+
+  /** The kind of a message's recipient on Algorand. */
+  enum Recipient {
+    UNKNOWN,
+    APPLICATION,
+    NO_APPLICATION,
+    PART_OF_BRIDGE
+  }
+
+  /** Reads the source, and quotes a message from it. */
+  public static Quote quoteSending(QuoteRequest.OfMessage message, ConnectionReader source)
+      throws IOException {
+    Optional<ConnectionState> state = source.connection(message.to());
+    if (state.isEmpty()) {
+      return Quote.refused(new StreamWarning(message.stream()).notConnected());
+    }
+    // An application that sends passes on the payment of its user, who is unknown.
+    Optional<Address> payer =
+        message
+            .accountText()
+            .filter(text -> new AlgorandNotation().parseContract(text).isEmpty())
+            .map(Address::parse);
+    Optional<BigInteger> spendable =
+        payer.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                BigInteger.valueOf(source.chain().algod().account(payer.get()).spendable()));
+    return new MessageTerms(message, state.get()).sending(spendable);
+  }
+
+  /** Reads the destination, and returns the warnings for a message to it. */
+  public static List<Warning> checkDelivery(
+      QuoteRequest.OfMessage message, ConnectionReader destination) throws IOException {
+    Optional<ConnectionState> state = destination.connection(message.from());
+    if (state.isEmpty()) {
+      return List.of(new StreamWarning(message.stream()).notConnected());
+    }
+    Recipient recipient =
+        message.recipient().isEmpty()
+            ? Recipient.UNKNOWN
+            : recipient(destination.chain(), message.recipient().get());
+    return new MessageTerms(message, state.get()).delivery(recipient);
+  }
+
+  private static Recipient recipient(AlgorandChain chain, BridgeAddress address)
+      throws IOException {
+    long id = ShortAddresses.applicationId(address).orElse(0);
+    if (id <= 0) {
+      return Recipient.NO_APPLICATION;
+    }
+    if (chain.apps().contains(id)) {
+      return Recipient.PART_OF_BRIDGE;
+    }
+    try {
+      var _ = chain.algod().application(id);
+      return Recipient.APPLICATION;
+    } catch (AlgodException.NotFound absent) {
+      return Recipient.NO_APPLICATION;
+    }
+  }
+
+  /** Quotes the message from Algorand, for a sender that can spend the given microALGO. */
+  Quote sending(Optional<BigInteger> spendable) {
+    StreamWarning shared = new StreamWarning(message.stream());
+    List<Warning> warnings = new ArrayList<>(payloadWarning().stream().toList());
+    if (state.outgoing().segments() >= SEGMENTS_MAX) {
+      warnings.add(backlog());
+    }
+    // One price change, or one more segment of backlog, usually at most doubles the fee.
+    Quote.Price price = new Quote.Price(fee(), fee().shiftLeft(1));
+    boolean isPriced = warnings.isEmpty();
+    state.pausedUntil().ifPresent(_ -> warnings.add(shared.sourcePaused()));
+    if (state.isExpired()) {
+      warnings.add(shared.expiredAtSource(state.trustedUntil()));
+    }
+    if (isPriced && spendable.filter(amount -> amount.compareTo(price.value()) < 0).isPresent()) {
+      warnings.add(lowBalance(price.value()));
+    }
+    return Quote.ofMessage(isPriced ? Optional.of(price) : Optional.empty(), spendable, warnings);
+  }
+
+  /** Returns the warnings for the message towards Algorand. */
+  List<Warning> delivery(Recipient recipient) {
+    StreamWarning shared = new StreamWarning(message.stream());
+    List<Warning> warnings = new ArrayList<>(payloadWarning().stream().toList());
+    state
+        .pausedUntil()
+        .ifPresent(_ -> warnings.add(shared.destinationPaused(/* isFatal= */ false)));
+    if (state.isExpired()) {
+      warnings.add(shared.expiredAtDestination(state.trustedUntil()));
+    }
+    if (has(OutboxEntry.ASK)) {
+      warnings.add(
+          new Warning(
+              "unsupported-flag",
+              "Algorand has no read-only calls, so a message with FLAG_ASK fails.",
+              "Use FLAG_ANSWER (4) to get the recipient's result.",
+              true));
+    }
+    if (has(OutboxEntry.KEEP)) {
+      warnings.add(
+          new Warning(
+              "unsupported-flag",
+              "Algorand keeps no failed message for a retry, despite FLAG_KEEP.",
+              "Use FLAG_REFUND (2) to learn of a failure, and send the message again.",
+              false));
+    }
+    switch (recipient) {
+      case NO_APPLICATION ->
+          warnings.add(wrongRecipient("recipient-has-no-receiver", "no application"));
+      case PART_OF_BRIDGE ->
+          warnings.add(wrongRecipient("recipient-not-allowed", "part of the bridge"));
+      case UNKNOWN, APPLICATION -> {}
+    }
+    return warnings;
+  }
+
+  Warning backlog() {
+    return new Warning(
+        "backlog",
+        "Too many messages to " + chainLabel(message.to()) + " are waiting for a receipt.",
+        "Try again later.",
+        true);
+  }
+
+  static Warning lowBalance(BigInteger needed) {
+    return new Warning(
+        "balance",
+        "The account has less than "
+            + AlgorandChain.ALGO.exact(needed)
+            + " above its minimum balance.",
+        "Fund the account; it also needs to pay the network's fees.",
+        true);
+  }
+
+  private Warning wrongRecipient(String code, String kind) {
+    return new Warning(
+        code,
+        "The recipient is " + kind + " on " + chainLabel(message.to()) + ".",
+        "Use the id of an application with the method on_message; accounts cannot receive.",
+        true);
+  }
+
+  private Optional<Warning> payloadWarning() {
+    return message.payloadBytes() <= OutboxClient.PAYLOAD_BYTES_MAX
+        ? Optional.empty()
+        : Optional.of(
+            new Warning(
+                "payload-too-long",
+                "A payload to or from Algorand has at most "
+                    + OutboxClient.PAYLOAD_BYTES_MAX
+                    + " bytes.",
+                "Shorten it, or split it into several messages.",
+                true));
+  }
+
+  /** Returns what the Outbox's {@code quote} returns. */
+  BigInteger fee() {
+    return feeAt(state.outgoing().price(), state.outgoing().segments());
+  }
+
+  /** Returns what the TokenBridge pays under a notice: the lowest price, without a surcharge. */
+  BigInteger exitFee() {
+    return feeAt(state.outgoing().lowestPrice(), 0);
+  }
+
+  private BigInteger feeAt(long price, long segments) {
+    StreamBox stream = state.outgoing();
+    boolean wantsResult = has(OutboxEntry.ANSWER | OutboxEntry.ASK);
+    long bytes = message.payloadBytes() + (wantsResult ? ANSWER_BYTES_MAX : 0);
+    long deposit =
+        wantsResult || has(OutboxEntry.RECEIPT | OutboxEntry.REFUND) ? Deposits.KEPT_ENTRY : 0;
+    return BigInteger.valueOf(message.gas() + bytes * BYTE_GAS + stream.messageGas())
+        .multiply(BigInteger.valueOf(price))
+        .add(GAS_PER_PRICE.subtract(BigInteger.ONE))
+        .divide(GAS_PER_PRICE)
+        .multiply(BigInteger.valueOf(1 + segments))
+        .add(BigInteger.valueOf(deposit));
+  }
+
+  private boolean has(int anyFlag) {
+    return (message.flags() & anyFlag) != 0;
+  }
+}

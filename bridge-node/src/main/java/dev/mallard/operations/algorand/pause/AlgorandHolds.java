@@ -1,0 +1,94 @@
+package dev.mallard.operations.algorand.pause;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.TransactionRecord;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** The administrator's hold of payouts in Algorand's TokenBridge ([AVM-8]). */
+public final class AlgorandHolds {
+  private static final long HOLD_MICROALGOS = 5_000;
+
+  // These two must match note_hold in token_calls.py.
+  private static final Duration HOLD = Duration.ofDays(7);
+  private static final Duration SHARED_END = Duration.ofHours(1);
+
+  private AlgorandHolds() {}
+
+  /** Plans a hold, and fails if the chain would refuse it. */
+  public static Plan plan(AlgorandChain chain, AlgorandWallet wallet, RsmId remote)
+      throws IOException {
+    BridgeReader.Globals globals = chain.reader().globals();
+    if (globals.generation().filter(Generation.V0_3_0::equals).isPresent()) {
+      throw new IOException(
+          (chain.file().label() + " has the programs of release 0.3.0, which cannot hold payouts:")
+              + " only the guardian's `mallard pause` stops them, for at most 7 days");
+    }
+    if (chain.tokens().peer(remote).isEmpty()) {
+      throw new IOException(
+          "the TokenBridge of "
+              + chain.file().label()
+              + " is not connected to "
+              + chainLabel(remote));
+    }
+    TokenClient bridge = chain.tokens().client();
+
+    chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
+    Plan plan = wallet.plan(chain.id().toString(), List.of());
+    String label = "hold " + remote;
+    if (Runner.newest(plan.payer(), label)
+        .filter(earlier -> earlier.status() == TransactionRecord.Status.UNKNOWN)
+        .isPresent()) {
+      // A hold is an emergency step, and a second one only moves its end.
+      Runner.forget(plan.payer(), label);
+    }
+    Step.Task hold =
+        () -> wallet.execute(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)));
+    Step step =
+        new Step(
+            "hold payouts from "
+                + chainLabel(remote)
+                + ", and refuse deposits to it, "
+                + (wallet.isExported()
+                    ? "for up to 7 days from this file's execution"
+                    : length(chain, remote)),
+            HOLD_MICROALGOS,
+            () -> Runner.executed(plan.payer(), label).isPresent() && isHeld(chain, remote),
+            // A labelled file cannot be discarded, so an unusable one would delay the hold.
+            wallet.isExported() ? hold : Runner.labelled(label, hold));
+    return plan.with(List.of(step));
+  }
+
+  private static boolean isHeld(AlgorandChain chain, RsmId remote) throws IOException {
+    long end = chain.reader().stream(remote).map(box -> box.value().holdEnd()).orElse(0L);
+    return chain.time().getEpochSecond() < end;
+  }
+
+  private static String length(AlgorandChain chain, RsmId remote) {
+    try {
+      Instant reported =
+          Instant.ofEpochSecond(
+              chain.reader().stream(remote).map(box -> box.value().holdReportedAt()).orElse(0L));
+      Instant renewable = reported.plus(SHARED_END);
+      return chain.time().isBefore(renewable)
+          ? ("until " + reported.plus(HOLD) + ": calls before " + renewable)
+              + " share the end of an earlier hold"
+          : "for 7 days";
+    } catch (IOException unreadable) {
+      // The exact end is only a remark, and must not delay the hold.
+      return "for up to 7 days";
+    }
+  }
+}

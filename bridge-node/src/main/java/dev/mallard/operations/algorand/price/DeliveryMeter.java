@@ -1,0 +1,195 @@
+package dev.mallard.operations.algorand.price;
+
+import dev.mallard.chain.algorand.internal.abi.AbiValues;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.app.EntryHeader;
+import dev.mallard.chain.algorand.internal.app.EventDecoder;
+import dev.mallard.chain.algorand.internal.app.InboxClient;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.connect.AlgorandPrices;
+import dev.mallard.operations.family.model.price.DeliveryCosts;
+import dev.mallard.operations.family.model.price.DeliveryTotals;
+import dev.mallard.operations.family.model.price.FeeShare;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Adds up the deliveries of one stream from blocks that it gets newest first. A delivery is one
+ * accepted certificate with the calls that settled its entries, which may be in later blocks.
+ */
+public final class DeliveryMeter {
+  /** Algod has no index of logs, and keeps this many blocks unless it is archival. */
+  private static final long BLOCKS_MAX = 1_000;
+
+  private final RsmId source;
+  private final BigInteger gasPrice;
+  private final int deliveriesMax;
+  private final List<DeliveryTotals> deliveries = new ArrayList<>();
+
+  /** The settled entries whose certificate has not been seen yet, by index. */
+  private final NavigableMap<Long, DeliveryTotals> settled = new TreeMap<>();
+
+  public DeliveryMeter(RsmId source, BigInteger gasPrice, int deliveriesMax) {
+    this.source = source;
+    this.gasPrice = gasPrice;
+    this.deliveriesMax = deliveriesMax;
+  }
+
+  boolean isFull() {
+    return deliveries.size() >= deliveriesMax;
+  }
+
+  /** Adds a block's calls. A sender's filler calls are divided evenly among its other calls. */
+  void addOlderBlock(List<InboxCall> calls) {
+    Map<Address, Long> fillerGas = new HashMap<>();
+    Map<Address, Long> working = new HashMap<>();
+    for (InboxCall call : calls) {
+      if (call.events().isEmpty()) {
+        fillerGas.merge(call.sender(), call.gas(), Long::sum);
+      } else {
+        working.merge(call.sender(), 1L, Long::sum);
+      }
+    }
+    for (InboxCall call : calls.reversed()) {
+      add(
+          call,
+          call.gas()
+              + Math.ceilDiv(
+                  fillerGas.getOrDefault(call.sender(), 0L),
+                  working.getOrDefault(call.sender(), 1L)));
+    }
+  }
+
+  DeliveryCosts totals() {
+    return new DeliveryCosts(sum(true), sum(false), gasPrice, FeeShare.MOST);
+  }
+
+  /** The call that accepts a new validator set may also settle it. Its gas counts only once. */
+  private void add(InboxCall call, long gas) {
+    long uncounted = gas;
+    for (AppEvent event : call.events()) {
+      if (event instanceof AppEvent.Settled entry && entry.source().equals(source)) {
+        settled.put(entry.index(), call.entry().plus(cost(0, uncounted)));
+        uncounted = 0;
+      }
+    }
+    for (AppEvent event : call.events()) {
+      if (event instanceof AppEvent.Accepted bundle && bundle.source().equals(source)) {
+        Map<Long, DeliveryTotals> entries = settled.subMap(bundle.firstIndex(), bundle.count() + 1);
+        if (!entries.isEmpty() && !isFull()) {
+          deliveries.add(DeliveryTotals.sum(entries.values()).plus(cost(1, uncounted)));
+        }
+        entries.clear();
+      }
+    }
+  }
+
+  private DeliveryTotals cost(int certificates, long gas) {
+    return new DeliveryTotals(
+        certificates, gas, gasPrice.multiply(BigInteger.valueOf(gas)), 0, BigInteger.ZERO, 0, 0);
+  }
+
+  private DeliveryTotals sum(boolean hasMessages) {
+    return DeliveryTotals.sum(
+        deliveries.stream().filter(one -> (one.messages() > 0) == hasMessages).toList());
+  }
+
+  /** Measures the deliveries of a validator set within the newest {@code blocks}. */
+  public DeliveryCosts measure(AlgorandChain chain, Optional<NamedTable> set, long blocks)
+      throws IOException {
+    Set<Address> validators = accountsOf(set);
+    long last = chain.algod().status().lastRound();
+    long first = Math.max(chain.file().deploymentBlock(), last - Math.min(blocks, BLOCKS_MAX) + 1);
+    for (long round = last; round >= first && !isFull(); round--) {
+      try {
+        addOlderBlock(InboxCall.in(chain.algod().block(round), chain.apps(), validators));
+      } catch (AlgodException.NotFound pruned) {
+        break;
+      } catch (IllegalArgumentException malformed) {
+        throw new IOException(
+            "round " + round + " of " + chain.file().label() + " has a malformed call", malformed);
+      }
+    }
+    return totals();
+  }
+
+  /** Other accounts could distort the result with needlessly expensive deliveries. */
+  private static Set<Address> accountsOf(Optional<NamedTable> set) {
+    return set.map(NamedTable::table).stream()
+        .flatMap(table -> IntStream.range(0, table.size()).mapToObj(table::keyOf))
+        .map(BridgeKeyAccount::address)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * A validator's top-level call of the Inbox.
+   *
+   * @param gas the transactions that it paid for, at 10,000 gas each ([AVM-4])
+   * @param entry the totals of the entry that it was given to settle, if any
+   * @param events its {@code Accepted} and {@code Settled} events; none if it only adds budget
+   */
+  record InboxCall(Address sender, long gas, DeliveryTotals entry, List<AppEvent> events) {
+    /** The CertificateVerifier's call has another sender, but the caller of accept pays for it. */
+    private static final long VERIFIER_GAS = 10_000;
+
+    // These are positions in the arguments of execute and give_up.
+    private static final int HEADER = 3;
+    private static final int PAYLOAD = 5;
+
+    /** Returns the calls that the given accounts made in a block, in order. */
+    static List<InboxCall> in(Block block, BridgeApps apps, Set<Address> senders) {
+      return block.transactions().stream()
+          .map(Block.Entry::transaction)
+          .filter(
+              call -> call.applicationId() == apps.inbox().id() && senders.contains(call.sender()))
+          .map(call -> of(call, apps))
+          .toList();
+    }
+
+    private static InboxCall of(ExecutedTransaction call, BridgeApps apps) {
+      List<AppEvent> events =
+          EventDecoder.events(apps, call).stream()
+              .filter(
+                  event -> event instanceof AppEvent.Accepted || event instanceof AppEvent.Settled)
+              .toList();
+      long usage = call.tree().mapToLong(ExecutedTransaction::feeUsage).sum();
+      long verifier =
+          events.stream().anyMatch(AppEvent.Accepted.class::isInstance) ? VERIFIER_GAS : 0;
+      DeliveryTotals entry =
+          InboxClient.EXECUTE
+              .decodeArguments(call.arguments())
+              .or(() -> InboxClient.GIVE_UP.decodeArguments(call.arguments()))
+              .map(InboxCall::totals)
+              .orElse(DeliveryTotals.NONE);
+      return new InboxCall(
+          call.sender(),
+          usage / AlgorandPrices.TRANSACTIONS_PER_MILLION_GAS + verifier,
+          entry,
+          events);
+    }
+
+    private static DeliveryTotals totals(AbiValues arguments) {
+      EntryHeader header = EntryHeader.of(arguments.tuple(HEADER));
+      return DeliveryTotals.ofEntry(
+          header.flags(), header.fee(), header.gasLimit(), arguments.bytes(PAYLOAD).size());
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package dev.mallard.operations.algorand.token;
+
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.operations.family.model.token.RateLimit;
+import dev.mallard.operations.family.model.token.TokenId;
+import dev.mallard.operations.family.model.transfer.LimitBucket;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Interprets Algorand's assets as tokens. An asset's address is its id, padded with zeros. */
+public final class Assets {
+  private Assets() {}
+
+  /** Returns the asset with an address: 0 for ALGO, and empty if no asset can have the address. */
+  public static OptionalLong assetOf(BridgeAddress token) {
+    return token.equals(BridgeAddress.ZERO)
+        ? OptionalLong.of(0)
+        : ShortAddresses.applicationId(token).stream().filter(id -> id > 0).findFirst();
+  }
+
+  /** Returns the name under which the application knows a token. */
+  public static Origin origin(TokenId token) {
+    return new Origin(token.chain(), token.address());
+  }
+
+  /** Returns a route's limit at a block's time in seconds. */
+  public static RateLimit limitAt(RouteBox route, long time) {
+    BigInteger used = LimitBucket.drained(route.used(), route.perSecond(), time - route.since());
+    return new RateLimit(
+        route.capacity(), route.perSecond(), route.capacity().subtract(used).max(BigInteger.ZERO));
+  }
+
+  /** Describes the powers that an asset's issuer has over the escrow account. */
+  public static List<String> issuerWarnings(Asset asset, Address escrow) {
+    List<String> warnings = new ArrayList<>();
+    asset
+        .clawback()
+        .ifPresent(role ->
+            warnings.add(
+                "its clawback address "
+                    + role
+                    + " can take the escrow, which leaves the wrapped token without backing"));
+    asset
+        .freeze()
+        .ifPresent(role ->
+            warnings.add(
+                "its freeze address "
+                    + role
+                    + " can freeze the escrow, which stops deposits and payouts"));
+    asset
+        .manager()
+        .ifPresent(role ->
+            warnings.add(
+                "its manager "
+                    + role
+                    + " can reassign the roles that are set, and destroy the asset while its creator holds all units"));
+    if (asset.isFrozenByDefault()) {
+      warnings.add(
+          "it is frozen by default: no transfer works until its issuer unfreezes the TokenBridge's account "
+              + escrow);
+    }
+    return warnings;
+  }
+
+  /** Returns the token that an asset wraps, or else the asset as a token of its own chain. */
+  public static Origin originOf(TokenReader tokens, RsmId chain, long asset) throws IOException {
+    return tokens.wrappedBy(asset).orElse(Origin.ofAsset(chain, asset));
+  }
+
+  /** Returns whether an account belongs to one of the bridge's applications. */
+  public static boolean isBridgeAccount(TokenReader tokens, Address account) {
+    BridgeApps apps = tokens.deployment().apps();
+    return Stream.of(
+            apps.outbox().id(), apps.inbox().id(), apps.registry().id(), tokens.client().id())
+        .map(Address::ofApplication)
+        .anyMatch(account::equals);
+  }
+}

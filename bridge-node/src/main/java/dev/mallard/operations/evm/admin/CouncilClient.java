@@ -1,0 +1,525 @@
+package dev.mallard.operations.evm.admin;
+
+import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
+import static dev.mallard.operations.evm.client.ContractViews.isSame;
+
+import dev.mallard.chain.evm.Contention;
+import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.client.WritableChain;
+import dev.mallard.operations.evm.code.Compilation;
+import dev.mallard.operations.evm.code.ContractBuild;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.deploy.RuleText;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.text.Percent;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.utils.Numeric;
+
+/**
+ * A client of the Council contract, through which a chain's validators act as its administrator. It
+ * plans the hand-over from the deployer, and reads, proposes, approves and executes proposals.
+ */
+public final class CouncilClient {
+  private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
+  private static final String HAND_OVER =
+      "this account gives up its role as administrator to the council, and cannot take it back;"
+          + " connecting chains, adding tokens, setting prices and rate limits, appointing the"
+          + " guardian and recovery then need more than 2/3 of the stake and a timelock";
+
+  private final DeployedChain deployment;
+  private final Council council;
+
+  private CouncilClient(DeployedChain deployment, Council council) {
+    this.deployment = deployment;
+    this.council = council;
+  }
+
+  /**
+   * The state of a council proposal.
+   *
+   * @param text the call in the command-line syntax of {@link CouncilCall}
+   * @param invocation the decoded call; empty if it is not a known one
+   * @param approved the percentage of the current stake that has approved
+   * @param quorum the percentage of the current stake that must approve
+   * @param readyAt the time from which the proposal may be executed; empty while it lacks approvals
+   * @param isReady whether that time has come
+   * @param isOver whether the proposal has expired
+   * @param isMade whether the proposal has been executed
+   */
+  public record Proposal(
+      long id,
+      String text,
+      Optional<CouncilCall.Invocation> invocation,
+      CallNotes notes,
+      Share approved,
+      Share quorum,
+      Optional<Instant> readyAt,
+      boolean isReady,
+      boolean isOver,
+      boolean isMade) {
+    /** Returns whether the proposal sets the price of messages to the chain. */
+    public boolean setsPriceTo(RsmId destination) {
+      return invocation.filter(known -> known.setsPriceTo(destination)).isPresent();
+    }
+
+    /** Returns the call's text, followed by its amounts in tokens. */
+    public String description() {
+      return text + notes.amounts();
+    }
+  }
+
+  /** A part of the validators' total stake. */
+  public record Share(BigInteger stake, BigInteger total) {
+    /** Returns the percentage for JSON reports, rounded down to one decimal. */
+    public BigDecimal percent() {
+      return new BigDecimal(stake)
+          .multiply(PERCENT)
+          .divide(new BigDecimal(total), 1, RoundingMode.DOWN);
+    }
+
+    @Override
+    public String toString() {
+      return Percent.of(stake, total);
+    }
+  }
+
+  /**
+   * Returns a client of the council that administers a chain.
+   *
+   * @throws IOException if the administrator is not a council
+   */
+  public static CouncilClient open(DeployedChain deployment) throws IOException {
+    String admin = callView(deployment.outbox().admin());
+    return at(deployment, admin)
+        .orElseThrow(() ->
+            new IOException(
+                "account "
+                    + admin
+                    + " administers "
+                    + deployment.file().label()
+                    + " alone: with its key, `mallard council call` makes a call, and"
+                    + " `mallard connect --hand-over` transfers the role to the validators"));
+  }
+
+  /**
+   * Returns a client of the council at an administrator's address, or empty if the administrator is
+   * not a council.
+   */
+  public static Optional<CouncilClient> at(DeployedChain deployment, String admin)
+      throws IOException {
+    return deployment.council(admin).map(council -> new CouncilClient(deployment, council));
+  }
+
+  /**
+   * Plans the irreversible transfer of the administrator role from the deployer to a council of the
+   * validators. If an earlier run has handed a contract to a council, that council is reused.
+   */
+  public static Plan handOver(WritableChain deployment) throws IOException {
+    Map<String, TokenBridge> administered = deployment.guarded().reversed();
+    // Until the first contract names the Council, only the record of an interrupted run does.
+    String label = "council of " + deployment.file().registry().toHex();
+    BigInteger nonce =
+        Runner.executed(deployment.wallet(), label)
+            .map(earlier -> BigInteger.valueOf(earlier.signed().slot()))
+            .orElse(deployment.wallet().nonce());
+    BridgeAddress council = deployment.wallet().contractAt(nonce);
+    for (TokenBridge contract : administered.values()) {
+      BridgeAddress currentAdmin = callAddressView(contract.admin());
+      Optional<Council> earlier = deployment.council(currentAdmin.toHex());
+      if (earlier.isPresent()) {
+        requireReleasedCode(deployment, currentAdmin.toHex());
+        requireVoting(deployment, earlier.get());
+        council = currentAdmin;
+      }
+    }
+    String councilAddress = council.toHex();
+    Duration timelock =
+        Duration.ofSeconds(callView(deployment.registry().epochSecondsMin()).longValueExact());
+    String effect =
+        (HAND_OVER + " of " + RuleText.duration(timelock))
+            + ("; the TokenBridge's guardian remains " + callView(deployment.bridge().guardian()));
+    String code = creationCode(deployment.version());
+    Address registry = new Address(deployment.file().registry().toHex());
+    Step.Task deploy =
+        () -> deployment.chain().deploy(deployment.wallet(), code, List.of(registry));
+    List<Step> steps = new ArrayList<>();
+    steps.add(
+        new Step(
+            "deploy the Council at " + councilAddress,
+            () -> deployment.chain().hasCode(councilAddress),
+            Runner.labelled(
+                label,
+                deploy.costing(
+                    deployment.wallet().gas().deployment("Council", code, List.of(registry))))));
+    administered.forEach((name, contract) ->
+        steps.add(
+            new Step(
+                    "let the validators administer the " + name,
+                    () -> isSame(callView(contract.admin()), councilAddress),
+                    deployment.transaction(contract, contract.setAdmin(councilAddress)))
+                .permanent(effect)));
+    return deployment.plan(steps);
+  }
+
+  private static void requireVoting(DeployedChain deployment, Council council) throws IOException {
+    if (!deployment.version().has(ContractsFeature.STAKE_LIMITS)
+        && callViewIfImplemented(council.support(BigInteger.ONE)).isEmpty()) {
+      throw new IOException(
+          "the Council at "
+              + council.getContractAddress()
+              + " cannot count votes on these version 1 contracts, so no further role is handed to it:"
+              + " move to new contracts, as docs/operate/UPGRADING.md describes");
+    }
+  }
+
+  /** Any contract can name the registry, so only its code shows that validators control it. */
+  static boolean hasReleasedCode(DeployedChain deployment, String address) throws IOException {
+    BigInteger timelock = callView(deployment.registry().epochSecondsMin());
+    return ContractBuild.identify(deployment.chain().code(address), "Council").stream()
+        .anyMatch(code -> new BigInteger(code.encode("delaySeconds"), 16).equals(timelock));
+  }
+
+  private static void requireReleasedCode(DeployedChain deployment, String address)
+      throws IOException {
+    if (!hasReleasedCode(deployment, address)) {
+      throw new IOException(
+          "the administrator "
+              + address
+              + " is not the Council of a release that this program knows, or has another timelock than the registry, so no further role is handed to it:"
+              + " upgrade Mallard, or review its source and timelock and use `mallard role set`");
+    }
+  }
+
+  /** Later Councils ask the registry for slashed keys, so they could never vote on version 1. */
+  private static String creationCode(ContractsVersion version) throws IOException {
+    return version.has(ContractsFeature.STAKE_LIMITS)
+        ? Council.BINARY
+        : ContractBuild.find(new Compilation("0.1.0", "prague"), "Council")
+            .orElseThrow()
+            .creation();
+  }
+
+  /** Returns the proposals that have not expired, newest first; see {@link #floodWarning}. */
+  public List<Proposal> proposals() throws IOException {
+    List<Proposal> all = new ArrayList<>();
+    for (long id : selection().ids(Optional.empty())) {
+      Proposal next = proposal(id);
+      if (next.isOver()) {
+        break;
+      }
+      all.add(next);
+    }
+    return all;
+  }
+
+  /**
+   * A proposal that is neither executed nor expired.
+   *
+   * @param isApproved whether a quorum has started its delay
+   */
+  public record Pending(
+      long id, CouncilCall.Invocation invocation, boolean isApproved, Instant closesAt) {}
+
+  /** Returns the pending proposals of the calls that a filter accepts, oldest first. */
+  public List<Pending> pending(Predicate<CouncilCall.Invocation> filter) throws IOException {
+    return pending(filter, Optional.empty());
+  }
+
+  /** Like {@link #pending(Predicate)}, but not even a flood hides a voter's own approvals. */
+  public List<Pending> pending(
+      Predicate<CouncilCall.Invocation> filter, Optional<BridgeAddress> voter) throws IOException {
+    BigInteger now = now();
+    List<Pending> pending = new ArrayList<>();
+    for (long id : selection().ids(voter)) {
+      Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+      if (stored.closesAt.compareTo(now) < 0) {
+        break;
+      }
+      Optional<CouncilCall.Invocation> invocation =
+          CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data);
+      if (!stored.isMade && invocation.filter(filter).isPresent()) {
+        pending.add(
+            new Pending(
+                id,
+                invocation.get(),
+                stored.readyAt.signum() > 0,
+                ChainTime.instant(stored.closesAt)));
+      }
+    }
+    return pending.reversed();
+  }
+
+  /** Returns a sentence for the user if there are too many proposals to read all of them. */
+  public Optional<String> floodWarning() throws IOException {
+    return selection().isFlooded()
+        ? Optional.of(
+            ("The council has over " + ProposalSelection.PROPOSALS_MAX + " unexpired proposals.")
+                + " Only those with a quorum and each validator's newest approvals are listed.")
+        : Optional.empty();
+  }
+
+  private ProposalSelection selection() throws IOException {
+    return new ProposalSelection(deployment, council, now());
+  }
+
+  /** Returns how long an approved proposal waits. */
+  public Duration delay() throws IOException {
+    return Duration.ofSeconds(callView(council.delaySeconds()).longValueExact());
+  }
+
+  /**
+   * Finds a proposal for the call that is neither executed nor expired. Among several, returns the
+   * oldest approved one or, if none is approved, the oldest.
+   */
+  Optional<Proposal> find(CouncilCall call, String data) throws IOException {
+    Optional<Pending> best =
+        pending(known -> known.call().equals(call) && known.data().equals(data)).stream()
+            .min(Comparator.comparing(one -> !one.isApproved()));
+    return best.isPresent() ? Optional.of(proposal(best.get().id())) : Optional.empty();
+  }
+
+  /** Reads the proposal with the given id. */
+  public Proposal proposal(long id) throws IOException {
+    if (id < 1 || id > callView(council.count()).longValueExact()) {
+      throw new IOException("there is no proposal " + id + ": see `mallard council show`");
+    }
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+    var support = ContractState.supportOf(council, BigInteger.valueOf(id));
+    BigInteger total = totalStake();
+    BigInteger now = now();
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
+    return new Proposal(
+        id,
+        CouncilCall.describe(contract, stored.data),
+        CouncilCall.read(contract, stored.data),
+        CallNotes.read(deployment, contract, stored.data),
+        new Share(support.stake(), total),
+        new Share(support.needed(), total),
+        stored.readyAt.signum() == 0
+            ? Optional.empty()
+            : Optional.of(Instant.ofEpochSecond(stored.readyAt.longValueExact())),
+        stored.readyAt.signum() > 0 && stored.readyAt.compareTo(now) <= 0,
+        stored.closesAt.compareTo(now) < 0,
+        stored.isMade);
+  }
+
+  /**
+   * Returns the chain's current time in epoch seconds, normally the newest block's timestamp. On a
+   * chain that produces no empty blocks that timestamp may be old, so the wall clock is used if it
+   * is later.
+   */
+  private BigInteger now() throws IOException {
+    return deployment.chain().profile().hasEmptyBlocks().orElse(true)
+        ? ChainTime.newest(deployment.chain())
+        : ChainTime.now(deployment.chain());
+  }
+
+  private BigInteger totalStake() throws IOException {
+    return validators().stream()
+        .map(validator -> validator.stake)
+        .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  private List<StakeRegistry.Validator> validators() throws IOException {
+    return ContractState.tableOf(deployment.registry(), callView(deployment.registry().epoch()))
+        .validators();
+  }
+
+  /**
+   * Returns the bridge keys of the current validators that approve a proposal, each with its
+   * percentage of the stake.
+   */
+  public Map<String, Share> approvers(long id) throws IOException {
+    BigInteger total = totalStake();
+    Map<String, Share> approvers = new LinkedHashMap<>();
+    for (StakeRegistry.Validator validator : validators()) {
+      if (callView(council.agrees(BigInteger.valueOf(id), validator.bridgeKey))) {
+        approvers.put(validator.bridgeKey, new Share(validator.stake, total));
+      }
+    }
+    return approvers;
+  }
+
+  /**
+   * Verifies a proposal's arguments against the state of the chains; a call to an unknown function
+   * is not checked. In particular, a validator set in the proposal must be the remote chain's real
+   * set. Approvers see only the chain id, and a proposer that substituted its own keys could forge
+   * any message from that chain.
+   *
+   * @throws IOException if the validator set differs, or another check of {@link AdminCalls} fails
+   */
+  public void verifyProposal(long id, AdminCalls calls) throws IOException {
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
+    Optional<CouncilCall> call = CouncilCall.bySelector(contract, stored.data);
+    if (call.isEmpty()) {
+      return;
+    }
+    CouncilCall.Invocation invocation =
+        CouncilCall.read(contract, stored.data)
+            .orElseThrow(() ->
+                new IOException(
+                    "proposal "
+                        + id
+                        + " calls "
+                        + call.get().name()
+                        + " with arguments that cannot be checked. Do not approve it"));
+    calls.verify(invocation, "proposal " + id, /* isByCouncil= */ true);
+  }
+
+  /**
+   * Plans a proposal, which also counts as the proposer's approval. The step's description warns if
+   * the call would revert now.
+   */
+  public Plan planProposal(Wallet validator, CouncilCall call, String data) throws IOException {
+    requireValidator(validator);
+    String target = call.target(deployment.file());
+    String revertNote =
+        deployment
+            .chain()
+            .revertReason(council.getContractAddress(), target, data)
+            .map(why -> ", which would fail now: " + why)
+            .orElse("");
+    byte[] bytes = Numeric.hexStringToByteArray(data);
+    CallNotes notes = CallNotes.readForPlan(deployment, call.contract(), bytes);
+    String description =
+        "propose " + CouncilCall.describe(call.contract(), bytes) + notes.amounts() + revertNote;
+    long count = callView(council.count()).longValueExact();
+    Step.Check isProposed =
+        () -> {
+          OptionalLong id = findApproved(validator, target, bytes, count);
+          id.ifPresent(number -> Runner.tell("the council has recorded it as proposal " + number));
+          return id.isPresent();
+        };
+    // The council accepts the same proposal twice, so a lost nonce must be final before a retry.
+    Step.Task task =
+        validator.confirmedTransaction(
+            council, council.propose(target, bytes), Contention.AWAIT_FINALITY, isProposed);
+    String label = "propose " + target + " " + data;
+    // The runner's own check lasts only an hour, and needs the transaction's receipt.
+    Step.Check isProposedEarlier =
+        () ->
+            Runner.newest(validator, label).filter(one -> !one.status().isOpen()).isPresent()
+                && isOpen(findApproved(validator, target, bytes, 0));
+    Step step = new Step(description, 600_000, isProposedEarlier, task, notes.permanentEffects());
+    return Runner.once(validator.plan(List.of(step)), List.of(label));
+  }
+
+  /** Finds the newest proposal of a call that a validator approves, among those after an id. */
+  private OptionalLong findApproved(Wallet validator, String target, byte[] data, long after)
+      throws IOException {
+    for (long id : selection().ids(Optional.empty())) {
+      if (id <= after) {
+        break;
+      }
+      BigInteger number = BigInteger.valueOf(id);
+      Council.Proposal stored = callView(council.proposal(number));
+      if (isSame(stored.target, target)
+          && Arrays.equals(stored.data, data)
+          && callView(council.agrees(number, validator.address()))) {
+        return OptionalLong.of(id);
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private boolean isOpen(OptionalLong id) throws IOException {
+    if (id.isEmpty()) {
+      return false;
+    }
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id.getAsLong())));
+    return !stored.isMade && stored.closesAt.compareTo(now()) >= 0;
+  }
+
+  /**
+   * Plans a validator's approval of a proposal or, if {@code isAgreed} is false, the withdrawal of
+   * that approval.
+   */
+  public Plan planApproval(Wallet validator, long id, boolean isAgreed) throws IOException {
+    BigInteger number = BigInteger.valueOf(id);
+    if (isAgreed) {
+      requireValidator(validator);
+    }
+    Proposal proposal = proposal(id);
+    String description =
+        (isAgreed ? "approve " : "withdraw the approval of ") + proposal.description();
+    List<String> effects = isAgreed ? permanentEffects(number) : List.of();
+    Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
+    Step.Task task =
+        validator.confirmedTransaction(
+            council, council.approve(number, isAgreed), Contention.REPEATABLE, isDone);
+    return validator.plan(List.of(new Step(description, 400_000, isDone, task, effects)));
+  }
+
+  private List<String> permanentEffects(BigInteger id) throws IOException {
+    Council.Proposal stored = callView(council.proposal(id));
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
+    return CallNotes.readForPlan(deployment, contract, stored.data).permanentEffects();
+  }
+
+  /** Returns a proposal's call, if it is a known one and has been executed. */
+  public Optional<CouncilCall.Invocation> executedCall(long id) throws IOException {
+    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
+    return stored.isMade
+        ? CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
+        : Optional.empty();
+  }
+
+  /** Returns whether the wallet has the bridge key of a current validator. */
+  public boolean isValidator(Wallet wallet) throws IOException {
+    return callView(deployment.registry().isActive(wallet.address()));
+  }
+
+  private void requireValidator(Wallet wallet) throws IOException {
+    if (!isValidator(wallet)) {
+      throw new IOException(
+          wallet.address()
+              + " is not an active validator: give a validator's bridge key with --key");
+    }
+  }
+
+  /** Plans the execution of an approved proposal whose delay has passed. */
+  public Plan planExecution(Wallet payer, long id) throws IOException {
+    BigInteger number = BigInteger.valueOf(id);
+    Proposal proposal = proposal(id);
+    Step.Check isMade = () -> callView(council.proposal(number)).isMade;
+    Step execute =
+        new Step(
+            "execute " + proposal.description(),
+            1_500_000,
+            isMade,
+            payer.confirmedTransaction(
+                council, council.make(number), Contention.REPEATABLE, isMade),
+            permanentEffects(number));
+    Step block = ChainTime.planBlockAt(payer, callView(council.proposal(number)).readyAt);
+    return payer.plan(List.of(block, execute));
+  }
+}

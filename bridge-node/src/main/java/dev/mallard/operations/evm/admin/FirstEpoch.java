@@ -1,0 +1,272 @@
+package dev.mallard.operations.evm.admin;
+
+import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.client.WritableChain;
+import dev.mallard.operations.evm.stake.StakeModule;
+import dev.mallard.operations.family.chain.Currency;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.connect.Candidates;
+import dev.mallard.operations.family.model.connect.Candidates.Candidate;
+import dev.mallard.operations.flow.register.PermanentEffects;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.TransactionRecord;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
+
+/**
+ * Plans the start of a chain's first epoch, with all registered validators that the administrator
+ * does not exclude. Registration is permissionless, so the administrator must review the
+ * candidates.
+ */
+public final class FirstEpoch {
+  /**
+   * How long registration must stay closed after the last check, for the activation to be mined.
+   */
+  private static final BigInteger CLOSED_SECONDS_MIN = BigInteger.valueOf(600);
+
+  private final WritableChain deployment;
+  private final StakeRegistry registry;
+  private final Candidates candidates;
+
+  /** Prepares the first epoch with candidates that the administrator has reviewed. */
+  public FirstEpoch(WritableChain deployment, Candidates candidates) {
+    this.deployment = deployment;
+    this.registry = deployment.registry();
+    this.candidates = candidates;
+  }
+
+  /**
+   * Reads the validators that have registered so far.
+   *
+   * @param excluded the bridge keys to exclude; keys that are not candidates are ignored
+   */
+  public static FirstEpoch read(WritableChain deployment, Set<BridgeAddress> excluded)
+      throws IOException {
+    return new FirstEpoch(deployment, readCandidates(deployment, excluded, Set.of()));
+  }
+
+  /**
+   * Reads the candidates as {@link #read} does, without an account.
+   *
+   * @param admitted the only keys to include; empty for all
+   */
+  public static Candidates readCandidates(
+      DeployedChain deployment, Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
+      throws IOException {
+    List<Candidate> candidates = new ArrayList<>();
+    boolean hasEpoch = callView(deployment.registry().epoch()).signum() > 0;
+    if (!hasEpoch) {
+      for (Object waiting : callView(deployment.registry().candidates())) {
+        var registered = (StakeRegistry.Validator) waiting;
+        BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
+        Optional<Endpoint> endpoint = Endpoint.parse(registered.endpoint);
+        boolean isExcluded =
+            excluded.contains(key) || (!admitted.isEmpty() && !admitted.contains(key));
+        candidates.add(new Candidate(key, registered.stake, endpoint, isExcluded));
+      }
+    }
+    Candidates read = new Candidates(deployment.id(), stakeUnit(deployment), candidates);
+    if (!hasEpoch) {
+      read.requireStake(
+          deployment.version().has(STAKE_LIMITS)
+              ? callView(deployment.registry().stakeFloor())
+              : BigInteger.ZERO);
+    }
+    return read;
+  }
+
+  /** Returns the native token's unit, unless the validators' weights are not amounts of it. */
+  private static Currency stakeUnit(DeployedChain deployment) throws IOException {
+    Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
+    return module.isEmpty() || module.get().source().kind().hasTokenWeights()
+        ? deployment.currency()
+        : Currency.EVM.withSymbol("(weight)");
+  }
+
+  /** Returns the registered validators; none if the first epoch has already begun. */
+  public Candidates candidates() {
+    return candidates;
+  }
+
+  /**
+   * Plans the start of the first epoch. It closes registration for an hour, so that the candidates
+   * cannot change. The last step fails if their keys or stakes differ from those that the
+   * administrator reviewed.
+   */
+  public Plan plan() throws IOException {
+    deployment
+        .wallet()
+        .requireSigner(
+            "the first epoch's candidates must be checked just before `activate` is sent, and a Safe can execute it at any later time: begin the epoch while an externally owned account is the administrator");
+    List<Step> steps = new ArrayList<>();
+    steps.add(planClosing());
+    for (Candidate candidate : candidates.all()) {
+      if (candidate.isExcluded()) {
+        steps.add(planExclusion(candidate.key().toHex()));
+      }
+    }
+    Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    if (module.isPresent() && !candidates.all().isEmpty()) {
+      List<Step> refresh = module.get().planRefresh(deployment.wallet());
+      steps.addAll(refresh);
+      int batchSize = callView(registry.QUESTIONS_MAX()).intValueExact();
+      for (int offset = 0; offset < candidates.all().size(); offset += batchSize) {
+        steps.add(planNoteLosses(BigInteger.valueOf(offset), refresh));
+      }
+    }
+    int count = candidates.included().size();
+    steps.add(
+        new Step(
+                "begin the first epoch with " + Candidates.describe(count),
+                300_000 + 14_000L * count,
+                deployment::hasEpoch,
+                this::activate)
+            .permanent(PermanentEffects.FIRST_EPOCH));
+    return deployment.plan(steps);
+  }
+
+  /**
+   * Returns the step that closes registration. If an earlier run has closed it, the step produces a
+   * block first: on an idle chain, the newest block does not show whether the hour has passed.
+   */
+  private Step planClosing() throws IOException {
+    Step.Task close = deployment.transaction(registry, registry.closeRegistration());
+    if (callView(registry.canClose())) {
+      return new Step(
+          "close registration for an hour", () -> !callView(registry.canClose()), close);
+    }
+    Wallet admin = deployment.wallet();
+    return new Step(
+        "read the chain's time with an empty transfer, and close registration again if possible",
+        deployment::hasEpoch,
+        () -> {
+          deployment.chain().transact(admin, admin.address(), BigInteger.ZERO, "0x");
+          if (callView(registry.canClose())) {
+            close.execute();
+          }
+        });
+  }
+
+  /**
+   * Begins the epoch with the reviewed candidates. The contract compares only their number and
+   * total stake, so this compares each key and stake while registration is closed. It compares the
+   * resulting set too, because the transaction has no deadline.
+   */
+  private void activate() throws IOException {
+    requireClosed();
+    candidates.requireUnchanged(stakes(callView(registry.candidates())));
+    BigInteger count = BigInteger.valueOf(candidates.included().size());
+    String reviewed =
+        candidates.included().stream()
+            .map(one -> one.key().toHex() + "=" + one.stake())
+            .collect(Collectors.joining(" "));
+    Runner.labelled(
+            labelPrefix(deployment) + reviewed,
+            deployment.transaction(registry, registry.activate(count, candidates.totalStake())))
+        .execute();
+    requireBegunAsReviewed();
+  }
+
+  /** Compares the first epoch with the candidates that a recorded activation names, if any. */
+  public static void verifyRecorded(WritableChain deployment) throws IOException {
+    String prefix = labelPrefix(deployment);
+    Optional<TransactionRecord> activation = Runner.newest(deployment.wallet(), prefix);
+    if (activation.isEmpty() || !deployment.hasEpoch()) {
+      return;
+    }
+    List<Candidate> reviewed =
+        Stream.of(activation.get().label().substring(prefix.length()).split(" ", -1))
+            .map(entry -> entry.split("=", -1))
+            .map(pair ->
+                new Candidate(
+                    BridgeAddress.fromHex(pair[0]),
+                    new BigInteger(pair[1]),
+                    Optional.empty(),
+                    /* isExcluded= */ false))
+            .toList();
+    new FirstEpoch(deployment, new Candidates(deployment.id(), stakeUnit(deployment), reviewed))
+        .requireBegunAsReviewed();
+  }
+
+  private void requireBegunAsReviewed() throws IOException {
+    var begun = stakes(ContractState.tableOf(registry, BigInteger.ONE).validators());
+    try {
+      candidates.requireUnchanged(
+          begun,
+          "The epoch has begun with the changed set: unless you trust it, deploy new contracts");
+    } catch (Refusal changed) {
+      // An administrator who trusts the set repeats the command.
+      Runner.forget(deployment.wallet(), labelPrefix(deployment));
+      throw changed;
+    }
+  }
+
+  private static String labelPrefix(WritableChain deployment) {
+    return "activate " + deployment.file().registry().toHex() + " with ";
+  }
+
+  private void requireClosed() throws IOException {
+    BigInteger closedUntil = callView(registry.closedUntil());
+    BigInteger now = ChainTime.newest(deployment.chain());
+    if (now.add(CLOSED_SECONDS_MIN).compareTo(closedUntil) > 0) {
+      throw new Refusal(
+          ("registration on " + deployment.file().label() + " is open or about to reopen, so the")
+              + " candidates could still change. Repeat this command after "
+              + ChainTime.instant(closedUntil.add(callView(registry.CLOSED_SECONDS())).max(now))
+              + ", when it can be closed again");
+    }
+  }
+
+  private static Map<BridgeAddress, BigInteger> stakes(List<?> validators) {
+    return validators.stream()
+        .map(StakeRegistry.Validator.class::cast)
+        .collect(
+            Collectors.toMap(
+                row -> BridgeAddress.fromHex(row.bridgeKey), row -> row.stake, BigInteger::add));
+  }
+
+  /**
+   * Returns the step that makes the StakeRegistry record which candidates now have less stake in
+   * the staking module, for one batch of candidates from index {@code offset} on. Without it, stake
+   * that moved from one candidate to another could be counted twice.
+   *
+   * @param refresh earlier steps that update the module, and so may reveal a decrease
+   */
+  private Step planNoteLosses(BigInteger offset, List<Step> refresh) {
+    RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(offset);
+    Step.Check isNothingLost = () -> deployment.wallet().revertReason(registry, call).isPresent();
+    return new Step(
+        "record stake decreases in the staking module",
+        3_000_000,
+        () -> refresh.isEmpty() && isNothingLost.holds(),
+        deployment.transaction(registry, call).unlessPreempted(isNothingLost));
+  }
+
+  private Step planExclusion(String key) {
+    return new Step(
+        "exclude " + key,
+        200_000,
+        deployment::hasEpoch,
+        deployment.transaction(registry, registry.leaveOut(key)));
+  }
+}

@@ -1,0 +1,222 @@
+package dev.mallard.operations.evm.audit;
+
+import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
+import static dev.mallard.chain.evm.ContractsFeature.REWIND;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.route.RouteIntake.topicOf;
+
+import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.model.Payout;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.EventLogs;
+import dev.mallard.operations.evm.client.PinnedChain;
+import dev.mallard.operations.family.model.audit.OpenItem;
+import dev.mallard.operations.family.model.audit.TokenAccounts;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.web3j.protocol.core.methods.response.Log;
+import org.web3j.utils.Numeric;
+
+/**
+ * The tokens, payouts and claims on one chain, which can only be listed by scanning its logs. An
+ * RPC keeps a block's state only briefly, and a full scan may take longer. The audit therefore
+ * scans first, then chooses the block to audit, and scans only the few blocks added in between.
+ */
+final class BridgeHistory {
+  private static final List<Hash32> BRIDGE_EVENTS =
+      List.of(
+          topicOf(TokenBridge.HOMEREGISTERED_EVENT),
+          topicOf(TokenBridge.BRIDGEDREGISTERED_EVENT),
+          Kind.RELEASED.topic(),
+          Kind.CANCELLED.topic());
+  private static final List<Hash32> OUTBOX_EVENTS =
+      List.of(topicOf(Outbox.CLAIMOPENED_EVENT), topicOf(Outbox.CANCELLATIONDEFERRED_EVENT));
+
+  /** The tokens of this chain that are registered for deposits. */
+  private final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
+
+  /** The origin addresses of the other chain's tokens that are wrapped on this chain. */
+  private final Set<BridgeAddress> wrappedTokens = new LinkedHashSet<>();
+
+  /** The addresses of this chain's wrapped tokens, whatever their origin chain. */
+  private final Set<BridgeAddress> wrappedContracts = new LinkedHashSet<>();
+
+  /** The ids of delayed payouts that have been paid or cancelled. */
+  private final Set<Long> ended = new HashSet<>();
+
+  /**
+   * The entry indexes of the incoming receipts that the application on this chain failed to handle,
+   * and that have not been retried successfully. Each maps to the index of the message that it
+   * answers.
+   */
+  private final Map<Long, Long> refusedAnswers = new TreeMap<>();
+
+  /**
+   * The claims that were opened on this chain for the audited connection. Each is identified by the
+   * hash of the incoming entry that caused it, and maps to its latest subject.
+   */
+  private final Map<Hash32, Hash32> claims = new LinkedHashMap<>();
+
+  /**
+   * The payout cancellations that the Outbox deferred instead of reporting them to the other chain
+   * at once, because its rate limit on governance entries was exhausted. Each is identified by the
+   * hash, in hex, of the incoming entry that caused the payout.
+   */
+  private final Set<String> deferredCancellations = new LinkedHashSet<>();
+
+  private final BigInteger other;
+  private long nextBlock;
+
+  BridgeHistory(ChainFile file, RsmId other) {
+    this.other = BigInteger.valueOf(other.value());
+    this.nextBlock = file.deploymentBlock();
+  }
+
+  /** Scans the logs that have not been read yet, up to the pinned block. */
+  void extend(PinnedChain pinned) throws IOException {
+    if (pinned.block() < nextBlock) {
+      return;
+    }
+    if (nextBlock == pinned.file().deploymentBlock()) {
+      requireOldestLogs(pinned);
+    }
+    BridgeAddress bridge = pinned.file().bridge();
+    List<Log> ofBridge = logs(pinned, bridge, BRIDGE_EVENTS, List.of());
+    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
+      originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
+    }
+    for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT)) {
+      var registered = TokenBridge.getBridgedRegisteredEventFromLog(log);
+      wrappedContracts.add(BridgeAddress.fromHex(registered.token));
+      if (registered.homeChain.equals(other)) {
+        wrappedTokens.add(BridgeAddress.fromHex(registered.homeToken));
+      }
+    }
+    for (PayoutEvent event : PayoutEvent.decodeAll(ofBridge, Kind.values())) {
+      if (event instanceof PayoutEvent.Ended end) {
+        ended.add(end.id());
+      }
+    }
+    List<Hash32> remote = List.of(Hash32.of(Numeric.toBytesPadded(other, Hash32.HASH_BYTES)));
+    for (Log log :
+        logs(pinned, pinned.file().inbox(), List.of(topicOf(Inbox.ANSWERRECEIVED_EVENT)), remote)) {
+      var answer = Inbox.getAnswerReceivedEventFromLog(log);
+      if (answer.handled) {
+        refusedAnswers.remove(answer.entry.longValue());
+      } else {
+        refusedAnswers.put(answer.entry.longValue(), answer.index.longValue());
+      }
+    }
+    BridgeAddress outbox = pinned.file().outbox();
+    List<Log> ofOutbox =
+        pinned.version().has(CLAIMS) ? logs(pinned, outbox, OUTBOX_EVENTS, remote) : List.of();
+    for (Log log : EventLogs.of(ofOutbox, outbox, Outbox.CLAIMOPENED_EVENT)) {
+      claims.put(Hash32.fromHex(log.getTopics().get(2)), Hash32.fromHex(log.getData()));
+    }
+    for (Log log : EventLogs.of(ofOutbox, outbox, Outbox.CANCELLATIONDEFERRED_EVENT)) {
+      deferredCancellations.add(log.getTopics().get(2));
+    }
+    nextBlock = pinned.block() + 1;
+  }
+
+  /**
+   * Throws if the RPC no longer has the logs from when the contracts were deployed. The audit finds
+   * tokens through old logs, so without them it would check no token and still pass.
+   */
+  static void requireOldestLogs(PinnedChain pinned) throws IOException {
+    if (pinned.events(pinned.outbox(), Outbox.WRITERSSET_EVENT).oldest().isEmpty()) {
+      throw new IOException(
+          pinned.rpcLabel()
+              + " did not return the logs of the deployment: use one that keeps all logs, and check"
+              + " deployment-block");
+    }
+  }
+
+  /** Reads several events in one scan. An empty {@code firstArgument} matches any. */
+  private List<Log> logs(
+      PinnedChain pinned, BridgeAddress contract, List<Hash32> kinds, List<Hash32> firstArgument)
+      throws IOException {
+    return pinned
+        .chain()
+        .blocks()
+        .logs(List.of(contract), List.of(kinds, firstArgument))
+        .all(nextBlock, pinned.block());
+  }
+
+  List<BridgeAddress> wrappedContracts(PinnedChain pinned) throws IOException {
+    extend(pinned);
+    return List.copyOf(wrappedContracts);
+  }
+
+  /** Reads the accounts at a pinned block, beyond which no log must have been scanned. */
+  TokenAccounts accounts(PinnedChain pinned) throws IOException {
+    extend(pinned);
+    return new TokenAccounts(
+        pinned.file().bridge(),
+        List.copyOf(originTokens),
+        List.copyOf(wrappedTokens),
+        delayedPayouts(pinned),
+        openItems(pinned),
+        List.of(),
+        Map.copyOf(claims),
+        PayloadHash.KECCAK,
+        pinned.version().has(CLAIMS),
+        pinned.version().has(REWIND),
+        pinned.version().has(REWIND)
+            ? ContractState.recoveryOf(pinned.inbox(), other).voidUntil().longValueExact()
+            : 0);
+  }
+
+  private Map<Payout, BigInteger> delayedPayouts(PinnedChain pinned) throws IOException {
+    PayoutReader reader = pinned.payouts();
+    Map<Payout, BigInteger> payouts = new LinkedHashMap<>();
+    long count = pinned.read(reader.count());
+    for (long id = 1; id <= count; id++) {
+      Optional<Payout> payout =
+          ended.contains(id) ? Optional.empty() : pinned.read(reader.waiting(id));
+      if (payout.isPresent()) {
+        Hash32 cause = pinned.version().has(REWIND) ? pinned.read(reader.cause(id)) : Hash32.ZERO;
+        payouts.put(payout.get().withCause(cause), payout.get().amount());
+      }
+    }
+    return payouts;
+  }
+
+  private List<OpenItem> openItems(PinnedChain pinned) throws IOException {
+    List<OpenItem> items = new ArrayList<>();
+    refusedAnswers.forEach(
+        (entry, message) -> items.add(new OpenItem.FailedAnswer(entry, message)));
+    for (Hash32 cause : claims.keySet()) {
+      Hash32 subject = Hash32.of(callView(pinned.outbox().claims(other, cause.toBytes())));
+      if (!subject.equals(Hash32.ZERO)) {
+        items.add(new OpenItem.Claim(cause, subject));
+      }
+    }
+    for (String deferred : deferredCancellations) {
+      Hash32 cause = Hash32.fromHex(deferred);
+      if (callView(pinned.outbox().isCancellationDeferred(other, cause.toBytes()))) {
+        items.add(new OpenItem.DeferredCancellation(cause));
+      }
+    }
+    return items;
+  }
+}

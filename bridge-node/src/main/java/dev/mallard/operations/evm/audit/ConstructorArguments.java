@@ -1,0 +1,166 @@
+package dev.mallard.operations.evm.audit;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+
+import dev.mallard.chain.evm.EvmTransaction;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.contracts.GasPool;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftContractStake;
+import dev.mallard.contracts.QbftHeaderStake;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.code.DeployedCode;
+import dev.mallard.operations.evm.gateway.GatewayContract;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.DynamicBytes;
+import org.web3j.abi.datatypes.Event;
+import org.web3j.abi.datatypes.Utf8String;
+import org.web3j.abi.datatypes.generated.Uint8;
+import org.web3j.crypto.ContractUtils;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * Recovers the arguments with which a contract was created. Most remain in its code or storage. The
+ * first holders of roles and the first QBFT headers do not, and come from the creation transaction.
+ */
+public final class ConstructorArguments {
+  private ConstructorArguments() {}
+
+  /** The result of a search for the transaction that created a contract. */
+  public sealed interface Search {}
+
+  /** The sender of a creation transaction, and its arguments in hex without a prefix. */
+  public record Sent(BridgeAddress creator, String arguments) implements Search {}
+
+  /** The reasons for which a search finds no creation from the release's code. */
+  public enum Gap implements Search {
+    NO_LOG,
+    NO_TRANSACTION,
+    /** The oldest log is from a call: to a factory, or a later one if older logs are pruned. */
+    NO_CREATION,
+    /** A transaction has created the contract from other code. No other RPC can change that. */
+    OTHER_CODE
+  }
+
+  /**
+   * Returns the ABI-encoded arguments, in hex without a prefix.
+   *
+   * @throws IOException if they are only in a transaction that the RPC does not return
+   */
+  public static String read(DeployedChain chain, BridgeAddress address, DeployedCode code)
+      throws IOException {
+    QbftContractStake adapter = chain.chain().load(QbftContractStake::load, address.toHex());
+    return switch (code.contract().name()) {
+      case "BridgedToken", "CosmosStaking", "ValidatorAccount" -> "";
+      case "Outbox", "Inbox", "TokenBridge" ->
+          fromTransaction(chain, address, code, Outbox.GUARDIANCHANGED_EVENT);
+      case "QbftHeaderStake" ->
+          fromTransaction(chain, address, code, QbftHeaderStake.LISTRECORDED_EVENT);
+      case "StakeRegistry" ->
+          code.encode(
+              "outbox",
+              "stakeModule",
+              "bondMin",
+              "validatorsMax",
+              "epochSecondsMin",
+              "epochSecondsMax",
+              "tableSeconds",
+              "evidenceSeconds");
+      case "TokenRoute" -> fromTransaction(chain, address, code, TokenRoute.ROLESSET_EVENT);
+      case "GasPool" -> fromTransaction(chain, address, code, GasPool.SPONSORSET_EVENT);
+      case "RouteToken" -> ofToken(chain.token(address));
+      case "Council" -> code.encode("registry");
+      case "Gateway" -> code.encode("outbox", "admin");
+      case "GatewayInstaller" -> ofInstaller(chain);
+      case "Migrator" -> code.encode("OLD_BRIDGE", "NEW_BRIDGE");
+      case "SonicStake" -> encode(callView(adapter.registry()));
+      case "QbftContractStake" ->
+          encode(callView(adapter.registry())) + encode(callView(adapter.validatorContract()));
+      default ->
+          throw new IllegalArgumentException(
+              code.contract().name() + " is not part of a deployment");
+    };
+  }
+
+  private static String encode(String address) {
+    return FunctionEncoder.encodeConstructor(List.of(new Address(address)));
+  }
+
+  private static String ofToken(BridgedToken token) throws IOException {
+    return FunctionEncoder.encodeConstructor(
+        List.of(
+            new Utf8String(callView(token.name())),
+            new Utf8String(callView(token.symbol())),
+            new Uint8(callView(token.decimals()))));
+  }
+
+  private static String ofInstaller(DeployedChain chain) throws IOException {
+    return FunctionEncoder.encodeConstructor(
+        List.of(new DynamicBytes(GatewayContract.open(chain).creationCode())));
+  }
+
+  private static String fromTransaction(
+      DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
+      throws IOException {
+    if (findTransaction(chain, address, code, event) instanceof Sent sent) {
+      return sent.arguments();
+    }
+    throw new IOException(
+        chain.rpcLabel()
+            + " has no transaction that created it from the release's code: use an RPC that keeps all blocks and logs, and check deployment-block");
+  }
+
+  /**
+   * Finds the transaction that created a contract directly from the release's creation code,
+   * through an event that the constructor emits.
+   */
+  public static Search findTransaction(
+      DeployedChain chain, BridgeAddress address, DeployedCode code, Event event)
+      throws IOException {
+    Optional<Log> first =
+        chain
+            .chain()
+            .events(address.toHex(), event, List.of())
+            .since(chain.file().deploymentBlock())
+            .oldest();
+    if (first.isEmpty()) {
+      return Gap.NO_LOG;
+    }
+    Log log = first.get();
+    String creation = "0x" + code.contract().creation();
+    Optional<EvmTransaction> found =
+        chain
+            .chain()
+            .blocks()
+            .transaction(
+                Hash32.fromHex(log.getTransactionHash()),
+                Hash32.fromHex(log.getBlockHash()),
+                log.getTransactionIndex().longValueExact());
+    if (found.isEmpty()) {
+      return Gap.NO_TRANSACTION;
+    }
+    EvmTransaction sent = found.get();
+    if (!creates(sent, address)) {
+      return Gap.NO_CREATION;
+    }
+    return sent.call().data().startsWith(creation)
+        ? new Sent(sent.from(), sent.call().data().substring(creation.length()))
+        : Gap.OTHER_CODE;
+  }
+
+  /** A call to a factory can carry the release's creation code as data, and create other code. */
+  private static boolean creates(EvmTransaction sent, BridgeAddress address) {
+    return sent.call().to().isEmpty()
+        && sent.nonce()
+            .map(nonce -> ContractUtils.generateContractAddress(sent.from().toHex(), nonce))
+            .map(BridgeAddress::fromHex)
+            .equals(Optional.of(address));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.mallard.operations.evm.claim;
+
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.family.model.claim.LoggedEntry;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.web3j.protocol.core.methods.response.Log;
+
+/**
+ * One backward search through the entries that an Inbox has accepted. Only an externally owned
+ * account can deliver, so they are always in the transactions' call data.
+ */
+public final class DeliverySearch {
+  private static final int ENTRIES_MAX = 100_000;
+
+  private final DeployedChain destination;
+  private final EvmDeliveryLog deliveries;
+  private final StreamId stream;
+  private final Predicate<LoggedEntry> match;
+  private final long last;
+
+  /** The delivery that is read next, once the one before it has supplied the accumulator. */
+  private Optional<Inbox.DeliveredEventResponse> next = Optional.empty();
+
+  private Optional<LoggedEntry> found = Optional.empty();
+  private int entriesRead;
+
+  public DeliverySearch(
+      DeployedChain destination, RsmId source, long last, Predicate<LoggedEntry> match) {
+    this.destination = destination;
+    this.deliveries = new EvmDeliveryLog(destination, source);
+    this.stream = new StreamId(source, destination.id());
+    this.last = last;
+    this.match = match;
+  }
+
+  /** Returns the newest entry that matches. */
+  public Optional<LoggedEntry> run() throws IOException {
+    if (deliveries.query().readBackUntil(this::endsAt).isEmpty()) {
+      throw deliveries.lacks("the logs of earlier deliveries");
+    }
+    return found;
+  }
+
+  private boolean endsAt(Log log) throws IOException {
+    Inbox.DeliveredEventResponse delivery = Inbox.getDeliveredEventFromLog(log);
+    long wanted = next.map(later -> later.firstIndex.longValue() - 1).orElse(last);
+    // This also skips the deliveries that a rewind has undone.
+    if (delivery.firstIndex.longValue() > wanted) {
+      return false;
+    }
+    if (next.isPresent()) {
+      search(next.get(), Hash32.of(delivery.acc));
+    }
+    next = Optional.of(delivery);
+    if (found.isEmpty() && delivery.firstIndex.equals(BigInteger.ONE)) {
+      search(delivery, Hash32.ZERO);
+      return true;
+    }
+    return found.isPresent();
+  }
+
+  private void search(Inbox.DeliveredEventResponse delivery, Hash32 accBefore) throws IOException {
+    entriesRead += delivery.outcomes.length;
+    if (entriesRead > ENTRIES_MAX) {
+      throw new IOException(
+          "the search of "
+              + destination.file().label()
+              + " reached its limit of "
+              + ENTRIES_MAX
+              + " delivered entries");
+    }
+    List<LoggedEntry> entries = new ArrayList<>();
+    Hash32 acc = accBefore;
+    for (OutboxEntry entry : deliveries.contents(EvmDeliveryLog.decode(delivery.log)).entries()) {
+      acc = new KeccakAccumulator().extend(stream, acc, entry);
+      entries.add(new LoggedEntry(stream, entry, acc));
+    }
+    if (!acc.equals(Hash32.of(delivery.acc))) {
+      throw deliveries.lacks("the entries of transaction " + delivery.log.getTransactionHash());
+    }
+    found =
+        entries.reversed().stream()
+            .filter(entry -> entry.index() <= last)
+            .filter(match)
+            .findFirst();
+  }
+}

@@ -1,0 +1,58 @@
+package dev.mallard.operations.evm.client;
+
+import dev.mallard.operations.family.model.Step;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+
+/**
+ * Estimates a chain's current time for commands. On a chain without empty blocks, the newest
+ * block's timestamp may be hours old.
+ */
+public final class ChainTime {
+
+  /**
+   * The last second of the year 9999. Timestamps are capped at it, because a forged validator set
+   * may name any expiry.
+   */
+  private static final BigInteger SECONDS_MAX = BigInteger.valueOf(253_402_300_799L);
+
+  private ChainTime() {}
+
+  /**
+   * Converts a contract's timestamp in seconds to an instant, capped at the end of the year 9999.
+   */
+  public static Instant instant(BigInteger seconds) {
+    return Instant.ofEpochSecond(seconds.min(SECONDS_MAX).longValueExact());
+  }
+
+  /** Returns false for a result of {@link #instant} that was capped, and so means "never". */
+  public static boolean isFinite(Instant time) {
+    return time.getEpochSecond() < SECONDS_MAX.longValueExact();
+  }
+
+  /** Estimates the timestamp, in seconds, that a block produced now would have. */
+  public static BigInteger now(ChainClient chain) throws IOException {
+    return newest(chain).max(BigInteger.valueOf(Instant.now().getEpochSecond()));
+  }
+
+  /**
+   * Returns a step to put before a call that a contract accepts only from the time {@code seconds}
+   * on. Gas estimation uses the newest block's timestamp, so on an idle chain it would fail even
+   * after that time. In that case the step sends an empty transfer from the payer to itself, which
+   * makes the chain produce a block.
+   */
+  public static Step planBlockAt(Wallet payer, BigInteger seconds) {
+    ChainClient chain = payer.chain();
+    Step.Task send = () -> chain.transact(payer, payer.address(), BigInteger.ZERO, "0x");
+    return new Step(
+        "produce a block with an empty transfer, because the chain is idle",
+        () -> newest(chain).compareTo(seconds) >= 0 || now(chain).compareTo(seconds) < 0,
+        send.costing(payer.gas().transfer(payer.address(), BigInteger.ZERO)));
+  }
+
+  /** Returns the newest block's timestamp, in seconds. */
+  public static BigInteger newest(ChainClient chain) throws IOException {
+    return BigInteger.valueOf(chain.blocks().latest().timestampSeconds());
+  }
+}

@@ -1,0 +1,182 @@
+package dev.mallard.operations.evm.client;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.evm.StateGas;
+import dev.mallard.operations.evm.code.ContractBuild;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.Step;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.OptionalLong;
+import org.web3j.abi.FunctionEncoder;
+import org.web3j.abi.datatypes.Type;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.request.Transaction;
+import org.web3j.tx.Contract;
+import org.web3j.utils.Numeric;
+
+/**
+ * Estimates the gas of a wallet's planned transactions. The chain simulates a transaction if it
+ * can. The gas of one that depends on an earlier step is derived from the chain's {@link StateGas}.
+ */
+public final class GasEstimates {
+
+  /** The gas, at Prague's costs, of a call that changes a setting. */
+  private static final long SETTING_GAS = 100_000;
+
+  /** The storage slots that a constructor writes. */
+  private static final int CONSTRUCTOR_SLOTS = 4;
+
+  private static final int CALLDATA_BYTE_GAS = 16;
+
+  /** The gas of one turn of the loop in {@link #canEstimate}, apart from its storage write. */
+  private static final int LOOP_GAS = 50;
+
+  private final Wallet payer;
+  private final ChainClient chain;
+
+  GasEstimates(Wallet payer) {
+    this.payer = payer;
+    this.chain = payer.chain();
+  }
+
+  /**
+   * Returns the gas limit for a transaction with the given estimate. It has a margin, because the
+   * state may change before the transaction is mined. The margin never exceeds the chain's limit,
+   * and never crosses {@link StateGas#EXECUTION_GAS_MAX}, above which Osaka refuses a transaction
+   * and Amsterdam gives it a reservoir. It is smaller for a transaction that needs most of a block.
+   */
+  static long withMargin(ChainClient chain, long gas) throws IOException {
+    long wanted =
+        gas <= StateGas.EXECUTION_GAS_MAX
+            ? Math.min(gas / 4 * 5, StateGas.EXECUTION_GAS_MAX)
+            : gas + gas / 16;
+    return Math.max(gas, Math.min(wanted, chain.gasMax()));
+  }
+
+  /** Returns the chain's estimate for a step, or else a bound. */
+  long of(Step step) throws IOException {
+    OptionalLong estimate = step.task().cost().estimate();
+    return estimate.isPresent()
+        ? estimate.getAsLong()
+        : chain.reprice(step.cost() == 0 ? SETTING_GAS : step.cost());
+  }
+
+  /** Returns the cost of a contract call without value. */
+  public Step.Cost call(Contract to, RemoteFunctionCall<?> call) {
+    return call(to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+  }
+
+  /** Returns the cost of a contract call. It is unknown while the call would fail. */
+  public Step.Cost call(String to, BigInteger wei, String data) {
+    // A call to a contract that an earlier step deploys would succeed, with hardly any gas.
+    return () -> chain.hasCode(to) ? limit(to, wei, data) : OptionalLong.empty();
+  }
+
+  /**
+   * Returns the cost of a call that is skipped if it exceeds a bound. It is unknown in that case.
+   */
+  public Step.Cost bounded(Contract to, RemoteFunctionCall<?> call, Wallet.GasBound bound) {
+    return () -> {
+      OptionalLong gas =
+          simulate(to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+      return gas.isEmpty() || gas.getAsLong() > bound.gasMax()
+          ? OptionalLong.empty()
+          : OptionalLong.of(withMargin(chain, gas.getAsLong()));
+    };
+  }
+
+  /** Returns the cost of sending native tokens, which is higher if it creates the account. */
+  public Step.Cost transfer(String to, BigInteger wei) {
+    return () -> {
+      OptionalLong limit = limit(to, wei, "0x");
+      // The payer may lack the amount, which the plan then reports.
+      return limit.isPresent()
+          ? limit
+          : OptionalLong.of(StateGas.TRANSACTION_GAS + chain.node().stateGas().account());
+    };
+  }
+
+  /**
+   * Returns the cost of {@link ChainClient#deploy}. Its estimate throws a {@link Refusal} if the
+   * chain or its RPC node does not allow that much gas.
+   *
+   * @param name the contract's name in that refusal
+   */
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
+  public Step.Cost deployment(String name, String binary, List<Type> arguments) {
+    return () -> {
+      String code =
+          ContractBuild.code(chain.profile().evmVersion(), binary)
+              + FunctionEncoder.encodeConstructor(arguments);
+      OptionalLong simulated = simulate("", BigInteger.ZERO, code);
+      long gas =
+          simulated.isPresent()
+              ? simulated.getAsLong()
+              : creationGas(code, chain.node().stateGas());
+      long allowed = chain.profile().transactionGasMax();
+      if (gas > allowed) {
+        throw refusal(
+            name,
+            gas,
+            "the chain allows "
+                + allowed
+                + " in a transaction: raise its block gas limit, or correct transaction-gas-max");
+      }
+      // Some nodes estimate nothing for an account without funds.
+      if (simulated.isEmpty() && !canEstimate(gas) && canEstimate(0)) {
+        throw refusal(
+            name,
+            gas,
+            "the RPC node does not simulate that much: raise its gas cap (geth's --rpc.gascap), or"
+                + " use another node");
+      }
+      return OptionalLong.of(withMargin(chain, gas));
+    };
+  }
+
+  private Refusal refusal(String name, long gas, String obstacle) {
+    return new Refusal(
+        ("deploying the " + name + " on " + chainLabel(chain.chainId()))
+            + (" needs about " + gas + " gas, and " + obstacle));
+  }
+
+  /**
+   * Returns the gas of a deployment without a simulation. It assumes that all of the creation code
+   * is stored, which is a few per cent too much.
+   */
+  public static long creationGas(String code, StateGas costs) {
+    long bytes = Numeric.cleanHexPrefix(code).length() / 2;
+    return StateGas.TRANSACTION_GAS
+        + costs.account()
+        + CONSTRUCTOR_SLOTS * costs.slot()
+        + bytes * (costs.codeByte() + CALLDATA_BYTE_GAS);
+  }
+
+  /** Returns whether the node estimates a trial that spends nearly this gas on storage slots. */
+  private boolean canEstimate(long gas) throws IOException {
+    StateGas costs = chain.node().stateGas();
+    long slots = Math.max(1, (gas - gas / 32 - costs.account()) / (costs.slot() + LOOP_GAS));
+    // for (n = slots; n != 0; n--) sstore(n, n)
+    String loop = "0x61" + HexFormat.of().toHexDigits((short) slots) + "5b808055600190038060035700";
+    Transaction trial = new Transaction(payer.address(), null, null, null, null, null, loop);
+    return !chain.web3j().ethEstimateGas(trial).send().hasError();
+  }
+
+  private OptionalLong limit(String to, BigInteger wei, String data) throws IOException {
+    OptionalLong gas = simulate(to, wei, data);
+    return gas.isPresent() ? OptionalLong.of(withMargin(chain, gas.getAsLong())) : gas;
+  }
+
+  private OptionalLong simulate(String to, BigInteger wei, String data) {
+    try {
+      return OptionalLong.of(chain.gasNeeded(payer, to, wei, data));
+    } catch (IOException unknown) {
+      // The call may be pending already, or need an earlier step. Its own step reports a failure.
+      return OptionalLong.empty();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package dev.mallard.operations.evm.client;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.isSame;
+
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.tx.Contract;
+
+/** A deployment together with the wallet that sends transactions to it. */
+public final class WritableChain extends DeployedChain {
+  private final Wallet wallet;
+
+  /**
+   * The contracts version. It is cached because reading it downloads the Outbox's code, which never
+   * changes once deployed.
+   */
+  private volatile Optional<ContractsVersion> version = Optional.empty();
+
+  public WritableChain(ChainFile file, ChainClient chain, Wallet wallet) {
+    super(file, chain);
+    this.wallet = wallet;
+  }
+
+  @Override
+  public ContractsVersion version() throws IOException {
+    Optional<ContractsVersion> known = version;
+    if (known.isPresent()) {
+      return known.get();
+    }
+    ContractsVersion read = super.version();
+    if (!read.equals(ContractsVersion.UNVERSIONED)) {
+      // UNVERSIONED is never cached, because an Outbox that is not deployed yet gives it too.
+      version = Optional.of(read);
+    }
+    return read;
+  }
+
+  /** Returns the wallet that sends transactions, which need not be the administrator's. */
+  public Wallet wallet() {
+    return wallet;
+  }
+
+  /**
+   * Returns whether the wallet's account is the Outbox's administrator, and so may configure the
+   * contracts.
+   */
+  public boolean isAdmin() throws IOException {
+    return isSame(callView(outbox().admin()), wallet.address());
+  }
+
+  /** Returns the decimals of a token; address zero is the native token. */
+  public int decimals(BridgeAddress token) throws IOException {
+    return token.equals(BridgeAddress.ZERO)
+        ? Amounts.NATIVE_DECIMALS
+        : callView(token(token).decimals()).intValueExact();
+  }
+
+  /** Returns whether the first epoch has begun. */
+  public boolean hasEpoch() throws IOException {
+    return callView(registry().epoch()).signum() > 0;
+  }
+
+  /**
+   * Returns a transaction plan with the given steps, whose gas the wallet pays. The steps must not
+   * transfer native tokens.
+   */
+  public Plan plan(List<Step> steps) {
+    return wallet.plan(steps);
+  }
+
+  /** Returns a task that sends a call from the wallet and waits for its receipt. */
+  public Step.Task transaction(Contract to, RemoteFunctionCall<?> call) {
+    return wallet.transaction(to, call);
+  }
+}

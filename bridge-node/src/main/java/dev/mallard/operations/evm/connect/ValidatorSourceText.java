@@ -1,0 +1,59 @@
+package dev.mallard.operations.evm.connect;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.stake.CoverageReader;
+import dev.mallard.operations.evm.stake.StakeModule;
+import dev.mallard.operations.evm.stake.StakeTrust;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Tells the administrator, before two chains are connected, what stands behind a validator set. */
+public final class ValidatorSourceText {
+  private ValidatorSourceText() {}
+
+  /**
+   * Returns who is trusted for the validators' weights, and how much of the chain's stake they
+   * have.
+   *
+   * @param excluded the candidates that are left out of the first epoch, if it has not begun
+   */
+  public static List<String> lines(DeployedChain chain, Set<BridgeAddress> excluded)
+      throws IOException {
+    String prefix = chain.file().title() + ": ";
+    List<String> keys = new ArrayList<>(CoverageReader.members(chain.registry()));
+    if (callView(chain.registry().epoch()).signum() == 0) {
+      for (Object candidate : callView(chain.registry().candidates())) {
+        keys.add(((StakeRegistry.Validator) candidate).bridgeKey);
+      }
+      keys.removeIf(key -> excluded.contains(BridgeAddress.fromHex(key)));
+    }
+    StakeCoverage coverage = CoverageReader.ofKeys(chain, keys);
+    Optional<StakeModule> module = StakeModule.of(chain.chain(), chain.registry());
+    if (module.isEmpty()) {
+      return List.of(prefix + coverage.describe() + ".");
+    }
+    String share =
+        coverage
+            .percentage()
+            .map(percent -> "the bridge's validators have " + percent + " of the chain's stake")
+            .orElse(coverage.describe());
+    return List.of(
+        prefix + StakeTrust.describe(module.get().source()) + ".",
+        coverage.isBelowTwoThirds()
+            ? "Warning, "
+                + chain.file().label()
+                + ": "
+                + share
+                + ", less than two thirds, so the bridge is weaker than the chain. More validators"
+                + " should join first."
+            : prefix + share + ".");
+  }
+}

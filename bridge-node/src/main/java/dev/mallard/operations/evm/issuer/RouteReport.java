@@ -1,0 +1,321 @@
+package dev.mallard.operations.evm.issuer;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.model.Payout;
+import dev.mallard.operations.evm.price.MessageGas;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.message.Lookup;
+import dev.mallard.operations.family.model.route.ReserveTopUp;
+import dev.mallard.operations.family.model.route.RouteCustody;
+import dev.mallard.operations.family.model.route.RouteLink;
+import dev.mallard.operations.family.model.route.RouteMode;
+import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.family.model.transfer.Carrier;
+import dev.mallard.operations.family.model.transfer.LimitBucket;
+import dev.mallard.operations.flow.audit.Findings;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The state of one route, in the form of {@code mallard route status --json}.
+ *
+ * @param problems the reasons for which transfers fail or pay wrong amounts
+ * @param unverified the checks that could not be decided, with their reasons; {@code ok} needs none
+ */
+public record RouteReport(
+    String symbol,
+    String name,
+    boolean ok,
+    String trust,
+    List<End> at,
+    List<String> problems,
+    List<String> unverified,
+    List<String> warnings) {
+  /** The most waiting payouts that a report lists for one contract. */
+  public static final int PAYOUTS_MAX = 50;
+
+  /**
+   * One of the route's contracts.
+   *
+   * @param token zero for the native token
+   * @param held the tokens that a lock or a reserve can pay
+   * @param circulating the native tokens that a reserve has paid and not taken back
+   * @param topUp what a reserve lacks for its waiting refunds and payouts; empty if they may be
+   *     forged
+   * @param waiting the number of waiting payouts, of which {@code payouts} has the oldest
+   */
+  public record End(
+      RsmId chain,
+      BridgeAddress address,
+      boolean listed,
+      String mode,
+      BridgeAddress token,
+      int decimals,
+      BridgeAddress issuer,
+      Optional<BridgeAddress> guardian,
+      Optional<BridgeAddress> verifier,
+      Optional<BigInteger> held,
+      Optional<BigInteger> circulating,
+      Optional<ReserveTopUp> topUp,
+      Optional<BridgeAddress> successor,
+      boolean awaitsHandOver,
+      Optional<MintingRights> minting,
+      List<Link> links,
+      int waiting,
+      List<Waiting> payouts) {}
+
+  /**
+   * A link, with the limit on the payouts and refunds that its chain causes.
+   *
+   * @param stage closed, open, used or draining
+   * @param free the part of the capacity that would be paid now without a wait
+   */
+  public record Link(
+      RsmId chain,
+      BridgeAddress peer,
+      String stage,
+      boolean paused,
+      long arrivalGas,
+      BigInteger capacity,
+      BigInteger perSecond,
+      BigInteger free) {}
+
+  /**
+   * A payout or refund that waits.
+   *
+   * @param id its number in the contract
+   */
+  public record Waiting(
+      String transfer,
+      BigInteger id,
+      BridgeAddress recipient,
+      BigInteger amount,
+      boolean awaitsVerifier,
+      Optional<Instant> readyAt) {}
+
+  /** Reads and checks a route. A chain that fails leaves it unverified. */
+  public static RouteReport read(KnownChains chains, LinkedRoute route) throws IOException {
+    Findings findings = route.checkCreations();
+    List<String> problems = findings.mismatches();
+    List<String> unverified = findings.unverified();
+    List<String> warnings = findings.warnings();
+    boolean isProven = problems.isEmpty() && unverified.isEmpty();
+    unverified.addAll(route.unverified());
+    unverified.addAll(route.readFailures());
+    problems.addAll(route.provenErrors());
+    problems.addAll(route.missingLinks());
+    problems.addAll(route.closures());
+    LinkedRoute.partialVerification(route.roles()).ifPresent(warnings::add);
+    List<End> ends = new ArrayList<>();
+    for (RouteEnd end : route.ends()) {
+      try {
+        boolean mayFund =
+            end.custody().mode() == RouteMode.RESERVE && hasGenuineStreams(chains, end);
+        ends.add(read(end, isProven, mayFund, unverified));
+        check(end, ends.getLast(), mayFund, problems, warnings);
+        checkPeers(chains, route, end, findings);
+      } catch (Refusal wrongConnection) {
+        problems.add(String.valueOf(wrongConnection.getMessage()));
+      } catch (IOException failure) {
+        unverified.add(RouteSearch.describeFailure(end.id(), failure));
+      }
+    }
+    TokenMetadata token = route.token();
+    return new RouteReport(
+        token.symbol(),
+        token.name(),
+        problems.isEmpty() && unverified.isEmpty(),
+        route.describeTrust(),
+        ends,
+        problems.stream().distinct().toList(),
+        unverified.stream().distinct().toList(),
+        warnings);
+  }
+
+  /** Returns whether each incoming stream was compared with its source, and equals it. */
+  private static boolean hasGenuineStreams(KnownChains chains, RouteEnd end) {
+    List<String> doubts = new ArrayList<>();
+    try {
+      for (RsmId source : end.links().keySet()) {
+        chains.forgerySign(end.id(), source, doubts::add).ifPresent(doubts::add);
+      }
+    } catch (IOException unchecked) {
+      // The other checks report the chain.
+      return false;
+    }
+    return doubts.isEmpty();
+  }
+
+  /** An unproven route gets no advice on how to grant it minting rights. */
+  private static End read(RouteEnd end, boolean isProven, boolean mayFund, List<String> unverified)
+      throws IOException {
+    RouteCustody custody = end.custody();
+    List<Link> links = new ArrayList<>();
+    for (Map.Entry<RsmId, RouteLink> one : end.links().entrySet()) {
+      RouteLink link = one.getValue();
+      Optional<LimitBucket> limit = end.contract().limit(one.getKey());
+      links.add(
+          new Link(
+              one.getKey(),
+              link.peer(),
+              link.stage().name().toLowerCase(Locale.ROOT),
+              link.isPaused(),
+              link.arrivalGas(),
+              limit.map(LimitBucket::capacity).orElse(BigInteger.ZERO),
+              limit.map(LimitBucket::perSecond).orElse(BigInteger.ZERO),
+              limit
+                  .map(bucket -> bucket.capacity().subtract(bucket.used()))
+                  .orElse(BigInteger.ZERO)
+                  .max(BigInteger.ZERO)));
+    }
+    List<Payout> payouts = end.contract().payoutsOf(Payout.Selection.ALL);
+    boolean isReserve = custody.mode() == RouteMode.RESERVE;
+    return new End(
+        end.id(),
+        end.address(),
+        end.chain().file().applications().routes().contains(end.address()),
+        custody.mode().word(),
+        custody.token(),
+        custody.decimals(),
+        end.roles().issuer(),
+        end.roles().guardian(),
+        end.roles().verifier(),
+        isReserve || custody.mode() == RouteMode.LOCK ? held(end, unverified) : Optional.empty(),
+        isReserve
+            ? Optional.of(callView(end.contract().wrapper().circulating()))
+            : Optional.empty(),
+        mayFund ? end.contract().topUp(payouts) : Optional.empty(),
+        end.successor(),
+        end.awaitsHandOver(),
+        MintingRights.of(end)
+            .filter(_ -> end.successor().isEmpty())
+            .filter(rights -> isProven || rights.remedy().isEmpty()),
+        links,
+        payouts.size(),
+        payouts.stream().limit(PAYOUTS_MAX).map(RouteReport::waiting).toList());
+  }
+
+  private static Optional<BigInteger> held(RouteEnd end, List<String> unverified)
+      throws IOException {
+    Lookup<BigInteger> balance = end.chain().reportedBalance(end.custody().token(), end.address());
+    balance
+        .obstacle()
+        .ifPresent(
+            why -> unverified.add("the balance of " + end.label() + " is unknown, because " + why));
+    return balance.found();
+  }
+
+  private static Waiting waiting(Payout payout) {
+    return new Waiting(
+        payout.name(),
+        payout.key(),
+        payout.recipient(),
+        payout.amount(),
+        payout.awaitsVerifier(),
+        payout.readyAt().filter(_ -> !payout.awaitsVerifier()));
+  }
+
+  private static void check(
+      RouteEnd end, End state, boolean mayFund, List<String> problems, List<String> warnings) {
+    String chain = chainLabel(end.id());
+    if (!state.listed()) {
+      problems.add(
+          "the file of "
+              + chain
+              + " does not list the route: run `mallard route list "
+              + end.address().toHex()
+              + " --at "
+              + end.id()
+              + "`");
+    }
+    state
+        .minting()
+        .flatMap(MintingRights::remedy)
+        .ifPresent(remedy -> problems.add("the route cannot mint on " + chain + ": " + remedy));
+    if (state.minting().flatMap(MintingRights::available).equals(Optional.of(BigInteger.ZERO))) {
+      warnings.add("the token's own minting limit on " + chain + " is used up");
+    }
+    if (state.topUp().isPresent()) {
+      problems.add(
+          ("the reserve on " + chain + " lacks " + end.format(state.topUp().get().missing()))
+              + (" for its waiting refunds and payouts: its issuer runs `"
+                  + state.topUp().get().command()
+                  + "`"));
+    } else if (end.isInService() && mayFund && state.held().equals(Optional.of(BigInteger.ZERO))) {
+      problems.add(
+          "the reserve on "
+              + chain
+              + " is empty: fund it with `mallard route deploy --route "
+              + (end.address().toHex() + " --reserve " + end.id() + "=NEW_TOTAL`"));
+    }
+    for (Link link : state.links()) {
+      if (link.capacity().signum() == 0 && state.verifier().isEmpty()) {
+        problems.add(
+            chain
+                + " has no verifier and a limit of zero for "
+                + chainLabel(link.chain())
+                + ", whose transfers therefore fail: see `mallard route limit`");
+      }
+      if (link.paused() && end.successor().isEmpty()) {
+        warnings.add(chain + " has paused the transfers to and from " + chainLabel(link.chain()));
+      }
+    }
+  }
+
+  /** Too little gas is a problem once transfers fail, and a warning before a scheduled fork. */
+  private static void checkArrivalGas(
+      RouteEnd end, RouteEnd peer, List<String> problems, List<String> warnings)
+      throws IOException {
+    long given = Objects.requireNonNull(end.links().get(peer.id())).arrivalGas();
+    long needed = RouteEnd.neededOn(peer.chain()).gas();
+    if (given < needed) {
+      long neededNow =
+          MessageGas.needs(peer.chain().chain().stateGas()).arrivalGas(Carrier.Kind.ROUTE);
+      (given < neededNow ? problems : warnings)
+          .add(
+              ("transfers from " + chainLabel(end.id()) + " to " + chainLabel(peer.id()))
+                  + (" get " + given + " gas, and need " + needed)
+                  + ": the issuer must run `mallard route arrival-gas`");
+    }
+  }
+
+  private static void checkPeers(
+      KnownChains chains, LinkedRoute route, RouteEnd end, Findings findings) throws IOException {
+    List<String> problems = findings.mismatches();
+    List<String> warnings = findings.warnings();
+    for (RsmId remote : end.links().keySet()) {
+      chains.expiredSet(end.id(), remote).ifPresent(problems::add);
+    }
+    for (RouteEnd peer : route.ends()) {
+      if (end.names(peer) && chains.verifyConnection(end.id(), peer.id())) {
+        chains
+            .forgerySign(end.id(), peer.id(), findings.unverified()::add)
+            .ifPresent(problems::add);
+        checkArrivalGas(end, peer, problems, warnings);
+      }
+      if (peer.id().value() <= end.id().value()) {
+        continue;
+      }
+      String pair = chainLabel(end.id()) + " and " + chainLabel(peer.id());
+      boolean isLinked = end.names(peer) || peer.names(end);
+      if (!chains.verifyConnection(end.id(), peer.id())) {
+        (isLinked ? problems : warnings)
+            .add(pair + " are not connected, so the token cannot go directly between them");
+      } else if (!isLinked) {
+        warnings.add(
+            pair + " are connected, but not linked: the issuer repeats `mallard route deploy`");
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package dev.mallard.operations.evm.message;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.SentSearch;
+import dev.mallard.operations.evm.client.SentSearch.Sent;
+import dev.mallard.operations.family.model.claim.ClaimText;
+import dev.mallard.operations.family.model.message.ClaimState;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * An outgoing message, and the claim that its destination may have opened in place of an answer
+ * ([AVM-4]).
+ *
+ * @param cause the hash of the cancellation, once that has arrived
+ * @param isOpen whether the claim waits to be settled
+ */
+public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen) {
+  /** Reads a message's claim, and fails if the message or its log does not exist. */
+  public static CancelledMessage read(MessageId id, DeployedChain source) throws IOException {
+    BigInteger remote = BigInteger.valueOf(id.stream().destination().value());
+    if (id.index() > new SentSearch(source, remote).count()) {
+      throw new IOException(ClaimText.unsent(id, /* isAccepted= */ false));
+    }
+    Sent sent = new SentSearch(source, remote).require(id.index());
+    Hash32 hash = sent.hash();
+    Optional<byte[]> cause =
+        source
+            .events(source.outbox(), Outbox.CLAIMOPENED_EVENT, remote)
+            .since(sent.block())
+            .newest(log -> Hash32.of(Outbox.getClaimOpenedEventFromLog(log).subject).equals(hash))
+            .map(log -> Outbox.getClaimOpenedEventFromLog(log).cause);
+    boolean isOpen =
+        cause.isPresent()
+            && Hash32.of(callView(source.outbox().claims(remote, cause.get()))).equals(hash);
+    return new CancelledMessage(sent, cause.map(Hash32::of), isOpen);
+  }
+
+  /** Returns the claim's state, or empty if it has no claim and its payload fits an answer. */
+  public Optional<ClaimState> state(int answeredBytesMax) {
+    if (cause.isPresent()) {
+      return Optional.of(isOpen ? ClaimState.OPEN : ClaimState.SETTLED);
+    }
+    OutboxEntry entry = sent.entry();
+    boolean wantsOutcome =
+        !entry.has(OutboxEntry.SYSTEM) && entry.has(OutboxEntry.RECEIPT | OutboxEntry.REFUND);
+    return wantsOutcome && entry.payload().size() > answeredBytesMax
+        ? Optional.of(ClaimState.EXPECTED)
+        : Optional.empty();
+  }
+}

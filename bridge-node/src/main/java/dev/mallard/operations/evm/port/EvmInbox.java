@@ -1,0 +1,156 @@
+package dev.mallard.operations.evm.port;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.port.EvmDeployment.number;
+
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.TrustReader;
+import dev.mallard.operations.evm.deploy.ChainCapacity;
+import dev.mallard.operations.evm.price.GasHistory;
+import dev.mallard.operations.evm.price.MessageGas;
+import dev.mallard.operations.evm.transfer.MessageQuote;
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.InboxPort;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.connect.SourceLimits;
+import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteRequest;
+import dev.mallard.operations.family.model.price.GasCosts;
+import dev.mallard.operations.family.model.price.GasNeeds;
+import dev.mallard.operations.family.model.stream.InboxStream;
+import dev.mallard.operations.family.model.trust.SetHistory;
+import dev.mallard.operations.family.model.trust.SetTrust;
+import dev.mallard.operations.family.model.trust.TrustedSet;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.web3j.protocol.core.methods.response.Log;
+
+/** Reads the Inbox of an EVM chain. */
+record EvmInbox(DeployedChain chain) implements InboxPort {
+  /** The Outbox's {@code SIGNER_GAS}. */
+  private static final long SIGNER_GAS = 4_400;
+
+  @Override
+  public InboxStream stream(RsmId source) throws IOException {
+    return chain.inboxStream(source);
+  }
+
+  @Override
+  public Optional<TrustedSet> trustedSet(RsmId source) throws IOException {
+    Inbox inbox = chain.inbox();
+    BigInteger remote = number(source);
+    for (int read = 0; read < TrustedSet.READS_MAX; read++) {
+      InboxStream stream = stream(source);
+      if (!stream.isConnected()) {
+        return Optional.empty();
+      }
+      BigInteger epoch = stream.epoch();
+      BigInteger end = callView(inbox.tableEnd(remote));
+      // If the Inbox has adopted another set meanwhile, the expiry may belong to that one.
+      if (ContractState.incoming(inbox, remote).epoch().equals(epoch)) {
+        var table = ContractState.stakeTable(inbox, remote, epoch);
+        List<TrustedSet.Member> members =
+            IntStream.range(0, table.keys().size())
+                .mapToObj(i ->
+                    new TrustedSet.Member(
+                        BridgeAddress.fromHex(table.keys().get(i)), table.stakes().get(i)))
+                .toList();
+        return Optional.of(new TrustedSet(epoch, end, members, table.u(), table.r()));
+      }
+    }
+    throw TrustedSet.keepsChanging(chain.id());
+  }
+
+  /** An EVM Inbox can serve every source whose bundles {@link #fit}. */
+  @Override
+  public List<Finding> checkSource(Deployment source) {
+    return List.of();
+  }
+
+  @Override
+  public BundleLimits fit(SourceLimits source) throws IOException {
+    return ChainCapacity.fit(source, chain.chain());
+  }
+
+  @Override
+  public GasCosts gasCosts() throws IOException {
+    return new GasCosts(chain.chain().feePerGasWithMinimum(), BigInteger.ZERO, SIGNER_GAS);
+  }
+
+  @Override
+  public GasNeeds gasNeedsAhead() throws IOException {
+    return MessageGas.needs(chain.chain().node().stateGasAhead());
+  }
+
+  @Override
+  public BigInteger gasPrice() throws IOException {
+    return GasHistory.present(chain);
+  }
+
+  @Override
+  public Optional<BigInteger> medianGasPrice(Duration period) throws IOException {
+    return GasHistory.median(chain, period);
+  }
+
+  @Override
+  public boolean isCapped(RsmId source, TrustedSet held, long genuineEnd) throws IOException {
+    if (!chain.version().has(ContractsFeature.REWIND)) {
+      return false;
+    }
+    String missing =
+        chain.rpcLabel() + " lacks the log of a validator set's arrival: use one that keeps logs";
+    Log arrival =
+        chain
+            .events(chain.inbox(), Inbox.TABLETAKENUP_EVENT, number(source))
+            .newest()
+            .orElseThrow(() -> new IOException(missing));
+    BigInteger longest = callView(chain.inbox().tableSecondsMax(number(source)));
+    BigInteger arrivedAt =
+        BigInteger.valueOf(chain.chain().timeOf(arrival.getBlockNumber().longValueExact()));
+    return held.end().equals(arrivedAt.add(longest));
+  }
+
+  @Override
+  public SetHistory setHistory(RsmId source) throws IOException {
+    if (!chain.version().has(ContractsFeature.REWIND)) {
+      return new SetHistory(Optional.empty(), Optional.empty());
+    }
+    BigInteger usual = callView(chain.inbox().TABLE_SECONDS_MAX());
+    return new SetHistory(
+        Optional.of(callView(chain.inbox().tableSecondsMax(number(source))))
+            .filter(cap -> cap.compareTo(usual) > 0),
+        Optional.of(ContractState.recoveryOf(chain.inbox(), number(source)).replacements()));
+  }
+
+  @Override
+  public boolean paysAfterExpiry() throws IOException {
+    return !chain.version().has(ContractsFeature.EXPIRY_STOPS_RETRIES);
+  }
+
+  @Override
+  public boolean needsPermanentPause(RsmId source) throws IOException {
+    return !chain.version().has(ContractsFeature.REWIND) && chain.carriesTokens(number(source));
+  }
+
+  @Override
+  public SetTrust trust(RsmId remote) throws IOException {
+    return TrustReader.read(chain, remote);
+  }
+
+  @Override
+  public List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
+      throws IOException {
+    return MessageQuote.delivery(message, chain, source);
+  }
+}

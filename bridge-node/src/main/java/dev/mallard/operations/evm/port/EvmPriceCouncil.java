@@ -1,0 +1,78 @@
+package dev.mallard.operations.evm.port;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+
+import dev.mallard.contracts.Council;
+import dev.mallard.operations.evm.admin.CouncilClient;
+import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.price.OutboxTerms;
+import dev.mallard.operations.family.model.price.Price;
+import dev.mallard.operations.family.model.price.PriceCouncil;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/** Reads and encodes a council's business about the price of one stream. */
+record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
+    implements PriceCouncil.Calls {
+  /** Returns empty unless a council of the chain's validators administers the Outbox. */
+  static Optional<PriceCouncil> read(DeployedChain chain, RsmId destination, BridgeAddress key)
+      throws IOException {
+    String admin = callView(chain.outbox().admin());
+    Optional<Council> council = chain.council(admin);
+    Optional<CouncilClient> client = CouncilClient.at(chain, admin);
+    if (council.isEmpty() || client.isEmpty()) {
+      return Optional.empty();
+    }
+    List<PriceCouncil.Proposal> open = new ArrayList<>();
+    for (CouncilClient.Pending one :
+        client.get().pending(call -> call.setsPriceTo(destination), Optional.of(key))) {
+      BigInteger id = BigInteger.valueOf(one.id());
+      List<String> arguments = one.invocation().arguments();
+      BigInteger messageGas = new BigInteger(arguments.get(2));
+      open.add(
+          new PriceCouncil.Proposal(
+              one.id(),
+              new Price(
+                  new BigInteger(arguments.get(1)),
+                  messageGas.min(BigInteger.valueOf(Long.MAX_VALUE)).longValue()),
+              Optional.of(callView(council.get().proposal(id)).readyAt)
+                  .filter(time -> time.signum() > 0)
+                  .map(ChainTime::instant),
+              callView(council.get().agrees(id, key.toHex()))));
+    }
+    return Optional.of(
+        new PriceCouncil(
+            BridgeAddress.fromHex(admin),
+            open,
+            new EvmPriceCouncil(chain, council.get(), destination)));
+  }
+
+  @Override
+  public Bytes propose(Price price) {
+    Bytes call =
+        encode(OutboxTerms.setPrice(chain.outbox(), EvmDeployment.number(destination), price));
+    return encode(council.propose(chain.file().outbox().toHex(), call.toArray()));
+  }
+
+  @Override
+  public Bytes approve(long proposal, boolean agrees) {
+    return encode(council.approve(BigInteger.valueOf(proposal), agrees));
+  }
+
+  @Override
+  public Bytes execute(long proposal) {
+    return encode(council.make(BigInteger.valueOf(proposal)));
+  }
+
+  private static Bytes encode(RemoteFunctionCall<?> call) {
+    return Bytes.fromHexString(call.encodeFunctionCall());
+  }
+}

@@ -1,0 +1,5 @@
+/** The EVM implementation of the family ports. */
+@NullMarked
+package dev.mallard.operations.evm.port;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package dev.mallard.operations.evm.route;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.evm.Contention;
+import dev.mallard.chain.model.Payout;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.client.WritableChain;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/** Plans the transactions of a route's guardian and verifier, for its link with one chain. */
+public final class RouteGuard {
+
+  private final WritableChain chain;
+  private final TokenRoute route;
+  private final RsmId remote;
+
+  public RouteGuard(WritableChain chain, BridgeAddress route, RsmId remote) {
+    this.chain = chain;
+    this.route = chain.load(TokenRoute::load, route);
+    this.remote = remote;
+  }
+
+  /** Plans a pause of the link; no step if it is paused. */
+  public Plan planPause() throws IOException {
+    BigInteger other = BigInteger.valueOf(remote.value());
+    Step.Check isPaused = () -> callView(route.isPaused(other));
+    return plan(
+        "pause route " + route.getContractAddress() + " for " + chainLabel(remote),
+        route.setPaused(other, true),
+        isPaused);
+  }
+
+  /** Plans the confirmation of those payouts that await it; no step if there is none. */
+  public Plan planConfirmation(List<Payout> genuine) throws IOException {
+    List<Payout> open = unconfirmed(genuine);
+    return plan(
+        ("confirm payouts " + open.stream().map(Payout::id).toList())
+            + (" of route " + route.getContractAddress()),
+        route.confirm(
+            open.stream().map(Payout::key).toList(),
+            open.stream().map(payout -> payout.cause().toBytes()).toList()),
+        () -> unconfirmed(open).isEmpty());
+  }
+
+  private List<Payout> unconfirmed(List<Payout> payouts) throws IOException {
+    RouteContract contract =
+        new RouteContract(chain, BridgeAddress.fromHex(route.getContractAddress()));
+    List<Payout> open = new ArrayList<>();
+    for (Payout payout : payouts) {
+      if (contract
+          .held(remote, payout.id())
+          .filter(now -> now.awaitsVerifier() && now.cause().equals(payout.cause()))
+          .isPresent()) {
+        open.add(payout);
+      }
+    }
+    return open;
+  }
+
+  private Plan plan(String description, RemoteFunctionCall<?> call, Step.Check isDone)
+      throws IOException {
+    Step.Task task =
+        chain.wallet().confirmedTransaction(route, call, Contention.REPEATABLE, isDone);
+    return chain.plan(List.of(new Step(description, isDone, task))).remaining();
+  }
+}

@@ -1,0 +1,307 @@
+package dev.mallard.operations.evm.route;
+
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.RefusedException;
+import dev.mallard.operations.evm.transfer.ArrivalSimulation;
+import dev.mallard.operations.evm.transfer.ArrivalSimulation.Refused;
+import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.route.RouteCustody;
+import dev.mallard.operations.family.model.route.RouteMode;
+import dev.mallard.operations.family.model.transfer.Outbound;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+import org.web3j.crypto.Hash;
+import org.web3j.utils.Numeric;
+
+/**
+ * Finds out whether a route's token, or its reserve, would refuse a transfer on one chain. A
+ * simulation covers any token. The views of xERC20 and of Circle's FiatToken explain a refusal, and
+ * stand in for a simulation that would need the sender's approval.
+ */
+record TokenChecks(RouteContract route, RouteCustody custody) {
+  static final int AMOUNT_BITS = 128;
+  private static final int WORD_DIGITS = 64;
+  private static final int SELECTOR_DIGITS = 10;
+  private static final String ASK_ISSUER = "Ask the token's issuer.";
+
+  /** Returns why the tokens could not be taken from a sender, or else why a refund would wait. */
+  List<Warning> sending(Optional<BridgeAddress> sender, BigInteger amount, Outbound.Cost funds)
+      throws IOException {
+    if (amount.signum() == 0) {
+      return List.of();
+    }
+    Optional<Warning> obstacle =
+        amount.bitLength() > AMOUNT_BITS ? Optional.of(tooLarge()) : burnLimit(amount);
+    if (obstacle.isEmpty() && sender.isPresent() && !custody.isNative()) {
+      obstacle = taking(sender.get(), amount, funds);
+    }
+    if (obstacle.isPresent()) {
+      return List.of(obstacle.get());
+    }
+    // A route that holds the tokens can pay them back.
+    return custody.isNative() || custody.mode() == RouteMode.LOCK
+        ? List.of()
+        : paying(sender, amount).stream()
+            .map(refusal ->
+                new Warning(
+                    Warning.REFUND_LIMIT,
+                    refusal.text(),
+                    "If the transfer fails, its refund waits until the token allows it.",
+                    false))
+            .toList();
+  }
+
+  /** Returns why an account could not be paid now, even with the most gas. */
+  Optional<Warning> paying(Optional<BridgeAddress> account, BigInteger amount) throws IOException {
+    if (amount.signum() == 0) {
+      return Optional.empty();
+    }
+    if (amount.bitLength() > AMOUNT_BITS) {
+      return Optional.of(tooLarge());
+    }
+    BridgeAddress to = account.orElse(ArrivalSimulation.NEW_ACCOUNT);
+    // The route may call this function on itself, and it pays as an arrival does.
+    String data =
+        route.wrapper().payRefund(Hash32.ZERO.toBytes(), to.toHex(), amount).encodeFunctionCall();
+    Optional<Refused> refusal = simulate(route.address(), route.address(), data);
+    if (refusal.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Warning> known = custody.isNative() ? Optional.empty() : block(to, "recipient-frozen");
+    known = known.isPresent() ? known : payLimit(amount);
+    if (known.isPresent()) {
+      return known;
+    }
+    return Optional.of(
+        custody.isNative()
+            ? new Warning(
+                Warning.NOT_ALLOWED,
+                to.toHex() + " refuses the native token on " + label() + ".",
+                "Choose another recipient.",
+                true)
+            : refuses("pay this amount", refusal.get()));
+  }
+
+  private Optional<Warning> taking(BridgeAddress sender, BigInteger amount, Outbound.Cost funds)
+      throws IOException {
+    boolean lacksApproval =
+        custody.mode() == RouteMode.XERC20 && isBelow(funds.allowance(), amount);
+    if (isBelow(funds.balance(), amount) || lacksApproval) {
+      return Optional.empty();
+    }
+    // A transfer by the sender needs no approval, and passes the same checks of the token.
+    boolean isPulled = custody.mode() == RouteMode.LOCK || custody.mode() == RouteMode.FIAT_TOKEN;
+    BridgeAddress caller = isPulled ? sender : route.address();
+    String function =
+        isPulled ? "transfer" : custody.mode() == RouteMode.XERC20 ? "burn" : "crosschainBurn";
+    String data =
+        selector(function + "(address,uint256)")
+            + word(isPulled ? route.address() : sender)
+            + Numeric.toHexStringNoPrefixZeroPadded(amount, WORD_DIGITS);
+    Optional<Refused> refusal = simulate(caller, custody.token(), data);
+    if (refusal.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Warning> known = block(sender, "sender-frozen");
+    return known.isPresent() ? known : Optional.of(refuses("take this amount", refusal.get()));
+  }
+
+  private Optional<Warning> burnLimit(BigInteger amount) throws IOException {
+    return switch (custody.mode()) {
+      case LOCK, ERC7802 -> Optional.empty();
+      case XERC20 -> xerc20Limit("burning", amount);
+      case FIAT_TOKEN -> isPaused() ? Optional.of(paused()) : minterRole();
+      case RESERVE -> {
+        BigInteger circulating = route.reads().call(route.wrapper().circulating());
+        yield circulating.compareTo(amount) >= 0
+            ? Optional.empty()
+            : Optional.of(
+                new Warning(
+                    "amount-too-large",
+                    ("Only " + format(circulating) + " can leave " + label())
+                        + ": the route takes back no more than it has paid there.",
+                    "Send less.",
+                    true));
+      }
+    };
+  }
+
+  private Optional<Warning> payLimit(BigInteger amount) throws IOException {
+    return switch (custody.mode()) {
+      case ERC7802 -> Optional.empty();
+      case XERC20 -> xerc20Limit("minting", amount);
+      case FIAT_TOKEN -> {
+        Optional<Warning> role = minterRole();
+        yield role.isPresent() ? role : minterAllowance(amount);
+      }
+      case LOCK, RESERVE -> {
+        BigInteger held = route.chain().balance(custody.token(), route.address());
+        String holds =
+            custody.mode() == RouteMode.LOCK ? "The route has locked" : "The route's reserve has";
+        yield held.compareTo(amount) >= 0
+            ? Optional.empty()
+            : Optional.of(
+                new Warning(
+                    Warning.ESCROW_SHORT,
+                    holds + " only " + format(held) + " on " + label() + ".",
+                    "Send less, or ask the token's issuer.",
+                    true));
+      }
+    };
+  }
+
+  /** Checks xERC20's "minting" or "burning" limit, which refills over a day. */
+  private Optional<Warning> xerc20Limit(String kind, BigInteger amount) throws IOException {
+    Optional<BigInteger> left = routeView(kind + "CurrentLimitOf");
+    if (!isBelow(left, amount)) {
+      return Optional.empty();
+    }
+    Optional<BigInteger> max = routeView(kind + "MaxLimitOf");
+    if (isBelow(max, BigInteger.ONE)) {
+      return Optional.of(noRight(kind));
+    }
+    boolean isAboveMax = isBelow(max, amount);
+    return Optional.of(
+        new Warning(
+            Warning.TOKEN_LIMIT,
+            ("The token's " + kind + " limit for the route on " + label())
+                + (isAboveMax
+                    ? " is " + format(max.orElseThrow()) + "."
+                    : " has only " + format(left.orElseThrow()) + " left."),
+            isAboveMax ? "Send less." : "Send less, or later: the limit refills within a day.",
+            true));
+  }
+
+  private Optional<Warning> minterRole() throws IOException {
+    return isBelow(routeView("isMinter"), BigInteger.ONE)
+        ? Optional.of(noRight("minting or burning"))
+        : Optional.empty();
+  }
+
+  private Optional<Warning> minterAllowance(BigInteger amount) throws IOException {
+    Optional<BigInteger> left = routeView("minterAllowance");
+    return isBelow(left, amount)
+        ? Optional.of(
+            new Warning(
+                Warning.TOKEN_LIMIT,
+                "The route's minter allowance on "
+                    + label()
+                    + " is only "
+                    + format(left.orElseThrow())
+                    + ".",
+                "Send less, or ask the token's issuer to raise it.",
+                true))
+        : Optional.empty();
+  }
+
+  /** Looks for FiatToken's pause and blocklist, which a locked token may have too. */
+  private Optional<Warning> block(BridgeAddress account, String code) throws IOException {
+    if (isPaused()) {
+      return Optional.of(paused());
+    }
+    String blocks = "The token on " + label() + " has blocklisted ";
+    if (isBlocklisted(account)) {
+      return Optional.of(new Warning(code, blocks + account.toHex() + ".", ASK_ISSUER, true));
+    }
+    return isBlocklisted(route.address())
+        ? Optional.of(new Warning("escrow-frozen", blocks + "the route.", ASK_ISSUER, true))
+        : Optional.empty();
+  }
+
+  private Optional<Refused> simulate(BridgeAddress from, BridgeAddress to, String data)
+      throws IOException {
+    return ArrivalSimulation.refusal(chain(), from, to, Bytes.fromHexString(data));
+  }
+
+  private Warning refuses(String action, Refused refused) {
+    String reason =
+        refused.error().startsWith("0x")
+            ? "it reverts with the error " + refused.error()
+            : refused.reason();
+    return new Warning(
+        Warning.TOKEN_REFUSES,
+        "The token on " + label() + " does not let the route " + action + ": " + reason + ".",
+        ASK_ISSUER,
+        true);
+  }
+
+  private Warning noRight(String kind) {
+    return new Warning(
+        Warning.TOKEN_REFUSES,
+        "The route has no " + kind + " rights on " + label() + ".",
+        ASK_ISSUER,
+        true);
+  }
+
+  private Warning paused() {
+    return new Warning(
+        Warning.TOKEN_REFUSES,
+        "The token is paused on " + label() + ".",
+        "Try again once its issuer has ended the pause.",
+        true);
+  }
+
+  private static Warning tooLarge() {
+    return new Warning(
+        "amount-too-large", "A route's amounts must fit in 128 bits.", "Send less.", true);
+  }
+
+  private boolean isPaused() throws IOException {
+    return route
+        .reads()
+        .get("paused", () -> view(selector("paused()")))
+        .equals(Optional.of(BigInteger.ONE));
+  }
+
+  private boolean isBlocklisted(BridgeAddress account) throws IOException {
+    return view(selector("isBlacklisted(address)") + word(account))
+        .equals(Optional.of(BigInteger.ONE));
+  }
+
+  /** Calls a view of the token whose argument is the route. */
+  private Optional<BigInteger> routeView(String function) throws IOException {
+    return route
+        .reads()
+        .get(function, () -> view(selector(function + "(address)") + word(route.address())));
+  }
+
+  /** Returns the word that a view of the token returns, or empty if the token lacks that view. */
+  private Optional<BigInteger> view(String data) throws IOException {
+    try {
+      return Optional.ofNullable(chain().call(custody.token().toHex(), data))
+          .filter(result -> result.matches("0x\\p{XDigit}{64}"))
+          .map(Numeric::toBigInt);
+    } catch (RefusedException notImplemented) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isBelow(Optional<BigInteger> known, BigInteger amount) {
+    return known.isPresent() && known.get().compareTo(amount) < 0;
+  }
+
+  private static String selector(String signature) {
+    return Hash.sha3String(signature).substring(0, SELECTOR_DIGITS);
+  }
+
+  private static String word(BridgeAddress account) {
+    return Numeric.toHexStringNoPrefixZeroPadded(Numeric.toBigInt(account.toBytes()), WORD_DIGITS);
+  }
+
+  private String format(BigInteger units) throws IOException {
+    return route.metadata().format(units);
+  }
+
+  private String label() {
+    return route.chain().file().label();
+  }
+
+  private ChainClient chain() {
+    return route.chain().chain();
+  }
+}

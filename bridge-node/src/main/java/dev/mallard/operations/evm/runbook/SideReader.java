@@ -1,0 +1,143 @@
+package dev.mallard.operations.evm.runbook;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+
+import dev.mallard.operations.evm.admin.CouncilCall;
+import dev.mallard.operations.evm.admin.CouncilClient;
+import dev.mallard.operations.evm.admin.EvmPauseSwitch;
+import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.family.model.recover.RecoverySide;
+import dev.mallard.operations.family.model.recover.RecoveryStep.Actor;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads one chain's pauses and council for a recovery. It needs neither logs nor another chain. */
+public final class SideReader {
+  private static final RecoverySide.Switch MISSING =
+      new RecoverySide.Switch(Optional.empty(), /* canPause= */ false, Optional.empty());
+
+  private static final Set<String> FUNCTIONS =
+      Set.of(
+          "setPaused",
+          "prolongPause",
+          "cancel",
+          "cancelRange",
+          "announceReplacement",
+          "reanchor",
+          "renewTable");
+
+  /**
+   * The choice among equal proposals changes only at multiples of this time. Otherwise one
+   * validator could split the votes, with proposals that run out of time one after another.
+   */
+  private static final Duration VOTING_PERIOD = Duration.ofDays(7);
+
+  /** How long a proposal must stay open after its delay. */
+  private static final Duration EXECUTION_TIME = Duration.ofDays(1);
+
+  private SideReader() {}
+
+  /** Reads a side without the proposals of a validator set, which need the other chain. */
+  public static RecoverySide read(DeployedChain chain, RsmId remote) throws IOException {
+    return read(chain, remote, Optional.empty());
+  }
+
+  /**
+   * Reads a side.
+   *
+   * @param sets verifies the proposals of a validator set
+   */
+  static RecoverySide read(DeployedChain chain, RsmId remote, Optional<SetProposals> sets)
+      throws IOException {
+    BigInteger number = BigInteger.valueOf(remote.value());
+    Instant now = ChainTime.instant(ChainTime.now(chain.chain()));
+    boolean hasBridge = !chain.file().bridge().equals(BridgeAddress.ZERO);
+    Set<Actor> roles = EnumSet.noneOf(Actor.class);
+    List<RecoverySide.Proposal> proposals = List.of();
+    String admin = callView(chain.outbox().admin());
+    Optional<CouncilClient> council = CouncilClient.at(chain, admin);
+    if (council.isPresent()) {
+      roles.add(Actor.ADMINISTRATOR);
+      if (hasBridge && admin.equalsIgnoreCase(callView(chain.bridge().guardian()))) {
+        roles.add(Actor.GUARDIAN);
+      }
+      proposals = proposals(council.get(), now, sets);
+    }
+    return new RecoverySide(
+        chain.id(),
+        remote,
+        now,
+        hasBridge ? new EvmPauseSwitch(chain, Part.TOKEN_BRIDGE, number).readAt(now) : MISSING,
+        new EvmPauseSwitch(chain, Part.INBOX, number).readAt(now),
+        roles,
+        proposals);
+  }
+
+  /** Returns one proposal of each call: an approved one, or else the oldest that has time left. */
+  private static List<RecoverySide.Proposal> proposals(
+      CouncilClient council, Instant now, Optional<SetProposals> sets) throws IOException {
+    List<CouncilClient.Pending> pending =
+        council.pending(known -> FUNCTIONS.contains(known.call().function()));
+    if (pending.isEmpty()) {
+      return List.of();
+    }
+    long period = VOTING_PERIOD.toSeconds();
+    Instant periodEnd = Instant.ofEpochSecond((now.getEpochSecond() / period + 1) * period);
+    Instant closesAtMin = periodEnd.plus(council.delay()).plus(EXECUTION_TIME);
+    Map<List<String>, RecoverySide.Proposal> chosen = new LinkedHashMap<>();
+    for (CouncilClient.Pending one :
+        pending.stream().sorted(Comparator.comparing(one -> !one.isApproved())).toList()) {
+      List<String> words = words(one.invocation());
+      boolean hasTime = !one.closesAt().isBefore(closesAtMin);
+      if (chosen.containsKey(words) || !(hasTime || one.isApproved())) {
+        continue;
+      }
+      if (one.invocation().call().hasValidatorSet()
+          && sets.filter(check -> check.isGenuine(council, one)).isEmpty()) {
+        continue;
+      }
+      CouncilClient.Proposal read = council.proposal(one.id());
+      boolean hasQuorum = read.approved().stake().compareTo(read.quorum().stake()) >= 0;
+      // A new epoch can give a proposal its quorum, but only a vote starts its delay.
+      boolean isUsable =
+          hasQuorum
+              ? read.readyAt()
+                  .filter(at -> at.plus(EXECUTION_TIME).isBefore(one.closesAt()))
+                  .isPresent()
+              : hasTime;
+      if (isUsable) {
+        chosen.put(
+            words,
+            new RecoverySide.Proposal(
+                one.id(),
+                words,
+                read.readyAt().filter(_ -> hasQuorum),
+                hasQuorum && read.isReady()));
+      }
+    }
+    return List.copyOf(chosen.values());
+  }
+
+  /** Leaves out what a replacement reads from the chains, whose epoch may end during the vote. */
+  private static List<String> words(CouncilCall.Invocation invocation) {
+    List<String> arguments = invocation.arguments();
+    return Stream.concat(
+            Stream.of(invocation.call().name()),
+            arguments.stream().limit(invocation.call().hasValidatorSet() ? 1 : arguments.size()))
+        .toList();
+  }
+}

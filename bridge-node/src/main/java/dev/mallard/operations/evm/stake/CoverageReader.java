@@ -1,0 +1,135 @@
+package dev.mallard.operations.evm.stake;
+
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.family.model.guide.StakeCoverage;
+import dev.mallard.operations.family.model.guide.StakeSource;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Computes how much of a chain's consensus stake stands behind its bridge validators. */
+public final class CoverageReader {
+  /** How long the registry counts a node as running after a heartbeat. */
+  private static final BigInteger HEARTBEAT_SECONDS =
+      BigInteger.valueOf(Duration.ofDays(1).toSeconds());
+
+  /** The members' stake may exceed the total by one part in this many. */
+  private static final BigInteger EXCESS_PARTS = BigInteger.valueOf(20);
+
+  private CoverageReader() {}
+
+  /**
+   * Returns the coverage of the current validator set's members whose nodes have sent a heartbeat
+   * in the last day. It is unknown while a QBFT adapter reports a stale list. It makes up to three
+   * calls for each member.
+   */
+  public static StakeCoverage ofRunningNodes(DeployedChain deployment) throws IOException {
+    StakeRegistry registry = deployment.registry();
+    Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    if (module.isPresent() && hasStaleList(module.get())) {
+      return new StakeCoverage(module.get().source().kind(), Optional.empty());
+    }
+    List<String> running = new ArrayList<>();
+    if (module.isPresent()) {
+      BigInteger since = ChainTime.newest(deployment.chain()).subtract(HEARTBEAT_SECONDS);
+      for (String key : members(registry)) {
+        if (ContractState.nodeOf(registry, key).awakeAt().compareTo(since) >= 0) {
+          running.add(key);
+        }
+      }
+    }
+    return of(module, registry, running);
+  }
+
+  /**
+   * As {@link #ofRunningNodes}, but the coverage is also unknown if Besu's list of validators
+   * cannot be read. An audit warns of that separately, and must still make its other checks.
+   */
+  public static StakeCoverage forAudit(DeployedChain deployment) throws IOException {
+    try {
+      return ofRunningNodes(deployment);
+    } catch (UnconfirmedListException unconfirmed) {
+      return new StakeCoverage(StakeSource.QBFT_CONTRACT, Optional.empty());
+    }
+  }
+
+  /** A validator contract could not be compared with the chain's consensus. */
+  private static final class UnconfirmedListException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnconfirmedListException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  /** Returns whether the module is a QBFT adapter whose list differs from the chain's. */
+  private static boolean hasStaleList(StakeModule module) throws IOException {
+    if (module.source() instanceof QbftContractSource contract) {
+      try {
+        return contract.isAbandoned();
+      } catch (IOException failed) {
+        throw new UnconfirmedListException(failed);
+      }
+    }
+    return module.source() instanceof QbftHeaderSource source
+        && source.discrepancy(module.address()).isPresent();
+  }
+
+  /** Returns the coverage that the given bridge keys have once all their nodes run. */
+  public static StakeCoverage ofKeys(DeployedChain deployment, List<String> keys)
+      throws IOException {
+    return of(
+        StakeModule.of(deployment.chain(), deployment.registry()), deployment.registry(), keys);
+  }
+
+  /** Returns the bridge keys of the current validator set; none before the first epoch. */
+  public static List<String> members(StakeRegistry registry) throws IOException {
+    BigInteger epoch = callView(registry.epoch());
+    return epoch.signum() == 0
+        ? List.of()
+        : ContractState.tableOf(registry, epoch).validators().stream()
+            .map(member -> member.bridgeKey)
+            .toList();
+  }
+
+  /**
+   * Sums the stake that the keys' operators have now, which may differ from their weight in the
+   * set.
+   */
+  private static StakeCoverage of(
+      Optional<StakeModule> module, StakeRegistry registry, List<String> keys) throws IOException {
+    if (module.isEmpty()) {
+      return new StakeCoverage(StakeSource.BONDS, Optional.empty());
+    }
+    Source source = module.get().source();
+    StakeCoverage unknown = new StakeCoverage(source.kind(), Optional.empty());
+    Optional<BigInteger> total = source.totalStake(module.get().address());
+    if (total.isEmpty() || total.get().signum() == 0) {
+      return unknown;
+    }
+    BigInteger covered = BigInteger.ZERO;
+    for (String key : keys) {
+      Optional<BigInteger> stake = module.get().stakeOf(callView(registry.ownerOf(key)));
+      if (stake.isEmpty()) {
+        return unknown;
+      }
+      covered = covered.add(stake.get());
+    }
+    // Stake may have been delegated between the calls, so the sum can exceed the total slightly. A
+    // larger excess means that one of the figures is wrong.
+    if (covered.subtract(total.get()).multiply(EXCESS_PARTS).compareTo(total.get()) > 0) {
+      return unknown;
+    }
+    return new StakeCoverage(
+        source.kind(),
+        Optional.of(new StakeCoverage.Amounts(covered.min(total.get()), total.get())));
+  }
+}

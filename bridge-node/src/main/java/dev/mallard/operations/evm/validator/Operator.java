@@ -1,0 +1,54 @@
+package dev.mallard.operations.evm.validator;
+
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.stake.StakeModule;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/** The account that the StakeRegistry sees as a bridge key's owner, and the way to act as it. */
+public interface Operator {
+  /** Returns the wallet that signs and pays for the transactions. */
+  Wallet wallet();
+
+  /** Returns the address from which calls reach the registry. */
+  BridgeAddress address();
+
+  /** Returns the steps that must precede the wallet's first call of the registry. */
+  List<Step> planSetup();
+
+  /** Returns the operator's stake in a stake module, or empty if the module does not answer. */
+  Optional<BigInteger> stakeIn(StakeModule module) throws IOException;
+
+  /** Returns a task that makes a call of the registry with the given value in wei. */
+  Step.Task transaction(StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call);
+
+  /** A wallet that calls the registry itself. */
+  record Direct(Wallet wallet) implements Operator {
+    @Override
+    public BridgeAddress address() {
+      return BridgeAddress.fromHex(wallet.address());
+    }
+
+    @Override
+    public List<Step> planSetup() {
+      return List.of();
+    }
+
+    @Override
+    public Optional<BigInteger> stakeIn(StakeModule module) throws IOException {
+      return module.stakeOf(wallet.address());
+    }
+
+    @Override
+    public Step.Task transaction(
+        StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
+      return wallet.transaction(registry, value, call);
+    }
+  }
+}

@@ -1,0 +1,551 @@
+package dev.mallard.operations.evm.validator;
+
+import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
+import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
+import static dev.mallard.operations.evm.client.ContractViews.isSame;
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.chain.evm.KeyProof;
+import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.DeployedChain;
+import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.stake.Source;
+import dev.mallard.operations.evm.stake.StakeModule;
+import dev.mallard.operations.family.RegistryPlanner;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.validator.BondPlan;
+import dev.mallard.operations.family.model.validator.EpochOutlook;
+import dev.mallard.operations.family.model.validator.StakeLimits;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.web3j.protocol.core.RemoteFunctionCall;
+
+/**
+ * Plans the transactions of a validator's life cycle: the owner bonds stake for a bridge key,
+ * rotates the key, resigns, and withdraws the bond. If a staking module holds the stake, the owner
+ * is the validator's operator in that module, and no native tokens are bonded.
+ */
+public final class Registration implements RegistryPlanner {
+  private final StakeRegistry registry;
+  private final ChainClient chain;
+  private final Operator operator;
+  private final Wallet owner;
+  private final BridgeAddress key;
+
+  /**
+   * Creates a registration without sending a transaction.
+   *
+   * @param registry the address of the chain's StakeRegistry
+   * @param owner the account that bonds the stake, and controls the bond from then on
+   * @param key the address of the node's bridge key
+   */
+  public Registration(BridgeAddress registry, Wallet owner, BridgeAddress key) {
+    this(registry, new Operator.Direct(owner), key);
+  }
+
+  /** Creates a registration whose calls reach the registry through the given operator. */
+  public Registration(BridgeAddress registry, Operator operator, BridgeAddress key) {
+    this.operator = operator;
+    this.owner = operator.wallet();
+    this.chain = owner.chain();
+    this.registry = chain.load(StakeRegistry::load, registry.toHex());
+    this.key = key;
+  }
+
+  /**
+   * Returns a plan that registers the key, or brings it back after it has left. For a key that is
+   * already registered, the plan tops up the bond and updates the node's endpoint. Neither a new
+   * endpoint nor a new owner needs stake in a module.
+   *
+   * @param signer the bridge key's signer, which proves possession of the key
+   * @param bond the wanted total bond in wei, including any existing bond; ignored if a staking
+   *     module holds the stake
+   */
+  @Override
+  public Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException {
+    if (!isRegistered()) {
+      if (hasStakingModule()) {
+        requireJoinable();
+      }
+      BigInteger paid = hasStakingModule() ? BigInteger.ZERO : bond;
+      byte[] proof = proof(signer);
+      Step register =
+          new Step(
+              "register " + key.toHex() + " at " + endpoint + describeBond(paid),
+              400_000,
+              this::isRegistered,
+              bonding(
+                      paid,
+                      registry.register(key.toHex(), endpoint.toString(), proof, paid),
+                      this::isRegistered)
+                  .unlessPreempted(() ->
+                      isRegistered() && bonded().compareTo(paid) >= 0 && hasEndpoint(endpoint)));
+      return plan(paid, after(planRefresh(), register));
+    }
+    if (isReplaced()) {
+      throw replacedKeyError();
+    }
+    List<Step> refresh = planRefresh();
+    Step updateEndpoint =
+        new Step(
+            "set the node's endpoint in the registry to " + endpoint,
+            () -> hasEndpoint(endpoint),
+            transaction(
+                BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
+    Optional<BigInteger> tooLittle =
+        hasStakingModule() ? tooLittleStake(refresh) : Optional.empty();
+    if (tooLittle.isPresent()) {
+      boolean isLossRecorded = isListed() && bonded().signum() == 0;
+      if (!isLossRecorded && operator.planSetup().isEmpty()) {
+        throw tooLittleStakeError(tooLittle.get());
+      }
+      return plan(BigInteger.ZERO, List.of(updateEndpoint));
+    }
+    BigInteger before = bonded();
+    BigInteger missing =
+        hasStakingModule() ? BigInteger.ZERO : bond.subtract(before).max(BigInteger.ZERO);
+    Step.Check hasStake =
+        () ->
+            isListed()
+                && (hasStakingModule()
+                    ? bonded().signum() > 0 && bonded().equals(moduleStake())
+                    : bonded().compareTo(bond) >= 0);
+    Step add =
+        new Step(
+            (isListed() ? "update the stake of " + key.toHex() : "rejoin with " + key.toHex())
+                + describeBond(missing),
+            200_000,
+            // The refresh may change the stake, so until it has run the update counts as needed.
+            () -> refresh.isEmpty() && hasStake.holds(),
+            bonding(
+                    missing,
+                    registry.addStake(key.toHex(), missing),
+                    () -> bonded().compareTo(before) > 0)
+                .unlessPreempted(hasStake));
+    return plan(missing, after(refresh, add, updateEndpoint));
+  }
+
+  @Override
+  public void requireUnused(BridgeAddress candidate, Consumer<String> progress) throws IOException {
+    if (!withKey(candidate).isRegistered()) {
+      new KeyReuse(chain, BridgeAddress.fromHex(registry.getContractAddress()), progress)
+          .requireSafe(candidate);
+    }
+  }
+
+  /** Returns the same owner's membership for another key. */
+  private Registration withKey(BridgeAddress other) {
+    return new Registration(BridgeAddress.fromHex(registry.getContractAddress()), operator, other);
+  }
+
+  private static List<Step> after(List<Step> first, Step... steps) {
+    return Stream.concat(first.stream(), Stream.of(steps)).toList();
+  }
+
+  /** Returns a plan of the steps, after those that the operator needs first. */
+  private Plan plan(BigInteger value, List<Step> steps) {
+    return new Plan(
+        owner, value, Stream.concat(operator.planSetup().stream(), steps.stream()).toList());
+  }
+
+  /** Returns the steps that bring the stake module's copy of its source up to date. */
+  private List<Step> planRefresh() throws IOException {
+    Optional<StakeModule> module = StakeModule.of(chain, registry);
+    return module.isEmpty() ? List.of() : module.get().planRefresh(owner);
+  }
+
+  /**
+   * Throws if the stake module would not let the operator register this key: it does not answer, it
+   * has too little stake for the operator, or the operator has another key or is tombstoned.
+   */
+  private void requireJoinable() throws IOException {
+    BridgeAddress bound = callAddressView(registry.keyOf(operator.address().toHex()));
+    if (bound.equals(RegistryReader.NOBODY)) {
+      throw new IOException(
+          "this validator is tombstoned (permanently excluded), because one of its bridge keys"
+              + " attested to a message that its chain never sent");
+    }
+    if (!bound.equals(BridgeAddress.ZERO)) {
+      throw new IOException(
+          "this validator already backs the bridge key "
+              + bound.toHex()
+              + ", and can back only one: replace it with `mallard validator rotate-key`");
+    }
+    requireModuleStake(planRefresh());
+  }
+
+  /** Returns whether the key has too little stake in a module, and the registry still has more. */
+  @Override
+  public boolean hasUnrecordedLoss() throws IOException {
+    return hasStakingModule()
+        && isListed()
+        && bonded().signum() > 0
+        && tooLittleStake(planRefresh()).isPresent();
+  }
+
+  private void requireModuleStake(List<Step> refresh) throws IOException {
+    Optional<BigInteger> tooLittle = tooLittleStake(refresh);
+    if (tooLittle.isPresent()) {
+      throw tooLittleStakeError(tooLittle.get());
+    }
+  }
+
+  /** Returns the operator's stake in the refreshed stake module, if it is below the minimum. */
+  private Optional<BigInteger> tooLittleStake(List<Step> refresh) throws IOException {
+    // Until the refresh has run, the module shows the validator list from before the last vote.
+    if (!refresh.isEmpty()) {
+      return isMissingFromHeader() ? Optional.of(BigInteger.ZERO) : Optional.empty();
+    }
+    BigInteger stake = moduleStake();
+    return stake.compareTo(bondMin()) < 0 ? Optional.of(stake) : Optional.empty();
+  }
+
+  /** Returns whether the newest block has a QBFT header that omits the operator's validator. */
+  private boolean isMissingFromHeader() throws IOException {
+    return operator instanceof AuthorizedOperator account
+        && chain
+            .node()
+            .qbftHeader()
+            .filter(header -> !header.validators().contains(account.validator()))
+            .isPresent();
+  }
+
+  private IOException tooLittleStakeError(BigInteger stake) throws IOException {
+    StakeModule module = StakeModule.of(chain, registry).orElseThrow();
+    if (operator instanceof AuthorizedOperator account) {
+      Optional<String> exclusion = module.exclusionOf(account.validator());
+      if (exclusion.isPresent()) {
+        return new IOException(exclusion.get());
+      }
+    }
+    Source source = module.source();
+    return new IOException(
+        (operator instanceof AuthorizedOperator account
+                ? "validator " + account.validator().toHex()
+                : "operator " + operator.address().toHex())
+            + " has a weight of "
+            + source.format(stake, chain.currency())
+            + " in "
+            + source.describe()
+            + ", and "
+            + source.format(bondMin(), chain.currency())
+            + " is needed: only an active validator of the chain can join");
+  }
+
+  /**
+   * Returns how much of the wanted bond the registry accepts now.
+   *
+   * @param outlook the result of {@link OutlookReader#read}, with this registration's key passed as
+   *     {@code own}
+   * @param bond the wanted total bond in wei, including any existing bond
+   * @throws IOException if the owner needs the administrator's admission, or if another key has
+   *     replaced this key
+   */
+  @Override
+  public BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException {
+    EpochOutlook.Member own = outlook.member(key).orElseThrow();
+    if (isRegistered() && isReplaced()) {
+      throw replacedKeyError();
+    }
+    long leftFrom = callView(registry.leftFrom(key.toHex())).longValueExact();
+    boolean isTopUp = !hasStakingModule() && bond.compareTo(own.bonded()) > 0;
+    boolean bringsStake =
+        outlook.traits().exemptsReturningBonds()
+            ? isTopUp || (!own.isListed() && leftFrom <= outlook.epoch())
+            : !own.isListed() && own.stakeBehind().signum() == 0;
+    if (outlook.epoch() > 0
+        && bringsStake
+        && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
+        && !callView(registry.isAdmitted(operator.address().toHex()))) {
+      boolean hasCouncil =
+          DeployedChain.hasCouncil(BridgeAddress.fromHex(registry.getContractAddress()), chain);
+      throw new IOException(
+          chainLabel(chain.chainId())
+              + " accepts only owners that its administrator has admitted: ask "
+              + (hasCouncil
+                  ? "its validators for `mallard council propose"
+                  : "the administrator for `mallard council call")
+              + " StakeRegistry.admit "
+              + operator.address().toHex()
+              + " true`, and repeat this command once that call has executed");
+    }
+    long validatorsMax = callView(registry.validatorsMax()).longValueExact();
+    return BondPlan.of(outlook, own, bond, bondMin(), validatorsMax, leftFrom);
+  }
+
+  private IOException replacedKeyError() {
+    return new IOException(
+        "another key has replaced "
+            + key.toHex()
+            + ": give the new key's node.toml with --config, or make a new key with `mallard"
+            + " init`");
+  }
+
+  /**
+   * Returns a plan that removes the key from the validator set at the end of the epoch. The bond
+   * stays locked until the unbonding period ends.
+   */
+  @Override
+  public Plan planLeave() throws IOException {
+    requireRegistered();
+    Step leave =
+        new Step(
+            "remove " + key.toHex() + " from the next epoch",
+            () -> !isListed(),
+            transaction(BigInteger.ZERO, registry.resign(key.toHex())));
+    return plan(BigInteger.ZERO, List.of(leave));
+  }
+
+  /**
+   * Returns a plan that moves the bond to another bridge key. The old key still validates until the
+   * epoch ends.
+   *
+   * @param next the new key, whose account pays for a heartbeat that it sends itself
+   */
+  @Override
+  public Plan planKeyRotation(AccountKey next) throws IOException {
+    requireRegistered();
+    String successor = next.evmAddress().toHex();
+    Registration after = withKey(next.evmAddress());
+    if (isReplaced()) {
+      requireReplacedBy(after);
+    } else if (after.isRegistered()) {
+      throw new IOException(
+          successor + " is already registered: make a new key with `mallard init --dir FOLDER`");
+    } else if (!hasStakingModule() && !isListed()) {
+      throw new IOException(key.toHex() + " has left: first rejoin with `mallard validator join`");
+    }
+    Wallet nextWallet = Wallet.open(chain, next);
+    String label = "heartbeat";
+    Step heartbeat =
+        new Step(
+            "send a heartbeat for " + successor,
+            () ->
+                after.isRegistered()
+                    || (Runner.executed(nextWallet, label).isPresent() && after.isAwake()),
+            Runner.labelled(label, nextWallet.transaction(registry, registry.awake())));
+    byte[] proof = proof(next.bridgeSigner());
+    Step replace =
+        new Step(
+            "replace " + key.toHex() + " with " + successor,
+            350_000,
+            after::isRegistered,
+            transaction(BigInteger.ZERO, registry.replaceKey(key.toHex(), successor, proof)));
+    if (hasStakingModule() && !isListed() && !isReplaced()) {
+      // The registry replaces only a listed key, and a former owner may have made this one leave.
+      requireModuleStake(List.of());
+      Step rejoin =
+          new Step(
+              "rejoin with " + key.toHex(),
+              200_000,
+              this::isListed,
+              transaction(BigInteger.ZERO, registry.addStake(key.toHex(), BigInteger.ZERO)));
+      return plan(BigInteger.ZERO, List.of(heartbeat, rejoin, replace));
+    }
+    return plan(BigInteger.ZERO, List.of(heartbeat, replace));
+  }
+
+  private boolean isAwake() throws IOException {
+    BigInteger since = ChainTime.newest(chain).subtract(callView(registry.AWAKE_SECONDS()));
+    return ContractState.nodeOf(registry, key.toHex()).awakeAt().compareTo(since) > 0;
+  }
+
+  /**
+   * Throws unless the given registration's key now holds the membership of this replaced key. If it
+   * does, the command repeats a completed rotation.
+   */
+  private void requireReplacedBy(Registration successor) throws IOException {
+    if (successor.isRegistered() && !successor.isReplaced()) {
+      return;
+    }
+    String replaced = "another key has replaced " + key.toHex();
+    if (!hasStakingModule()) {
+      throw new IOException(
+          replaced + ": give the current key with --old-key; `mallard validator status` lists it");
+    }
+    BridgeAddress current = callAddressView(registry.keyOf(operator.address().toHex()));
+    if (current.equals(RegistryReader.NOBODY)) {
+      throw new IOException(replaced + ", and this validator is tombstoned (permanently excluded)");
+    }
+    throw new IOException(
+        current.equals(BridgeAddress.ZERO)
+            ? replaced
+                + ", and was then deregistered: run `mallard validator join` with the new key's"
+                + " node.toml"
+            : replaced + ": to replace the current key, add --old-key " + current.toHex());
+  }
+
+  /** Plans to pay the bond of a key that has left back to its owner. */
+  @Override
+  public Plan planWithdrawal() throws IOException {
+    Step withdraw =
+        new Step(
+            hasStakingModule()
+                ? "deregister " + key.toHex() + ", so that its operator may register another key"
+                : "withdraw the bond of " + key.toHex(),
+            () -> !isRegistered(),
+            transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
+    Step block = ChainTime.planBlockAt(owner, callView(registry.bondFreeAt(key.toHex())));
+    return plan(BigInteger.ZERO, List.of(block, withdraw));
+  }
+
+  /**
+   * Returns a plan that tops up a bridge key's account, which pays for the node's deliveries, to
+   * the given balance.
+   */
+  @Override
+  public Plan planFunding(BridgeAddress funded, BigInteger wei) throws IOException {
+    Step fund = owner.topUp(funded, wei, funded.toHex() + ", which pays for deliveries");
+    return owner.plan(List.of(fund));
+  }
+
+  private String describeBond(BigInteger wei) {
+    return wei.signum() == 0 ? "" : ", and bond " + chain.currency().exact(wei);
+  }
+
+  /**
+   * Returns a call of the registry that may post a bond. An owner that posts one always calls the
+   * registry directly.
+   *
+   * @param hasRisen whether another command has bonded since planning; the call then fails without
+   *     paying
+   */
+  private Step.Task bonding(BigInteger wei, RemoteFunctionCall<?> call, Step.Check hasRisen) {
+    if (wei.signum() == 0) {
+      return transaction(wei, call);
+    }
+    String to = registry.getContractAddress();
+    Step.Task bond =
+        () -> {
+          owner.awaitEarlier();
+          if (hasRisen.holds()
+              || chain
+                  .transactUnless(hasRisen, owner, to, wei, call.encodeFunctionCall())
+                  .isEmpty()) {
+            throw new IOException("the bond has changed meanwhile: repeat the command");
+          }
+        };
+    return bond.costing(owner.gas().call(to, wei, call.encodeFunctionCall()));
+  }
+
+  private Step.Task transaction(BigInteger value, RemoteFunctionCall<?> call) {
+    return operator.transaction(registry, value, call);
+  }
+
+  /** Returns the registry's minimum bond. */
+  public BigInteger bondMin() throws IOException {
+    return callView(registry.bondMin());
+  }
+
+  /**
+   * Returns whether a staking module holds the stake, in which case nothing is bonded in the
+   * registry.
+   */
+  public boolean hasStakingModule() throws IOException {
+    return isNonZero(callView(registry.stakeModule()));
+  }
+
+  /** Returns the owner's stake in the staking module, in wei. */
+  private BigInteger moduleStake() throws IOException {
+    StakeModule module = StakeModule.of(chain, registry).orElseThrow();
+    return operator
+        .stakeIn(module)
+        .orElseThrow(() ->
+            new IOException(
+                "the registry reads stake from "
+                    + module.source().describe()
+                    + ", which does not answer on "
+                    + chainLabel(chain.chainId())
+                    + ": ask the chain's administrator to check the deployment"));
+  }
+
+  private boolean isReplaced() throws IOException {
+    return hasStakingModule()
+        ? !isSame(callView(registry.keyOf(operator.address().toHex())), key.toHex())
+        : bonded().signum() == 0;
+  }
+
+  /**
+   * Returns the key's bond, or the stake that the registry has recorded from the staking module, in
+   * wei. The amount remains after the key has left.
+   */
+  public BigInteger bonded() throws IOException {
+    return ContractState.linkOf(registry, key.toHex()).stake();
+  }
+
+  /** Returns whether the key is a candidate for future epochs. */
+  private boolean isListed() throws IOException {
+    return isNonZero(ContractState.linkOf(registry, key.toHex()).next());
+  }
+
+  private byte[] proof(BridgeSigner signer) {
+    byte[] text =
+        KeyProof.text(
+            new RsmId(chain.chainId()),
+            BridgeAddress.fromHex(registry.getContractAddress()),
+            operator.address(),
+            signer.address());
+    return signer.sign(text).compact().toArray();
+  }
+
+  /**
+   * Returns whether this owner has already registered the key.
+   *
+   * @throws IOException if another account has registered the key, or the key is tombstoned
+   */
+  public boolean isRegistered() throws IOException {
+    BridgeAddress registrant = callAddressView(registry.ownerOf(key.toHex()));
+    if (registrant.equals(BridgeAddress.ZERO)) {
+      return false;
+    }
+    if (registrant.equals(RegistryReader.NOBODY)) {
+      throw new IOException(
+          key.toHex()
+              + " is tombstoned (permanently excluded) because it attested to a message that its"
+              + " chain never sent"
+              + (hasStakingModule() ? "" : ": make a new key with `mallard init`"));
+    }
+    if (!registrant.equals(operator.address())) {
+      throw new IOException(
+          "account "
+              + registrant.toHex()
+              + " has registered this bridge key: give its key with --key, or use --export");
+    }
+    return true;
+  }
+
+  private void requireRegistered() throws IOException {
+    if (!isRegistered()) {
+      throw new IOException(
+          key.toHex()
+              + " is not a validator of "
+              + chainLabel(chain.chainId())
+              + ": `mallard validator status` lists the validators");
+    }
+  }
+
+  private boolean hasEndpoint(Endpoint endpoint) throws IOException {
+    List<?> listed = callView(registry.candidates());
+    return listed.stream()
+        .map(StakeRegistry.Validator.class::cast)
+        .anyMatch(validator ->
+            BridgeAddress.fromHex(validator.bridgeKey).equals(key)
+                && validator.endpoint.equals(endpoint.toString()));
+  }
+}

@@ -1,0 +1,151 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.config.NodeConfig;
+import dev.mallard.config.TomlFields;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.family.model.guide.BridgeGuide;
+import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.family.model.traits.FamilyTraits;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * A family of chains with the bridge's contracts, as commands and the REST API use it.
+ * Implementations are found by {@link ServiceLoader}. A family's operations accept only its own
+ * chain files for the chain that they act on.
+ */
+public interface Family {
+  FamilyTraits traits();
+
+  /** Opens a chain of this family. Commands call {@link Chains#open} instead. */
+  Deployment open(ChainDescriptor file, Access access) throws IOException;
+
+  /** Parses the keys of a chain file, and records all errors in {@code fields}. */
+  Optional<? extends ChainDescriptor> parse(TomlFields fields);
+
+  /**
+   * Parses an account's address.
+   *
+   * @throws IllegalArgumentException if the address is invalid or zero
+   */
+  AccountAddress parseAccount(String text);
+
+  /**
+   * Returns the account that a key acts as, or fails with the reason why it has none here. Sends no
+   * request.
+   */
+  AccountAddress requireAccountOf(AccountKey key) throws IOException;
+
+  /** Returns the account that a key acts as, or empty if it has none here. */
+  default Optional<AccountAddress> accountOf(AccountKey key) {
+    try {
+      return Optional.of(requireAccountOf(key));
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Like {@link #accountOf}, but empty unless the key can sign for that account now. It opens the
+   * chain only if accounts can change their keys.
+   */
+  default Optional<AccountAddress> controlledAccount(
+      Chains chains, ChainDescriptor file, AccountKey key) throws IOException {
+    return accountOf(key);
+  }
+
+  /** Returns the chain at a URL, without sending a request. */
+  Network network(URI rpc);
+
+  /**
+   * Connects to the chain of a file, whose deployment may be unfinished. Fails if the node serves
+   * another chain.
+   */
+  Network network(ChainDescriptor file) throws IOException;
+
+  /**
+   * Describes a node's own deployment once for each of its endpoints. The list is empty for another
+   * family's chain. The configured addresses take precedence over the chain files, because the node
+   * runs with them.
+   */
+  List<? extends ChainDescriptor> describe(NodeConfig.Chain chain, List<ChainDescriptor> files);
+
+  /**
+   * Describes a remote deployment that has no chain file, by reading the addresses that node.toml
+   * lacks from an endpoint.
+   */
+  ChainDescriptor locate(NodeConfig.Remote remote, URI rpc, Access access) throws IOException;
+
+  /** Checks a node's own endpoints, as far as its connector's live checks do not. */
+  List<Finding> checkEndpoints(NodeConfig.Chain chain);
+
+  /** Decodes the reason that a message's recipient has given for a failure. */
+  BridgeGuide.Revert explain(Bytes data);
+
+  /** Writes an account of more than 20 bytes ([AVM-6]), or returns empty if the bytes are none. */
+  default Optional<String> longAccount(Bytes account) {
+    return Optional.empty();
+  }
+
+  /**
+   * The names of the records in a TokenBridge that stores each transfer ([AVM-6]). An outgoing
+   * transfer carries its name, called a ticket, in the place of its refund address. Such a
+   * TokenBridge has at most one delayed payout for each transfer.
+   */
+  @FunctionalInterface
+  interface TicketScheme {
+    /** Returns the name of an incoming transfer's delayed payout. */
+    BridgeAddress ofPayout(MessageId incoming);
+  }
+
+  /** Returns empty if the TokenBridge keeps no records of transfers, and numbers its payouts. */
+  default Optional<TicketScheme> tickets() {
+    return Optional.empty();
+  }
+
+  /** Returns whether a text has a form that {@link History#transfers} can look up. */
+  default boolean isTransferReference(String text) {
+    return text.matches("(?i)0x[0-9a-f]{64}") || traits().notation().parseHash(text).isPresent();
+  }
+
+  /**
+   * Checks that a number or a transfer's ID can name exactly one payout of the TokenBridge. If not,
+   * returns the rest of a sentence that begins with the chain's name.
+   */
+  default Optional<String> payoutNameError(String name) {
+    return MessageId.parse(name).map(_ -> "names a payout by its number");
+  }
+
+  /**
+   * Returns the given contracts, and any others that share a pause switch and guardian with them.
+   */
+  default Set<Part> pausedWith(Set<Part> contracts) {
+    return contracts;
+  }
+
+  /** Returns the native tokens that an account must keep, and so cannot spend. */
+  default BigDecimal minimumBalance() {
+    return BigDecimal.ZERO;
+  }
+
+  /** Reads a remote chain's validators and their endpoints, given only its StakeRegistry. */
+  Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry) throws IOException;
+
+  /** Returns the {@code routine.release-budget} of a new configuration, in native tokens. */
+  default BigDecimal releaseBudget() {
+    return new BigDecimal("0.1");
+  }
+}

@@ -1,0 +1,185 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.operations.family.model.claim.EntryLog;
+import dev.mallard.operations.family.model.guide.MessageDetails;
+import dev.mallard.operations.family.model.guide.MessageDetails.GatewayFailure;
+import dev.mallard.operations.family.model.message.Arrival;
+import dev.mallard.operations.family.model.message.ChainLocation;
+import dev.mallard.operations.family.model.message.ClaimState;
+import dev.mallard.operations.family.model.message.Lookup;
+import dev.mallard.operations.family.model.price.DeliveryCosts;
+import dev.mallard.operations.family.model.price.DeliveryTotals;
+import dev.mallard.operations.family.model.stream.DeliveryLog;
+import dev.mallard.operations.family.model.stream.RawDelivery;
+import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.operations.family.model.transfer.PayoutStatus;
+import dev.mallard.operations.family.model.transfer.SentTransfer;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+
+/** Reads the logs and past blocks of a {@link Deployment}. */
+public interface History {
+  /** Returns the Outbox's accumulator after an earlier entry, if the chain's node still has it. */
+  Optional<Hash32> accumulatorAt(RsmId destination, long count) throws IOException;
+
+  /**
+   * Returns a stream's position after {@code count} entries, unless it is pruned.
+   *
+   * @param sent a known position of the Outbox, with at least as many entries
+   */
+  default Optional<StreamPosition> positionAt(
+      RsmId destination, BigInteger count, StreamPosition sent) throws IOException {
+    return count.equals(sent.count())
+        ? Optional.of(sent)
+        : accumulatorAt(destination, count.longValue()).map(acc -> new StreamPosition(count, acc));
+  }
+
+  /**
+   * Passes sent entries and their block numbers to a reader, newest first, until it returns true.
+   * It starts at entry {@code last} or a later one. Returns false if the entries ended before that.
+   */
+  boolean readSent(RsmId destination, long last, BiPredicate<OutboxEntry, Long> reader)
+      throws IOException;
+
+  /**
+   * Returns those of the hashes that the entries {@code first..last} have, which block {@code
+   * lastBlock} must hold. Fails unless all of these entries can be read. Only chains with token
+   * routes serve it.
+   */
+  default Set<Hash32> sentAmong(
+      RsmId destination, long first, long last, long lastBlock, Set<Hash32> hashes)
+      throws IOException {
+    throw new IOException("token routes need two EVM chains");
+  }
+
+  /** Finds the delivery that took the Inbox to a position, if the chain's node still has it. */
+  Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException;
+
+  /**
+   * Returns how often the administrator had replaced a source's validator set when the Inbox was
+   * last rewound. It is zero if there was no rewind, as on a family that has none.
+   */
+  default long replacementsAtLastRewind(RsmId source) throws IOException {
+    return 0;
+  }
+
+  /**
+   * Counts the refunds of forged transfers to another chain that wait on this one, or are in flight
+   * to it. After a rewind, the genuine transfer would be paid too. It is zero if the stream cannot
+   * be rewound.
+   */
+  default int provokedRefunds(Deployment destination) throws IOException {
+    return 0;
+  }
+
+  /**
+   * Finds where this chain sent a message.
+   *
+   * @param near where a chain without a log index begins its search; by default its newest block
+   */
+  Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException;
+
+  /** Finds the outcome of an incoming message. It uses {@code near} as {@link #departure} does. */
+  Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException;
+
+  /** Returns whether no reorg can replace the block that the chain has at this height. */
+  boolean isFinal(long block) throws IOException;
+
+  /**
+   * Returns the state of the claim that reports an outgoing message's failure to its sender, if
+   * any.
+   *
+   * @param answeredBytesMax the destination's longest payload in an answer
+   */
+  default Optional<ClaimState> claim(MessageId id, int answeredBytesMax) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * The result of the application behind the ERC-7786 gateway.
+   *
+   * @param failure present while the gateway stores the message
+   * @param isFinal whether the application has run in a finalized block
+   */
+  record GatewayResult(Optional<GatewayFailure> failure, boolean isFinal) {}
+
+  /** Reads what became of a message in a gateway; empty if its delivery did not reach that. */
+  default Optional<GatewayResult> gatewayResult(
+      MessageId id, BridgeAddress gateway, Hash32 deliveredIn) throws IOException {
+    throw new IOException("only EVM chains have a gateway");
+  }
+
+  /** Measures the validators' newest deliveries from a chain, within the newest {@code blocks}. */
+  DeliveryCosts deliveryCosts(RsmId source, int deliveriesMax, long blocks) throws IOException;
+
+  /**
+   * Finds the transfers that a transaction id or a ticket names. If the chain has no such record,
+   * the obstacle says why the search may miss one, and what to give instead.
+   */
+  Lookup<List<SentTransfer>> transfers(String reference) throws IOException;
+
+  /** Returns the messages of a mined transaction's purchases from listed gas pools. */
+  default List<SentTransfer> gasPurchases(String transaction) throws IOException {
+    return List.of();
+  }
+
+  /** Reads the payout of an incoming transfer that this chain has executed. */
+  PayoutStatus payout(MessageId id, ChainLocation executed) throws IOException;
+
+  /**
+   * Like {@link #payout}, as the message index stores it; empty if the chain does not tell. Only
+   * families whose streams can be rewound serve it.
+   */
+  default Optional<TransferDelay> payoutRecord(MessageId id, Hash32 executedIn) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the age of an undelivered message from this chain, if it exists and is overdue. The age
+   * is a lower bound if the chain's node has pruned the message's block or log.
+   */
+  Optional<Duration> overdue(MessageId id) throws IOException;
+
+  /**
+   * Returns the details of a message from this chain, or empty if that transaction does not show
+   * it.
+   */
+  Optional<MessageDetails> sendingDetails(MessageId id, Hash32 sentIn) throws IOException;
+
+  /** Adds the details that this chain shows of a message to it. */
+  MessageDetails deliveryDetails(MessageId id, MessageDetails sent, Optional<Hash32> deliveredIn)
+      throws IOException;
+
+  /**
+   * Returns this chain's copy of a stream, without a request: the entries that the Outbox has sent,
+   * or those that the Inbox has accepted, which can be forged. A chain that prunes its entries need
+   * not serve the latter.
+   */
+  EntryLog entries(StreamId stream);
+
+  /** Returns the deliveries from a chain; empty unless the blocks hold their entries. */
+  default Optional<DeliveryLog> deliveries(RsmId source) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Polls the totals of the most recent deliveries of messages from a chain, reading only new
+   * blocks. Only families with range queries are polled.
+   */
+  default DeliveryTotals recentDeliveries(RsmId source) throws IOException {
+    return DeliveryTotals.NONE;
+  }
+}

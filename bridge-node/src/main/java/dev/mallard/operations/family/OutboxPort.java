@@ -1,0 +1,92 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.connect.Candidates;
+import dev.mallard.operations.family.model.connect.SourceLimits;
+import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteRequest;
+import dev.mallard.operations.family.model.price.PriceBasis;
+import dev.mallard.operations.family.model.price.PriceSchedule;
+import dev.mallard.operations.family.model.price.PriceTerms;
+import dev.mallard.operations.family.model.stream.Opening;
+import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.operations.family.model.validator.Earnings;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads the Outbox of a {@link Deployment}. */
+public interface OutboxPort {
+  /** Returns how far the Outbox has written the stream to a chain. */
+  StreamPosition stream(RsmId destination) throws IOException;
+
+  /** Returns the stream to a chain, or empty if it is not open. */
+  Optional<Opening> opening(RsmId destination) throws IOException;
+
+  /**
+   * Returns whether a stream is opened by a call that names the remote contracts. Version 1
+   * contracts open it when they register the remote validator set.
+   */
+  boolean hasOpening() throws IOException;
+
+  /** Returns whether the stream to a chain is open, and no reorg can change its first epoch. */
+  boolean isOpenInFinalBlock(RsmId destination) throws IOException;
+
+  /** Fails with a remedy if the Outbox cannot open one more working stream. */
+  void requireCanOpen() throws IOException;
+
+  /** Returns the bounds on what this chain may send to another. */
+  SourceLimits limitsTo(RsmId destination) throws IOException;
+
+  PriceBasis priceBasis(RsmId destination) throws IOException;
+
+  /**
+   * Returns the TokenBridge that the Outbox names, if the chain's description could lack it or name
+   * another.
+   */
+  default Optional<BridgeAddress> tokenBridge() throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the connected chains: those to which the Outbox sends. They include every source of the
+   * Inbox, because registering a source opens the stream for its receipts.
+   */
+  List<BigInteger> destinations() throws IOException;
+
+  /** Returns the overhead that each message to a chain will pay, given both chains' validators. */
+  long messageGas(Deployment remote, List<Candidates> sets) throws IOException;
+
+  /**
+   * Returns the fees of another chain's validator, for each of that chain's epochs in {@code
+   * first..last} in which it has any, in order.
+   */
+  Earnings fees(RsmId validatorChain, BridgeAddress key, long first, long last) throws IOException;
+
+  /** Returns the terms of the stream to a chain, or empty if it has no price yet. May read logs. */
+  Optional<PriceTerms> priceTerms(RsmId destination) throws IOException;
+
+  /**
+   * Returns whether a disturbance that the terms do not show prevents a step's move of the price
+   * range.
+   */
+  default boolean isMoveRefused(RsmId destination, PriceSchedule.Step step) throws IOException {
+    return false;
+  }
+
+  /**
+   * Returns a message's price, its sender's balance, and the warnings that this chain's state
+   * gives.
+   */
+  Quote quote(QuoteRequest.OfMessage message, ChainDescriptor destination) throws IOException;
+
+  /** Returns the hashes of the incoming entries whose cancellation a rate limit has deferred. */
+  default Set<Hash32> deferredCancellations(RsmId source) throws IOException {
+    return Set.of();
+  }
+}

@@ -1,0 +1,115 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.chain.model.Payout;
+import dev.mallard.operations.family.model.Change;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.family.model.connect.Candidates;
+import dev.mallard.operations.family.model.connect.GatewayLinks;
+import dev.mallard.operations.family.model.pause.NotGuardianException;
+import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.family.model.role.Role;
+import dev.mallard.operations.family.model.validator.Authorization;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Plans the transactions of one key on one {@link Deployment}, and sends nothing. */
+public interface Planner {
+  /** Returns the deployment on which the plans run. */
+  Deployment deployment();
+
+  default RsmId id() {
+    return deployment().id();
+  }
+
+  /** Returns the payer of all these plans. */
+  Plan.Payer payer();
+
+  /** Returns the account in the chain's notation. */
+  String account();
+
+  /** Returns whether the account may configure the deployment. */
+  boolean isAdmin() throws IOException;
+
+  OutboxPlanner outbox();
+
+  InboxPlanner inbox();
+
+  /**
+   * Finds how this account manages a bridge key, and fails if it may not act for that key's
+   * validator.
+   */
+  RegistryPlanner registry(BridgeAddress key, Optional<Authorization> authorization)
+      throws IOException;
+
+  TokenPlanner tokenBridge();
+
+  /** The contract through which a chain's validators can administer the deployment. */
+  @FunctionalInterface
+  interface Council {
+    /** Plans to make the council the administrator. */
+    Plan handOver() throws IOException;
+  }
+
+  /** Returns the chain's council, if it has one, without a request. */
+  default Optional<Council> council() {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the calls that give a role to an account, which the caller must have examined. Fails if
+   * the role cannot change hands now.
+   *
+   * @param contracts must be all of them on a chain without separate pause switches
+   */
+  List<Change> assign(Role role, AccountAddress account, Set<Part> contracts) throws IOException;
+
+  /**
+   * Reads the links between this chain's gateway and another's; empty if the pair can have none.
+   */
+  default Optional<GatewayLinks> linkGateways(Planner other) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Plans a pause, unless one is running, or the end of a pause and of any hold of payouts.
+   *
+   * @throws NotGuardianException if this account is not the guardian
+   * @throws IOException if the chain would refuse the pause
+   */
+  Plan setPaused(Part part, BigInteger remote, boolean pauses) throws IOException;
+
+  /**
+   * Plans the recovery's step that keeps the payouts from a chain held. The plan is empty unless
+   * that step is due by the clock, and this account itself is the administrator.
+   */
+  Plan prolongPause(RsmId remote) throws IOException;
+
+  /** Plans the pause of a token route's link with a chain, unless it is paused. */
+  default Plan pauseRoute(BridgeAddress route, RsmId remote) throws IOException {
+    throw new IOException(deployment().label() + " has no token routes");
+  }
+
+  /**
+   * Plans one transaction in which a route's verifier confirms those of the payouts that still
+   * await it. The caller must have found their causes on the remote chain.
+   */
+  default Plan confirmPayouts(BridgeAddress route, RsmId remote, List<Payout> payouts)
+      throws IOException {
+    throw new IOException(deployment().label() + " has no token routes");
+  }
+
+  /** Plans the first epoch, unless it has begun. The plan fails if the candidates have changed. */
+  Plan beginFirstEpoch(Candidates reviewed) throws IOException;
+
+  /**
+   * Fails if an interrupted run has begun the first epoch with other validators than it showed.
+   * Does nothing where the registry rules that out.
+   */
+  default void verifyFirstEpoch() throws IOException {}
+}

@@ -1,0 +1,50 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.validator.BondPlan;
+import dev.mallard.operations.family.model.validator.EpochOutlook;
+import dev.mallard.picsou.internal.sign.BridgeSigner;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.registry.Endpoint;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.function.Consumer;
+
+/** Plans an owner's calls of the StakeRegistry for one bridge key, and sends nothing. */
+public interface RegistryPlanner {
+
+  /**
+   * Throws if a key is not registered yet, and its attestations for another deployment on this
+   * chain could get it slashed.
+   */
+  void requireUnused(BridgeAddress candidate, Consumer<String> progress) throws IOException;
+
+  /** Returns whether the key has too little stake in a module, and the registry still has more. */
+  boolean hasUnrecordedLoss() throws IOException;
+
+  /** Returns how much of a total bond the registry accepts now. The outlook must have the key. */
+  BondPlan bondPlan(EpochOutlook outlook, BigInteger bond) throws IOException;
+
+  /**
+   * Plans to register the key or bring it back, raise its bond to a total, and set its endpoint.
+   *
+   * @param signer the bridge key's signer, which proves possession of the key
+   */
+  Plan planJoin(BridgeSigner signer, Endpoint endpoint, BigInteger bond) throws IOException;
+
+  /** Plans to top up any key's account to the given balance. */
+  Plan planFunding(BridgeAddress funded, BigInteger balance) throws IOException;
+
+  /**
+   * Plans to remove the key from the next epoch or, where that needs a request, to shorten the
+   * unbonding of a key that has left.
+   */
+  Plan planLeave() throws IOException;
+
+  /** Plans to move the bond to another key. */
+  Plan planKeyRotation(AccountKey next) throws IOException;
+
+  /** Plans to pay the bond of a key that has left back to its owner. */
+  Plan planWithdrawal() throws IOException;
+}

@@ -1,0 +1,122 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.Payout;
+import dev.mallard.operations.family.model.route.ReserveTopUp;
+import dev.mallard.operations.family.model.route.RouteCustody;
+import dev.mallard.operations.family.model.route.RouteLink;
+import dev.mallard.operations.family.model.route.RouteRoles;
+import dev.mallard.operations.family.model.route.RouteTransfer;
+import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.family.model.transfer.LimitBucket;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/** Reads a token route's contract on the chain of a {@link Deployment}. */
+public interface RoutePort {
+  BridgeAddress address();
+
+  /**
+   * Returns the route's token, or empty if the contract is not a release's route on this chain's
+   * Outbox. The other methods may be trusted only if it is present.
+   */
+  Optional<RouteCustody> custody() throws IOException;
+
+  /** Returns the name and symbol that the route's token reports, with the route's decimals. */
+  TokenMetadata metadata() throws IOException;
+
+  /** Returns how much of its token the contract holds. */
+  BigInteger balance() throws IOException;
+
+  /** Returns how much of the token circulates on this chain, whoever has issued it. */
+  BigInteger supply() throws IOException;
+
+  /**
+   * Returns what the contract has paid, less what it has taken. For a token that the route has not
+   * created, the first call reads all of the contract's logs.
+   */
+  BigInteger issued() throws IOException;
+
+  /**
+   * Returns what a reserve lacks for its waiting refunds and payouts, or empty if nothing is
+   * missing. Those that await the verifier do not count, because they may be forged in any amount.
+   * Nor do void ones. The caller must rule out a forgery that is not yet rewound.
+   *
+   * @param waiting all waiting payouts, of which some may have ended since
+   */
+  Optional<ReserveTopUp> topUp(List<Payout> waiting) throws IOException;
+
+  RouteRoles roles() throws IOException;
+
+  /** Returns the contract whose token this one has taken over, or will take over. */
+  Optional<BridgeAddress> predecessor() throws IOException;
+
+  /** Returns the contract to which this one has handed its token. It then never pays again. */
+  Optional<BridgeAddress> successor() throws IOException;
+
+  List<RsmId> linkedChains() throws IOException;
+
+  Optional<RouteLink> link(RsmId remote) throws IOException;
+
+  /** Reads all links, in the order of {@link #linkedChains}. */
+  default SequencedMap<RsmId, RouteLink> links() throws IOException {
+    SequencedMap<RsmId, RouteLink> links = new LinkedHashMap<>();
+    for (RsmId remote : linkedChains()) {
+      link(remote).ifPresent(link -> links.put(remote, link));
+    }
+    return links;
+  }
+
+  /**
+   * Returns the limit on the payouts and refunds that a linked chain causes. Returns empty for a
+   * capacity of zero, with which nothing is paid unless a verifier confirms it.
+   */
+  Optional<LimitBucket> limit(RsmId remote) throws IOException;
+
+  /**
+   * Returns the waiting payouts and refunds of a selection, oldest first. Each is named by its
+   * transfer, which may be forged.
+   */
+  List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
+
+  /** Returns the hash of the entry that caused a waiting payout, or empty if it no longer waits. */
+  Optional<Hash32> causeOf(Payout payout) throws IOException;
+
+  /**
+   * Returns the transfers to a chain that an account has sent with itself as the refund address.
+   */
+  List<RouteTransfer> sentBy(BridgeAddress account, RsmId destination) throws IOException;
+
+  /** Returns the newest message that reports an incoming transfer's rejection to its source. */
+  Optional<MessageId> lastRejection(RouteTransfer transfer) throws IOException;
+
+  /** Returns this chain's record of a transfer from or to it. */
+  RouteTransfer.Progress progress(RouteTransfer transfer) throws IOException;
+
+  /** Returns the id of the newest payout that had to wait. Ids count from 1. */
+  long payoutCount() throws IOException;
+
+  /**
+   * Reads a payout with its cause, but without its delivery. Returns empty unless it waits, and
+   * that chain caused it.
+   */
+  Optional<Payout> held(RsmId remote, long id) throws IOException;
+
+  /**
+   * Searches the logs backwards for the deliveries that caused some payouts, and returns those that
+   * it finds, by id.
+   *
+   * @param lastBlock where the search begins, unless the chain is shorter
+   */
+  Map<Long, Payout.Delivery> deliveriesOf(RsmId remote, Set<Long> ids, long lastBlock)
+      throws IOException;
+}

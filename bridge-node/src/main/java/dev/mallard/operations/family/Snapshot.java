@@ -1,0 +1,122 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.operations.family.model.audit.AuditReport;
+import dev.mallard.operations.family.model.audit.RouteAccounts;
+import dev.mallard.operations.family.model.audit.RouteBounds;
+import dev.mallard.operations.family.model.audit.StreamFault;
+import dev.mallard.operations.family.model.audit.TokenAccounts;
+import dev.mallard.operations.family.model.audit.TokenAccounts.Escrow;
+import dev.mallard.operations.family.model.audit.TokenAccounts.Supply;
+import dev.mallard.operations.family.model.message.Lookup;
+import dev.mallard.operations.family.model.stream.BundleEnd;
+import dev.mallard.operations.family.model.stream.StreamEnds;
+import dev.mallard.operations.family.model.stream.StreamEnds.Certified;
+import dev.mallard.operations.family.model.trust.InboxTrust;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A {@link Deployment}'s side of one connection, pinned to one block. A chain's node keeps a
+ * block's state only briefly, so read the state before a long search. Not thread-safe.
+ */
+public interface Snapshot {
+  /** The state that a snapshot covers. */
+  enum Scope {
+    /** Only the streams, their entries and their certificates, which are quick to pin. */
+    STREAMS,
+    /**
+     * Also the summary and the tokens. A chain with range queries scans its logs for them, which
+     * may take longer than a node keeps a block's state: {@link Snapshot#advance} before reading.
+     */
+    TOKENS
+  }
+
+  /**
+   * Returns the ports, which need no closing. Their reads of contract state see the pinned block if
+   * the chain's node can serve all of them there, and otherwise the newest one. The time and the
+   * history are never pinned.
+   */
+  Deployment deployment();
+
+  StreamEnds streams();
+
+  /** Returns the pinned block's number. */
+  long block();
+
+  /** Returns the pinned block's timestamp. */
+  Instant time() throws IOException;
+
+  /** Reads the Inbox's last bundle with a new request, so it can confirm {@link #streams}. */
+  BundleEnd readAccepted() throws IOException;
+
+  InboxTrust trust() throws IOException;
+
+  /**
+   * Pins the newest block, with {@link Scope#TOKENS}. This snapshot must then only be used to
+   * advance again.
+   */
+  Snapshot advance() throws IOException;
+
+  /** Returns false if a reorg has replaced this block, or a block from which it has advanced. */
+  boolean isCanonical() throws IOException;
+
+  /** Returns the validators, roles and governance, which may be those of a later block. */
+  AuditReport.Chain summary() throws IOException;
+
+  /**
+   * Passes sent entries to a reader, newest first, at least until it returns true. Entries of an
+   * earlier call may be repeated or left out.
+   *
+   * @return what is needed to read further, if the entries ended before the reader returned true
+   */
+  Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException;
+
+  /** Finds the certificate that the Inbox accepted for its newest entry. */
+  Lookup<Certified> lastCertificate() throws IOException;
+
+  /**
+   * Looks for a reorg of the block from which the destination's last delivery came. The caller must
+   * have checked that the destination's entries are genuine.
+   */
+  Lookup<StreamFault> findReorg(Snapshot destination) throws IOException;
+
+  /** Reads the token bridge's accounts with the remote chain. This may search past blocks. */
+  TokenAccounts accounts() throws IOException;
+
+  /** Reads the balances of one of this chain's tokens, which need not be registered. */
+  Escrow escrow(BridgeAddress token) throws IOException;
+
+  /** Reads the wrapped form of a remote token, if it has one. */
+  Optional<Supply> supply(BridgeAddress origin) throws IOException;
+
+  /** Returns whether a bridge that checks refunds would still pay this one. */
+  boolean isRefundable(Hash32 refund) throws IOException;
+
+  /** Returns whether the Inbox keeps an incoming answer for a retry. */
+  boolean isKept(OutboxEntry answer) throws IOException;
+
+  /** Returns whether a rewind has undone an incoming entry. Requires that there was a rewind. */
+  boolean isVoid(Hash32 entry) throws IOException;
+
+  /**
+   * Scans a route's logs up to this block. That may take longer than a node keeps a block's state:
+   * {@link #advance} before reading the route.
+   */
+  default void scanRoute(BridgeAddress address, RouteBounds bounds) throws IOException {}
+
+  /** Adds a route's waiting payouts, whose number any sender can raise, to its accounts. */
+  default RouteAccounts withWaitingPayouts(RouteAccounts route) throws IOException {
+    return route;
+  }
+
+  /** Reads a route without its waiting payouts. Returns empty unless it has a release's code. */
+  default Optional<RouteAccounts> route(BridgeAddress address, RouteBounds bounds)
+      throws IOException {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,160 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.model.Payout;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.claim.LoggedEntry;
+import dev.mallard.operations.family.model.claim.TransferEntry;
+import dev.mallard.operations.family.model.token.LocalToken;
+import dev.mallard.operations.family.model.token.RateLimit;
+import dev.mallard.operations.family.model.token.TokenId;
+import dev.mallard.operations.family.model.token.TokenInspection;
+import dev.mallard.operations.family.model.token.TokenListing;
+import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.family.model.transfer.TransferRecord;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the TokenBridge of a {@link Deployment}. Tokens have their 20-byte addresses on this chain,
+ * where zero is the native token. Amounts are in the token's smallest unit on this chain.
+ */
+public interface TokenBridgePort extends TokenCarrier {
+  BridgeAddress address() throws IOException;
+
+  /** Returns the token bridge that this chain has bound for another. */
+  Optional<BridgeAddress> peer(RsmId remote) throws IOException;
+
+  /** Fails with a remedy if no token can be registered for a remote chain yet. */
+  default void requireCanRegister(ChainDescriptor remote) throws IOException {}
+
+  /**
+   * Returns how many more transfers from a chain can be delayed ([AVM-8]). Empty if that is not
+   * limited, or the chain has no {@link #peer}.
+   */
+  default Optional<Long> freeSlots(RsmId from) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the gas that each transfer to a chain gets there. Without a peer, it is the default.
+   */
+  long arrivalGas(RsmId destination) throws IOException;
+
+  /** Returns the native token, the chain file's tokens, and the registered original tokens. */
+  List<BridgeAddress> originals() throws IOException;
+
+  /** Returns what a token reports, whether or not it is registered. */
+  TokenMetadata metadata(BridgeAddress token) throws IOException;
+
+  /** Examines an address, whether or not it is registered. The native token needs no request. */
+  TokenInspection inspect(BridgeAddress token) throws IOException;
+
+  /** Returns why an escrow cannot hold a token that {@link #inspect} accepts. */
+  default Optional<String> escrowObjection(BridgeAddress token) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns the issuer's powers over a token's escrow, as far as the chain shows them. */
+  default List<String> issuerWarnings(BridgeAddress token) throws IOException {
+    return List.of();
+  }
+
+  /** Returns the token that an address wraps, or else the address as a token of this chain. */
+  TokenId originOf(BridgeAddress token) throws IOException;
+
+  /** Returns a token's form on this chain, or empty if it is not registered here. */
+  Optional<LocalToken> find(TokenId token) throws IOException;
+
+  /**
+   * Returns a token's form as {@link #find} does, but perhaps with unknown metadata. It runs none
+   * of the token's own code, because a faulty token must not block a payout.
+   */
+  default Optional<LocalToken> findForPayout(TokenId token) throws IOException {
+    return find(token);
+  }
+
+  /** Returns whether an original token is registered for deposits towards a remote chain. */
+  boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException;
+
+  /** Returns the amount of an original token that is booked as escrow for a remote chain. */
+  BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException;
+
+  /**
+   * Returns at least how much of an original token the TokenBridge lacks for its escrows and its
+   * delayed payouts. It reads no logs. It is zero if the contract itself refuses deposits then.
+   */
+  default BigInteger shortfall(BridgeAddress token) throws IOException {
+    return BigInteger.ZERO;
+  }
+
+  /** Returns how much of a wrapped token is at an address for which no one can have a key. */
+  default BigInteger abandoned(BridgeAddress wrapped) throws IOException {
+    return BigInteger.ZERO;
+  }
+
+  /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
+  Optional<RateLimit> limit(BridgeAddress token, RsmId from) throws IOException;
+
+  /**
+   * Returns whether a registered token's limit was ever set or removed, and fails if the chain's
+   * node cannot tell.
+   */
+  boolean wasLimitSet(TokenId token, RsmId from) throws IOException;
+
+  /**
+   * Lists the tokens that this chain can enumerate, for display. It returns within seconds, also if
+   * the chain is unreachable, and remembers what it has read.
+   */
+  TokenListing listTokens();
+
+  /**
+   * Lists this chain's forms of tokens that only other chains have listed.
+   *
+   * @param wanted the tokens, each with the metadata that its origin chain has reported
+   */
+  TokenListing listForms(Map<TokenId, TokenMetadata> wanted);
+
+  /** Returns the transfer in an outgoing entry, if this chain's TokenBridge has sent it. */
+  Optional<TransferEntry> transferIn(LoggedEntry entry) throws IOException;
+
+  /**
+   * Returns the waiting payouts of a selection. They may be forged, and a forged transfer has the
+   * index of a genuine one, so a caller must check {@link TransferEntry#matches} before it
+   * attributes a payout to a transfer. A chain that numbers its payouts also returns those of the
+   * reverse stream with that index.
+   */
+  List<Payout> payoutsOf(Payout.Selection selection) throws IOException;
+
+  /** Returns why a third party cannot release the payout now at a bounded cost. */
+  Optional<String> releaseObstacle(Payout payout) throws IOException;
+
+  /**
+   * Returns the record behind the ticket of a transfer from this chain, or empty if it has no such
+   * record. Only families with {@link Family#tickets} have records, which outlast their blocks.
+   *
+   * @param sentIn the transaction, which may be needed to name the sender
+   */
+  default Optional<TransferRecord> recordOf(
+      MessageId id, BridgeAddress ticket, Optional<Hash32> sentIn) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the present state of an incoming transfer's delayed payout, or empty if no record shows
+   * it.
+   *
+   * @param since the time of the block that delayed it
+   */
+  default Optional<TransferDelay> arrival(MessageId id, Instant since) throws IOException {
+    return Optional.empty();
+  }
+}

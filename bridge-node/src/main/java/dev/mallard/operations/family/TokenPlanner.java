@@ -1,0 +1,154 @@
+package dev.mallard.operations.family;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.Payout;
+import dev.mallard.operations.family.model.Change;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.claim.RefusedPayout;
+import dev.mallard.operations.family.model.claim.TransferEntry;
+import dev.mallard.operations.family.model.price.ArrivalTarget;
+import dev.mallard.operations.family.model.route.RouteTransfer;
+import dev.mallard.operations.family.model.token.LocalToken;
+import dev.mallard.operations.family.model.token.Rate;
+import dev.mallard.operations.family.model.token.TokenId;
+import dev.mallard.operations.family.model.token.Wrapping;
+import dev.mallard.operations.family.model.transfer.ContractCall;
+import dev.mallard.operations.family.model.transfer.SentTransfer;
+import dev.mallard.operations.family.model.transfer.TransferPlan;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Plans one key's calls of the TokenBridge, and sends nothing. */
+public interface TokenPlanner {
+
+  /**
+   * Plans the binding of a remote token bridge, as the administrator. Transfers to it get at least
+   * the given arrival gas from the start, and also if it is bound already.
+   */
+  Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description)
+      throws IOException;
+
+  /** Returns the call that sets the gas of each transfer to a chain. */
+  Change setArrivalGas(RsmId destination, ArrivalTarget target) throws IOException;
+
+  /** Returns the call that creates a wrapped token. */
+  Change registerWrapped(TokenId token, Wrapping wrapping, String description) throws IOException;
+
+  /**
+   * Returns the call that allows deposits of an original token. Its description gains the remote
+   * chain, unless the call serves all chains.
+   */
+  Change allowDeposits(BridgeAddress token, RsmId remote, String description) throws IOException;
+
+  /** Returns the call that sets the limit on a registered token's transfers from a chain. */
+  Change setLimit(LocalToken token, RsmId from, Rate rate, String description) throws IOException;
+
+  /**
+   * Returns the call that sets the first limit of a token, which need not be registered yet. It
+   * counts as done while the token has any limit. The choice of no limit is also done once it is
+   * recorded.
+   *
+   * @param form the form that the token has or will have on this chain
+   * @param registration this planner's call that registers the token
+   */
+  Change setFirstLimit(
+      TokenId token, RsmId from, Wrapping form, Change registration, Rate rate, String description)
+      throws IOException;
+
+  /**
+   * Returns the payment that raises the {@link TokenBridgePort#freeSlots} to a number, or empty if
+   * there are none to raise.
+   */
+  default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the steps that send a prepared transfer.
+   *
+   * @param progress receives, before the transfer is sent, any ticket by which it can be found
+   * @param onSent receives the transfer, as the result of its transaction shows it
+   */
+  Plan transfer(TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
+      throws IOException;
+
+  /**
+   * Returns the step that makes a {@link GasPoolPort#purchase}.
+   *
+   * @param onBought receives the purchase's message
+   */
+  default Plan buyGas(ContractCall purchase, Consumer<SentTransfer> onBought) throws IOException {
+    throw new IOException("this chain has no gas pools");
+  }
+
+  /** Returns the plan that lets the account hold a token. It has no step if none is needed. */
+  Plan optIn(BridgeAddress token) throws IOException;
+
+  /**
+   * Returns why this account cannot release a payout now.
+   *
+   * @param to the account to which the owner redirects the payout
+   */
+  Optional<String> releaseObstacle(Payout payout, Optional<String> to) throws IOException;
+
+  /**
+   * Plans to release payouts, of the TokenBridge or of routes, that have no {@link
+   * #releaseObstacle}.
+   */
+  Plan release(List<Payout> payouts, Optional<String> to) throws IOException;
+
+  /**
+   * Returns why a payout that the user has not named would cost this account too much. The payout
+   * must have no {@link #releaseObstacle}.
+   */
+  default Optional<String> costObstacle(Payout payout) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Like {@link #release}, for payouts that the user has not named. A step is skipped if its payout
+   * turns out to exceed the family's limit on the cost of such a release.
+   */
+  default Plan releaseUnselected(List<Payout> payouts) throws IOException {
+    return release(payouts, Optional.empty());
+  }
+
+  /**
+   * Plans the rejection of a route's transfer to this chain, after which its source refunds it.
+   *
+   * @throws Refusal if this account cannot make the call
+   */
+  default Plan reject(BridgeAddress route, RouteTransfer transfer) throws IOException {
+    throw new Refusal("this chain has no token routes");
+  }
+
+  /** Returns empty unless a route's payout is due and refused, and this account may end it. */
+  default Optional<RefusedPayout> cancelRefused(Payout payout) throws IOException {
+    return Optional.empty();
+  }
+
+  /** Plans the administrator's cancellation of the payout with the given {@link Payout#name}. */
+  Plan cancelPayout(String name) throws IOException;
+
+  /**
+   * Finds a transfer that the payer has sent without its entry, if the TokenBridge keeps records.
+   */
+  default Optional<TransferEntry> ownTransfer(MessageId id) throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Plans to hold the payouts from a chain for up to 7 days, without a running pause. On a chain
+   * with a council, {@code TokenBridge.prolongPause} is an ordinary call instead.
+   *
+   * @throws IOException if the chain would refuse the call
+   */
+  default Plan holdPayouts(RsmId remote) throws IOException {
+    throw new IOException("this chain holds payouts only by prolonging a pause");
+  }
+}

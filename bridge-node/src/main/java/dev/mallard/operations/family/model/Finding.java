@@ -1,0 +1,165 @@
+package dev.mallard.operations.family.model;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.mallard.operations.family.model.guide.OldContracts;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The result of one check or comparison. In JSON, it is an element of {@code checks} in the output
+ * of {@code mallard check}.
+ *
+ * @param code the id of a {@link Code}, or {@code health-} and a code that a running node reports
+ * @param name the stream, contracts, files or endpoint that was checked
+ * @param remedy the action that resolves the finding; empty if it is {@code OK} or {@code PENDING}
+ * @param title the name as people see it, which may have the name of its chain
+ */
+@JsonPropertyOrder({"code", "name", "result", "detail", "remedy"})
+public record Finding(
+    String code,
+    @JsonIgnore Severity severity,
+    String name,
+    String detail,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy,
+    @JsonIgnore String title) {
+  public Finding(Code code, Severity severity, String name, String detail, String remedy) {
+    this(code.id(), severity, name, detail, remedy, name);
+  }
+
+  /**
+   * Identifies what was checked, whatever the result. Decisions depend on the code and the
+   * severity, never on the wording. Codes are released in JSON, and listed in
+   * docs/reference/CODES.md.
+   */
+  public enum Code {
+    // An endpoint of the local chain.
+    RPC_RESPONSE,
+    RPC_CHAIN_ID,
+    RPC_PROBE,
+    RPC_HEAD,
+    RPC_FINALITY,
+    CONNECTOR,
+
+    // One deployment.
+    CONTRACT_ADDRESS,
+    CONTRACTS_VERSION,
+    DEPLOYMENT,
+    DEPLOYMENT_UNFINISHED,
+    KNOWN_WEAKNESS,
+    SHORTENED_DELAY,
+    STAKE_MODULE,
+    COUNCIL,
+
+    // A connection between two chains.
+    /** A step of {@code mallard connect} is outstanding, and nothing else is wrong. */
+    CONNECT_UNFINISHED,
+    NOT_COMPARED,
+    SAME_CHAIN,
+    REMOTE_ADDRESS,
+    DIGEST_VERSION,
+    TRUSTED_SET,
+    TRUSTING_PERIOD,
+    ACCUMULATOR,
+    SOURCE_RULES,
+    FREE_MESSAGES,
+    ARRIVAL_GAS,
+
+    // A node.
+    CHAIN_SETTING,
+    REMOTE_MISSING,
+    BRIDGE_KEY,
+    REGISTRY,
+    MEMBERSHIP,
+    BALANCE,
+    INBOX,
+    PEER,
+    PRICE_FEED,
+    ROUTES,
+    NODE;
+
+    /** Returns the code as JSON has it, such as {@code rpc-chain-id}. */
+    public String id() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  public static Finding ok(Code code, String name, String detail) {
+    return new Finding(code, Severity.OK, name, detail, "");
+  }
+
+  public static Finding pending(Code code, String name, String detail) {
+    return new Finding(code, Severity.PENDING, name, detail, "");
+  }
+
+  public static Finding warning(Code code, String name, String detail, String remedy) {
+    return new Finding(code, Severity.WARNING, name, detail, remedy);
+  }
+
+  public static Finding error(Code code, String name, String detail, String remedy) {
+    return new Finding(code, Severity.ERROR, name, detail, remedy);
+  }
+
+  public static Finding error(Code code, String name, IOException cause, String remedy) {
+    return error(code, name, String.valueOf(cause.getMessage()), remedy);
+  }
+
+  /** Returns a warning for each known weakness of the contracts. */
+  public static List<Finding> weaknesses(String name, OldContracts old, String remedy) {
+    String prefix = "in version " + old.version() + ", ";
+    return old.weaknesses().stream()
+        .map(weakness -> warning(Code.KNOWN_WEAKNESS, name, prefix + weakness, remedy))
+        .toList();
+  }
+
+  public Finding titled(String text) {
+    return new Finding(code, severity, name, detail, remedy, text);
+  }
+
+  /**
+   * Completes a name such as "registry of" with a chain: by its id in JSON, and by its label in
+   * text.
+   */
+  public Finding about(Object chain) {
+    return new Finding(
+        code, severity, name + " chain " + chain, detail, remedy, name + " " + chainLabel(chain));
+  }
+
+  public boolean is(Code check) {
+    return code.equals(check.id());
+  }
+
+  /** Returns whether the finding makes {@code mallard check} fail, which no warning does. */
+  public boolean fails() {
+    return severity == Severity.INCOMPLETE || severity == Severity.ERROR;
+  }
+
+  @JsonProperty
+  String result() {
+    return fails() ? "failure" : severity.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the title and the detail. */
+  public String summary() {
+    return title + ": " + detail;
+  }
+
+  public String summaryAndRemedy() {
+    return summary() + "; " + remedy;
+  }
+
+  /** Returns the summary in a list of checks, followed by the remedy of a warning or failure. */
+  public List<String> lines() {
+    return switch (severity) {
+      case OK -> List.of("ok    " + summary());
+      case PENDING -> List.of("pending " + summary());
+      case WARNING -> List.of("WARN  " + summary(), "      -> " + remedy);
+      case INCOMPLETE, ERROR -> List.of("FAIL  " + summary(), "      -> " + remedy);
+    };
+  }
+}

@@ -1,0 +1,51 @@
+package dev.mallard.operations.family.model.audit;
+
+import dev.mallard.stake.BridgeAddress;
+import java.util.Optional;
+
+/**
+ * The result of comparing one contract's code with Mallard's releases.
+ *
+ * @param contract the contract's name or, for unknown code, its role
+ * @param release a release that has this code
+ * @param evmVersion the EVM version for which that code was compiled
+ */
+public record CodeCheck(
+    String contract,
+    BridgeAddress address,
+    Status status,
+    Optional<String> release,
+    Optional<String> evmVersion) {
+  /** How the code relates to the releases that this program knows. */
+  public enum Status {
+    /** A release has this code. */
+    RELEASED,
+    /** The code is unknown, but an operator or a later release may have supplied it. */
+    UNKNOWN,
+    /** The code must be a release's, but it is missing or claims a later version. */
+    UNVERIFIED,
+    /** The code is unknown, and no honest deployment has it. */
+    MISMATCH
+  }
+
+  /** Returns the release and the EVM version, for a table. */
+  public String build() {
+    return release
+        .flatMap(name -> evmVersion.map(evm -> name + " (" + evm + ")"))
+        .orElse("unknown");
+  }
+
+  /** Returns the sentence that reports unknown code. */
+  public String describeUnknown(String chain) {
+    String subject = "the " + contract + " at " + address.toHex() + " on " + chain;
+    return subject
+        + switch (status) {
+          case MISMATCH -> " does not have the code of a Mallard release";
+          case UNVERIFIED ->
+              " claims a later version, or the RPC lacks its code: upgrade Mallard, or use another RPC";
+          case UNKNOWN ->
+              " matches no release that this program knows: review its source, or upgrade Mallard";
+          case RELEASED -> throw new IllegalStateException(subject + " has known code");
+        };
+  }
+}

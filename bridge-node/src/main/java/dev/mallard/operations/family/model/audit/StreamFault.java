@@ -1,0 +1,76 @@
+package dev.mallard.operations.family.model.audit;
+
+import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.StreamWarning;
+import dev.mallard.stake.StreamId;
+
+/**
+ * A reason why a stream cannot deliver new messages.
+ *
+ * @param text one sentence, without an initial capital or a full stop
+ * @param isReorg whether the fault is attributed to a reorg of the source's finalized blocks; false
+ *     if the cause is not known
+ */
+public record StreamFault(StreamId stream, String text, boolean isReorg) {
+  /** Names the page about a reorg of finalized blocks. */
+  public static final String REORG_RUNBOOK =
+      "\"Recover from a reorg of finalized blocks\" in docs/operate/TROUBLESHOOTING.md";
+
+  /**
+   * Returns the fault for an Inbox that has executed entries which the source's Outbox does not
+   * have.
+   */
+  public static StreamFault ofEntries(StreamProgress stream, String source, String destination) {
+    boolean isOne = stream.executed() == 1;
+    return new StreamFault(
+        new StreamId(stream.source(), stream.destination()),
+        ("the first " + (isOne ? "entry" : stream.executed() + " entries") + " that " + destination)
+            + (" executed did not match what " + source + " sent: ")
+            + ("a reorg of finalized blocks on " + source + " or a forgery")
+            + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
+            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/operate/RECOVERY.md"),
+        /* isReorg= */ false);
+  }
+
+  /**
+   * Returns the fault for a stream whose executed entries match the source's, but whose last
+   * certificate names a different block than the one that now holds entry {@code index}.
+   */
+  public static StreamFault ofBlock(
+      StreamId stream, long index, long block, String source, String destination) {
+    return new StreamFault(
+        stream,
+        (source + " has entry " + index + " in block " + block)
+            + (", but the certificate that " + destination + " accepted for it")
+            + " names another block: a reorg of finalized blocks has halted the stream, or its"
+            + (" validators signed a false header; see " + REORG_RUNBOOK),
+        /* isReorg= */ true);
+  }
+
+  /** Returns the finding that the stream's ends disagree, for a transfer on it or its reverse. */
+  public Warning asDivergence(StreamId transfer, boolean refuses) {
+    String remedy = effect(transfer) + "`mallard audit` shows the details.";
+    return new Warning(
+        Warning.STREAM_DIVERGED, StreamWarning.sentence(text), remedy, refuses, refuses);
+  }
+
+  /**
+   * Returns the finding that a node has halted the stream, for a transfer on it or its reverse. A
+   * halt for another cause than a reorg may be that node's alone, and at most delays the transfer.
+   */
+  public Warning asHalt(StreamId transfer, boolean isDeposit) {
+    boolean refuses = isReorg && (isDeposit || stream.equals(transfer));
+    String remedy =
+        isReorg
+            ? effect(transfer) + "Ask the bridge's operators, or other nodes."
+            : "The stream waits only if other nodes have halted it too.";
+    return new Warning(
+        Warning.STREAM_HALTED, StreamWarning.sentence(text), remedy, refuses, refuses);
+  }
+
+  private String effect(StreamId transfer) {
+    return stream.equals(transfer)
+        ? "The tokens may never arrive. "
+        : "Tokens and refunds may never come back. ";
+  }
+}

@@ -1,0 +1,59 @@
+package dev.mallard.operations.family.model.claim;
+
+import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.MessageId;
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.operations.family.model.guide.AnswerPayload;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.StreamId;
+import java.util.Optional;
+import org.apache.tuweni.bytes.Bytes;
+
+/** An entry of a stream, with the accumulator after it. */
+public record LoggedEntry(StreamId stream, OutboxEntry entry, Hash32 acc) {
+  /** The first payload byte of a cancellation, as defined in SystemPayload.sol. */
+  private static final int CANCELLATION = 6;
+
+  private static final int ANSWER_HEAD_BYTES = 32;
+
+  public long index() {
+    return entry.index();
+  }
+
+  public MessageId id() {
+    return new MessageId(stream, entry.index());
+  }
+
+  public Hash32 hash() {
+    return new KeccakAccumulator().entryHash(stream, entry);
+  }
+
+  /** Returns the hash of the entry that this one cancels, if it is a cancellation. */
+  public Optional<Hash32> cancelled() {
+    return cancelledBy(entry);
+  }
+
+  /** Returns {@link #cancelled} for an entry whose accumulator is unknown. */
+  public static Optional<Hash32> cancelledBy(OutboxEntry entry) {
+    Bytes payload = entry.payload();
+    return entry.has(OutboxEntry.SYSTEM)
+            && payload.size() == 1 + Hash32.HASH_BYTES
+            && payload.get(0) == CANCELLATION
+        ? Optional.of(Hash32.of(payload.slice(1).toArray()))
+        : Optional.empty();
+  }
+
+  /** Returns the payload of an answer, unless it is too short to name its message and sender. */
+  public Optional<AnswerPayload> answer() {
+    return entry.payload().size() < ANSWER_HEAD_BYTES ? Optional.empty() : AnswerPayload.of(entry);
+  }
+
+  /** Returns whether this is the transfer itself, its answer, or the cancellation of its payout. */
+  public boolean isAbout(TransferEntry transfer) {
+    if (stream.equals(transfer.id().stream())) {
+      return id().equals(transfer.id());
+    }
+    return answer().filter(answer -> answer.index() == transfer.id().index()).isPresent()
+        || cancelled().equals(Optional.of(transfer.hash()));
+  }
+}

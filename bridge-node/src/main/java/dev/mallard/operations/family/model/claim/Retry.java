@@ -1,0 +1,26 @@
+package dev.mallard.operations.family.model.claim;
+
+import dev.mallard.chain.MessageId;
+import dev.mallard.operations.family.model.Plan;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * The retry of an entry that an Inbox keeps.
+ *
+ * @param name the entry, as in "message 1-2-7"
+ * @param obstacle why the plan would fail now
+ */
+public record Retry(String name, Optional<String> obstacle, Plan plan) {
+  /** Returns the name of a response. */
+  public static String responseName(MessageId message, MessageId response) {
+    return "the response to " + message + " (message " + response + ")";
+  }
+
+  public Plan orThrow() throws IOException {
+    if (obstacle.isPresent()) {
+      throw new IOException(name + " cannot be retried now: " + obstacle.get());
+    }
+    return plan;
+  }
+}

@@ -1,0 +1,130 @@
+package dev.mallard.operations.family.model.recover;
+
+import dev.mallard.operations.family.model.stream.StandingProof;
+import dev.mallard.operations.family.model.trust.SetTrust;
+import dev.mallard.stake.BridgeAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What the chains and the watchers' evidence show about the recovery of one stream.
+ *
+ * @param trust the destination's trust in the source's validator set
+ * @param acceptsDeliveries false once no block can accept a certificate of that set any longer
+ * @param payouts the forged payouts on the destination
+ */
+public record RecoveryFacts(
+    RecoverySide source,
+    RecoverySide destination,
+    Contracts contracts,
+    History history,
+    SetTrust trust,
+    boolean acceptsDeliveries,
+    RecoverySide.Forged payouts,
+    Validators validators,
+    Reverse reverse) {
+
+  /**
+   * What the contracts allow. Unless noted, this is about the destination's.
+   *
+   * @param hasTokens whether tokens can have crossed the connection
+   * @param canRewind false for version 1, which also has no notice
+   * @param paysAfterExpiry whether stored forgeries stay payable once the set has expired
+   * @param hasTinyLimits whether every payout waits; read only where stored forgeries are payable
+   */
+  public record Contracts(
+      String version,
+      boolean hasTokens,
+      boolean canRewind,
+      boolean paysAfterExpiry,
+      boolean hasTinyLimits) {}
+
+  /**
+   * The Inbox's entries, compared with those of the source's Outbox.
+   *
+   * @param sentAtBlock the source's newest block that was read
+   * @param anchor the last genuine delivery, if the Inbox has diverged
+   * @param forgedSet the epoch of the Inbox's validator set, if the source never had that set
+   */
+  public record History(
+      long sent,
+      long sentAtBlock,
+      long accepted,
+      long sequence,
+      Optional<Anchor> anchor,
+      List<ForgedEntry> forgedEntries,
+      OptionalLong forgedSet,
+      List<StandingProof> proofs,
+      boolean isRewinding) {
+    /** Returns whether the chains themselves show a forgery that no rewind has undone. */
+    public boolean hasDiverged() {
+      return anchor.isPresent() || forgedSet.isPresent();
+    }
+
+    /** Returns whether the chains or a watcher's proof show such a forgery. */
+    public boolean isForged() {
+      return hasDiverged() || !proofs.isEmpty();
+    }
+
+    /** Returns whether the only known forgery is a false bundle number, which pays nothing. */
+    public boolean hasOnlyFalseNumber() {
+      return anchor.isPresent()
+          && forgedEntries.isEmpty()
+          && forgedSet.isEmpty()
+          && proofs.isEmpty();
+    }
+  }
+
+  /** The entry count and the bundle number to which a rewind returns. */
+  public record Anchor(long count, long sequence) {}
+
+  /** An entry of the Inbox that the source did not send, and its delivery's transaction. */
+  public record ForgedEntry(long index, String transaction) {}
+
+  /**
+   * The source's validators.
+   *
+   * @param slashable the signers of false certificates who still have a bond
+   * @param firstUnbonding when the first of those bonds can no longer be slashed
+   * @param isEvidenceUnusable whether there are false certificates that the source cannot verify
+   * @param areFaulty whether signers hold a third of the source's current set, or more
+   * @param isExpired whether the trusting period of the source's current set has ended
+   * @param areSignersOut whether the signers of all proofs are known, and hold less than a third of
+   *     the set that the Inbox trusts
+   */
+  public record Validators(
+      List<BridgeAddress> slashable,
+      Optional<Instant> firstUnbonding,
+      boolean isEvidenceUnusable,
+      boolean areFaulty,
+      boolean isExpired,
+      boolean areSignersOut) {}
+
+  /**
+   * The stream from the destination to the source. It carries the destination's validator sets, and
+   * the refunds of forged transfers that have failed.
+   *
+   * @param trustedUntil when the source stops trusting the destination's set; empty if it has
+   * @param update the index of the last entry to deliver so that the newest set arrives, if one
+   *     waits
+   * @param refundsInFlight the indices of the refunds that the source has not received, ascending
+   * @param refunds the refunds that wait on the source
+   * @param keptRefunds the refunds that have failed on the source, largest first
+   * @param hasOwnRefunds whether a forgery of the reverse stream has caused refunds, for which the
+   *     destination must stay paused
+   */
+  public record Reverse(
+      Optional<Instant> trustedUntil,
+      OptionalLong update,
+      List<Long> refundsInFlight,
+      RecoverySide.Forged refunds,
+      List<KeptRefund> keptRefunds,
+      boolean hasOwnRefunds) {}
+
+  /** Returns the source or the destination, whichever a step is taken on. */
+  public RecoverySide sideOf(RecoveryStep step) {
+    return step.chain().equals(source.chain()) ? source : destination;
+  }
+}

@@ -1,0 +1,21 @@
+package dev.mallard.operations.family.model.route;
+
+import dev.mallard.config.input.Amounts;
+import dev.mallard.config.input.Eip55;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+
+/**
+ * The payment without which a reserve cannot pay all of its waiting refunds and payouts.
+ *
+ * @param missing in wei
+ * @param total all that has been paid into the reserve once this payment is made, in wei
+ */
+public record ReserveTopUp(RsmId chain, BridgeAddress route, BigInteger missing, BigInteger total) {
+  /** Returns the command with which the issuer makes the payment. A repeat pays nothing. */
+  public String command() {
+    return ("mallard route deploy --route " + Eip55.checksummed(route))
+        + (" --reserve " + chain + "=" + Amounts.ofWei(total));
+  }
+}

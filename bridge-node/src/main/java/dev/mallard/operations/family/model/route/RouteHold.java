@@ -1,0 +1,17 @@
+package dev.mallard.operations.family.model.route;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** A route's present state of a payout or refund that had to wait. */
+public sealed interface RouteHold {
+  /**
+   * The route holds the tokens, and releases them under these conditions.
+   *
+   * @param readyAt when they may be released; empty while they await the verifier's confirmation
+   */
+  record Waiting(boolean isPaused, Optional<Instant> readyAt) implements RouteHold {}
+
+  /** The route has recorded the transfer as paid, refunded or rejected. */
+  record Ended() implements RouteHold {}
+}

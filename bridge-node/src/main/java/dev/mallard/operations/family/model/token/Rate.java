@@ -1,0 +1,34 @@
+package dev.mallard.operations.family.model.token;
+
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * The values of a rate limit, in the token's smallest unit on the chain that enforces it. A
+ * capacity of zero means no limit.
+ */
+public record Rate(BigInteger capacity, BigInteger perSecond) {
+  public static final Rate NONE = new Rate(BigInteger.ZERO, BigInteger.ZERO);
+
+  public boolean isNone() {
+    return capacity.signum() == 0;
+  }
+
+  /**
+   * Returns whether replacing a limit by this one lets more be paid. A new limit starts with its
+   * whole capacity free, so even a lower one can. The smallest limit never counts.
+   */
+  public boolean loosens(RateLimit limit) {
+    return isNone()
+        || perSecond.compareTo(limit.perSecond().max(BigInteger.ONE)) > 0
+        || (capacity.compareTo(limit.room()) > 0
+            && !capacity.max(perSecond).equals(BigInteger.ONE));
+  }
+
+  /** Returns whether a chain's limit has these values. */
+  public boolean matches(Optional<RateLimit> limit) {
+    return limit
+        .map(set -> equals(new Rate(set.capacity(), set.perSecond())))
+        .orElseGet(this::isNone);
+  }
+}

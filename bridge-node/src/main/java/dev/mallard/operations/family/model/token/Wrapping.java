@@ -1,0 +1,40 @@
+package dev.mallard.operations.family.model.token;
+
+import java.math.BigInteger;
+import java.util.Optional;
+
+/**
+ * The permanent form of a wrapped token.
+ *
+ * @param droppedDecimals how many more decimals the original has
+ * @param supplyMax the largest supply in the wrapped token's smallest unit, if the chain bounds it
+ */
+public record Wrapping(
+    TokenMetadata metadata, int droppedDecimals, Optional<BigInteger> supplyMax) {
+  /** Returns the form that equals the original. */
+  public static Wrapping exact(TokenMetadata original) {
+    return new Wrapping(original, 0, Optional.empty());
+  }
+
+  /** Converts an amount from the original's unit, rounding down. */
+  public BigInteger fromOrigin(BigInteger amount) {
+    return amount.divide(BigInteger.TEN.pow(droppedDecimals));
+  }
+
+  /** Describes this form for a plan, with all that it loses of the original. */
+  public String describe(TokenMetadata original) {
+    StringBuilder text = new StringBuilder(metadata.describe());
+    if (droppedDecimals > 0) {
+      text.append(" instead of ").append(original.decimals().orElseThrow());
+    }
+    supplyMax.ifPresent(
+        most -> text.append(", and a supply of at most ").append(metadata.format(most)));
+    if (!metadata.name().equals(original.name())) {
+      text.append("; the name is cut from \"").append(original.name()).append('"');
+    }
+    if (!metadata.symbol().equals(original.symbol())) {
+      text.append("; the symbol is cut from \"").append(original.symbol()).append('"');
+    }
+    return text.toString();
+  }
+}

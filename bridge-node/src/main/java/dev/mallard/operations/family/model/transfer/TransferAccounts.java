@@ -1,0 +1,54 @@
+package dev.mallard.operations.family.model.transfer;
+
+import dev.mallard.chain.OutboxEntry;
+import dev.mallard.stake.BridgeAddress;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The 32-byte accounts behind a transfer's 20-byte addresses ([AVM-6]). Each is empty if it is
+ * unknown.
+ */
+public record TransferAccounts(Bytes sender, Bytes recipient, Bytes refundTo) {
+  public static final TransferAccounts NONE =
+      new TransferAccounts(Bytes.EMPTY, Bytes.EMPTY, Bytes.EMPTY);
+
+  private static final int ACCOUNT_BYTES = 32;
+  private static final int ACCOUNT_OFFSET = 120;
+  private static final int PREFIX_BYTES = 12;
+
+  /**
+   * Reads the recipient from a transfer's payload. Its sender chose it, so it may not match the
+   * recipient's address.
+   */
+  public static TransferAccounts of(OutboxEntry transfer) {
+    return isApplication(transfer.recipient())
+            && transfer.payload().size() == ACCOUNT_OFFSET + ACCOUNT_BYTES
+        ? NONE.withRecipient(transfer.payload().slice(ACCOUNT_OFFSET).copy())
+        : NONE;
+  }
+
+  public TransferAccounts withRecipient(Bytes account) {
+    return new TransferAccounts(sender, account, refundTo);
+  }
+
+  /** Returns whether a ticket belongs to the sender with the given address. */
+  public static boolean isTicketOf(BridgeAddress ticket, BridgeAddress sender) {
+    return prefix(ticket).equals(prefix(sender));
+  }
+
+  /** Returns whether an address is a padded id ([AVM-1]). */
+  public static boolean isApplication(Bytes address) {
+    return address.size() == BridgeAddress.ADDRESS_BYTES
+        && prefix(address).isZero()
+        && !address.isZero();
+  }
+
+  /** Returns the bytes that a sender's address shares with its tickets. */
+  public static Bytes prefix(Bytes address) {
+    return address.slice(0, Math.min(PREFIX_BYTES, address.size()));
+  }
+
+  public static Bytes prefix(BridgeAddress address) {
+    return prefix(Bytes.wrap(address.toBytes()));
+  }
+}

@@ -1,0 +1,67 @@
+package dev.mallard.operations.family.model.trust;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import dev.mallard.stake.StakeTable;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * A remote validator set as an Inbox stores it. It may be forged, so no value is validated.
+ *
+ * @param end the last second in which the Inbox trusts it
+ */
+public record TrustedSet(
+    BigInteger epoch, BigInteger end, List<Member> members, BigInteger u, BigInteger r) {
+  /**
+   * How often a reader starts over because the Inbox has adopted another set between two requests.
+   */
+  public static final int READS_MAX = 10;
+
+  /** Returns the error of a reader that could not get a consistent set from a chain's Inbox. */
+  public static IOException keepsChanging(RsmId chain) {
+    return new IOException(
+        "the Inbox of "
+            + chainLabel(chain)
+            + " changed its validator set during the check: try again");
+  }
+
+  /** Returns the form in which an Inbox stores a well-formed set. */
+  public static TrustedSet of(BigInteger epoch, BigInteger end, StakeTable table) {
+    return new TrustedSet(
+        epoch,
+        end,
+        Member.allOf(table),
+        table.faultModel().u().units(),
+        table.faultModel().r().units());
+  }
+
+  /** Returns whether the keys, stakes and fault bounds are those of a table. */
+  public boolean matches(StakeTable table) {
+    return equals(of(epoch, end, table));
+  }
+
+  /** Returns the stake that a certificate needs. */
+  public BigInteger quorum() {
+    return members.stream().map(Member::stake).reduce(BigInteger.ZERO, BigInteger::add).subtract(u);
+  }
+
+  public boolean isExpiredAt(Instant time) {
+    return BigInteger.valueOf(time.getEpochSecond()).compareTo(end) > 0;
+  }
+
+  /** A validator's bridge key and stake. */
+  public record Member(BridgeAddress key, BigInteger stake) {
+    /** Returns the members of a table, in its order. */
+    public static List<Member> allOf(StakeTable table) {
+      return IntStream.range(0, table.size())
+          .mapToObj(i -> new Member(table.keyOf(i), table.stakeOf(i).units()))
+          .toList();
+    }
+  }
+}

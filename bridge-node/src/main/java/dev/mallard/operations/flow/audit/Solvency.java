@@ -1,0 +1,143 @@
+package dev.mallard.operations.flow.audit;
+
+import dev.mallard.operations.family.Snapshot;
+import dev.mallard.operations.family.model.audit.Acknowledgement;
+import dev.mallard.operations.family.model.audit.AuditReport;
+import dev.mallard.operations.family.model.audit.Shortfall;
+import dev.mallard.operations.family.model.audit.StreamFault;
+import dev.mallard.operations.family.model.audit.StreamProgress;
+import dev.mallard.operations.family.model.message.Lookup;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The streams and the tokens of a connection at a {@link ConsistentCut}, and what is wrong with
+ * them.
+ */
+record Solvency(
+    ConsistentCut cut,
+    List<StreamProgress> streams,
+    List<AuditReport.Token> tokens,
+    List<Acknowledgement> acknowledged,
+    Findings tokenFindings) {
+  /** Reads all that is needed of the state at the two blocks. */
+  static Solvency read(ConsistentCut cut, List<Acknowledgement> acknowledged) throws IOException {
+    Obligations obligations = Obligations.read(cut);
+    Findings findings = new Findings();
+    List<AuditReport.Token> tokens = new ArrayList<>();
+    tokens.addAll(
+        new TokenAudit(cut.first(), cut.second(), obligations, acknowledged, findings).run());
+    tokens.addAll(
+        new TokenAudit(cut.second(), cut.first(), obligations, acknowledged, findings).run());
+    for (Acknowledgement one : acknowledged) {
+      if (tokens.stream().noneMatch(token -> token.id().equals(one.token()))) {
+        findings
+            .mismatches()
+            .add(Acknowledgement.OPTION + " " + one.value() + " names no token of this bridge");
+      }
+    }
+    // Without a forgery, no deficit can hide an unread amount: it would show as an excess.
+    if (obligations.isHistoryGenuine()
+        && tokens.stream().allMatch(token -> token.difference().signum() == 0)) {
+      obligations
+          .gaps()
+          .forEach(gap -> findings.warnings().add("no amount is unaccounted for, but " + gap));
+    } else {
+      findings.unverified().addAll(obligations.gaps());
+    }
+    return new Solvency(cut, obligations.streams(), tokens, acknowledged, findings);
+  }
+
+  /**
+   * Looks for reorgs, and adds all findings. The search may take longer than a node keeps a block's
+   * state, so it must follow every read of that state.
+   */
+  void check(Findings findings) {
+    checkStream(streams.getFirst(), cut.first(), cut.second(), findings);
+    checkStream(streams.getLast(), cut.second(), cut.first(), findings);
+    findings.addAll(tokenFindings);
+  }
+
+  /**
+   * Returns whether the amounts are final: the audit is complete, no rewind is running, and all
+   * mismatches concern tokens, not streams, validator sets or code.
+   *
+   * @param all the findings of the whole audit
+   */
+  private boolean isFinal(Findings all, boolean isRewinding) {
+    // An unknown balance has one finding, and leaves only its own token's amount open.
+    long unknown = tokens.stream().filter(token -> token.origin().hasUnverifiedBalance()).count();
+    return !isRewinding
+        && all.unverified().size() == unknown
+        && all.mismatches().size() == tokenFindings.mismatches().size();
+  }
+
+  /** Offers to write off each unknown balance, if the amounts are final and it has no deficit. */
+  List<String> writeOffs(Findings all, boolean isRewinding) {
+    if (!isFinal(all, isRewinding)) {
+      return List.of();
+    }
+    return tokens.stream()
+        .filter(token -> token.origin().hasUnverifiedBalance() && token.unbacked().signum() == 0)
+        .map(token ->
+            ("if all " + token.format(token.origin().owed()) + " that the TokenBridge owes")
+                + (" are permanently lost, give " + Acknowledgement.OPTION + " ")
+                + new Acknowledgement(token.id(), token.origin().owed())
+                    .valueWith(token.wrapped().chain()))
+        .toList();
+  }
+
+  /** Returns the shortfalls. It offers an acknowledgement only if the amounts are final. */
+  List<Shortfall> shortfalls(Findings all, boolean isRewinding) {
+    boolean isFinal = isFinal(all, isRewinding);
+    List<Shortfall> found = new ArrayList<>();
+    for (AuditReport.Token token : tokens) {
+      if (token.unbacked().signum() > 0) {
+        Acknowledgement exact = new Acknowledgement(token.id(), token.unbacked());
+        boolean isAcknowledged = acknowledged.contains(exact);
+        RsmId other = token.wrapped().chain();
+        found.add(
+            new Shortfall(
+                token.symbol(),
+                token.origin().chain(),
+                token.origin().address(),
+                exact.amount(),
+                isAcknowledged,
+                (isFinal && !token.origin().hasUnverifiedBalance()) || isAcknowledged
+                    ? Optional.of(exact.valueWith(other))
+                    : Optional.empty()));
+      }
+    }
+    return found;
+  }
+
+  private static void checkStream(
+      StreamProgress stream, Snapshot source, Snapshot destination, Findings findings) {
+    String from = source.deployment().label();
+    String to = destination.deployment().label();
+    if (!stream.isCompared()) {
+      findings
+          .unverified()
+          .add(
+              "the entries that "
+                  + to
+                  + " executed could not be compared with those that "
+                  + from
+                  + " sent");
+    } else if (!stream.isGenuine()) {
+      findings.mismatches().add(StreamFault.ofEntries(stream, from, to).text());
+    } else {
+      String unchecked = "the block hashes of " + from + " were not checked for a reorg: ";
+      try {
+        Lookup<StreamFault> reorg = source.findReorg(destination);
+        reorg.found().ifPresent(fault -> findings.mismatches().add(fault.text()));
+        reorg.obstacle().ifPresent(why -> findings.warnings().add(unchecked + why));
+      } catch (IOException unread) {
+        findings.warnings().add(unchecked + unread.getMessage());
+      }
+    }
+  }
+}

@@ -1,0 +1,259 @@
+package dev.mallard.operations.flow.audit;
+
+import dev.mallard.operations.family.Snapshot;
+import dev.mallard.operations.family.model.audit.Acknowledgement;
+import dev.mallard.operations.family.model.audit.AuditReport;
+import dev.mallard.operations.family.model.audit.AuditReport.InFlight;
+import dev.mallard.operations.family.model.audit.AuditReport.Token;
+import dev.mallard.operations.family.model.audit.TokenAccounts;
+import dev.mallard.operations.family.model.audit.TokenAccounts.Escrow;
+import dev.mallard.operations.family.model.audit.TokenAccounts.Supply;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Computes and checks the balance sheet of each token that originates on one chain of a connection.
+ */
+record TokenAudit(
+    Snapshot origin,
+    Snapshot remote,
+    Obligations obligations,
+    List<Acknowledgement> acknowledged,
+    Findings findings) {
+  List<Token> run() throws IOException {
+    List<Token> tokens = new ArrayList<>();
+    for (BridgeAddress address : obligations.tokensOf(origin.streams().outgoing().source())) {
+      Escrow escrow = origin.escrow(address);
+      Optional<Supply> supply = remote.supply(address);
+      Token token = balanceSheet(address, escrow, supply, escrow.balanceFailure());
+      String name = token.symbol() + " of " + origin.deployment().label() + ": ";
+      if (token.origin().hasUnverifiedBalance()) {
+        token =
+            checkWithoutBalance(
+                name, token, balanceSheet(address, escrow, supply, Optional.empty()));
+      } else {
+        checkBacking(name, token);
+      }
+      for (String controller : supply.map(Supply::controllers).orElse(List.of())) {
+        findings.mismatches().add(name + "its wrapped token has " + controller);
+      }
+      escrow.warnings().forEach(warning -> findings.warnings().add(name + warning));
+      tokens.add(token);
+    }
+    return tokens;
+  }
+
+  /**
+   * Checks a token whose balance is unknown, and returns the balance sheet to report. A token
+   * cannot be removed from the TokenBridge, so a user may acknowledge the loss of the whole
+   * balance.
+   *
+   * @param lost the balance sheet with a balance of zero
+   */
+  private Token checkWithoutBalance(String name, Token token, Token lost) {
+    String unknown =
+        name
+            + "the TokenBridge's balance is unknown, because "
+            + token.origin().balanceFailure().orElseThrow();
+    Optional<String> deficit =
+        Optional.of(token.unbacked())
+            .filter(amount -> amount.signum() > 0)
+            .map(amount ->
+                "the deficit of " + token.format(amount) + ", which suggests a forged payout");
+    if (acknowledged.contains(new Acknowledgement(token.id(), lost.unbacked()))) {
+      findings
+          .warnings()
+          .add(unknown + deficit.map(text -> "; its write-off includes " + text).orElse(""));
+      checkBacking(name, lost);
+      return lost;
+    }
+    findings
+        .unverified()
+        .add(
+            (unknown + "; it owes " + token.format(token.origin().owed()))
+                + deficit
+                    .map(text -> ". A write-off would also have to acknowledge " + text)
+                    .orElse(""));
+    // The unknown balance may hold the rest of a larger acknowledgement.
+    boolean isExplained =
+        acknowledged.stream()
+            .anyMatch(one ->
+                one.token().equals(token.id()) && one.amount().compareTo(token.unbacked()) >= 0);
+    if (!isExplained || token.difference().signum() > 0) {
+      checkDifference(name, token);
+    }
+    return token;
+  }
+
+  private void checkBacking(String name, Token token) {
+    Optional<Acknowledgement> known =
+        acknowledged.stream().filter(one -> one.token().equals(token.id())).findFirst();
+    known.ifPresent(one -> checkAcknowledged(name, token, one.amount()));
+    // An acknowledgement explains neither an excess, nor an escrow that can pay no holder at all.
+    if (known.isEmpty() || token.difference().signum() > 0) {
+      checkDifference(name, token);
+    }
+    boolean isUnusable =
+        token
+            .origin()
+            .issuerAction()
+            .filter(action -> action != TokenAccounts.IssuerAction.CLAWED_BACK)
+            .isPresent();
+    if (known.isEmpty() || isUnusable) {
+      checkBalance(name, token);
+    } else {
+      token
+          .origin()
+          .issuerAction()
+          .ifPresent(action -> findings.warnings().add(name + describe(action)));
+    }
+  }
+
+  /**
+   * A smaller shortfall fails too, because the rest of the acknowledgement could hide a later loss.
+   */
+  private void checkAcknowledged(String name, Token token, BigInteger expected) {
+    BigInteger further = token.unbacked().subtract(expected);
+    String amount = token.format(expected);
+    String found = name + "the shortfall is " + token.format(token.unbacked());
+    if (further.signum() == 0) {
+      findings
+          .warnings()
+          .add(
+              name
+                  + "a shortfall of "
+                  + amount
+                  + " is acknowledged; unless a donor has covered it, the last holders cannot redeem that amount");
+    } else if (further.signum() > 0) {
+      findings
+          .mismatches()
+          .add(
+              found
+                  + ", a further "
+                  + token.format(further)
+                  + " beyond the acknowledged "
+                  + amount);
+    } else if (obligations.gaps().isEmpty()) {
+      findings
+          .mismatches()
+          .add(
+              found
+                  + ", less than the acknowledged "
+                  + amount
+                  + ", which suggests a wrong acknowledgement, a repayment or a destroyed transfer");
+    } else {
+      findings
+          .unverified()
+          .add(
+              found
+                  + "; the rest of the acknowledged "
+                  + amount
+                  + " may be in entries that could not be read");
+    }
+  }
+
+  /** Entries that could not be read can explain an excess, but never a deficit. */
+  private void checkDifference(String name, Token token) {
+    int sign = token.difference().signum();
+    String amount = token.format(token.difference().abs());
+    if (sign < 0) {
+      findings
+          .mismatches()
+          .add(
+              name
+                  + "the escrow is "
+                  + amount
+                  + " short of the wrapped supply plus the amounts in flight, which suggests a forged"
+                  + " payout");
+    } else if (sign > 0 && obligations.gaps().isEmpty()) {
+      findings
+          .mismatches()
+          .add(
+              name
+                  + amount
+                  + " of the escrow is in excess of the wrapped supply plus the amounts in flight,"
+                  + " which suggests a destroyed transfer");
+    } else if (sign > 0) {
+      findings
+          .unverified()
+          .add(
+              name + amount + " of the escrow may be in flight, in entries that could not be read");
+    }
+  }
+
+  private void checkBalance(String name, Token token) {
+    AuditReport.Origin held = token.origin();
+    Optional<String> action = held.issuerAction().map(TokenAudit::describe);
+    if (held.shortfall().signum() == 0) {
+      action.ifPresent(text -> findings.warnings().add(name + text + "; nothing is owed"));
+      return;
+    }
+    findings
+        .mismatches()
+        .add(
+            name
+                + action
+                    .map(text ->
+                        "a shortfall of "
+                            + token.format(held.shortfall())
+                            + ", because "
+                            + text
+                            + "; ")
+                    .orElse("")
+                + ("the TokenBridge holds " + token.format(held.balance()))
+                + (", and owes " + token.format(held.owed())));
+  }
+
+  private static String describe(TokenAccounts.IssuerAction action) {
+    return switch (action) {
+      case FROZEN -> "the issuer has frozen the escrow";
+      case CLAWED_BACK -> "the issuer has clawed back escrow";
+      case DESTROYED -> "the issuer has destroyed the asset";
+    };
+  }
+
+  private Token balanceSheet(
+      BridgeAddress token,
+      Escrow escrow,
+      Optional<Supply> supply,
+      Optional<String> balanceFailure) {
+    RsmId home = origin.streams().outgoing().source();
+    RsmId other = origin.streams().outgoing().destination();
+    Map<InFlight, BigInteger> inFlight = new EnumMap<>(InFlight.class);
+    inFlight.putAll(obligations.inFlight(home, token));
+    supply.ifPresent(
+        wrapped -> inFlight.put(InFlight.DELAYED, obligations.delayed(other, wrapped.address())));
+    return new Token(
+        supply
+            .map(Supply::symbol)
+            .or(() -> escrow.asset().map(id -> "asset " + id))
+            .orElseGet(token::toHex),
+        supply.map(Supply::decimals).orElse(0),
+        new AuditReport.Origin(
+            home,
+            token,
+            escrow.asset(),
+            escrow.amount(),
+            obligations.delayedVoid(home, token),
+            obligations.delayed(home, token).add(obligations.delayedElsewhere(home, token)),
+            escrow.forOthers(),
+            escrow.balance(),
+            balanceFailure,
+            escrow.limit(),
+            escrow.issuerAction()),
+        new AuditReport.Wrapped(
+            other,
+            supply.map(Supply::address),
+            supply.flatMap(Supply::asset),
+            supply.map(Supply::amount).orElse(BigInteger.ZERO),
+            supply.flatMap(Supply::limit)),
+        inFlight);
+  }
+}

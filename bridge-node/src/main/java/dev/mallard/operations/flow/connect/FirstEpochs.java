@@ -1,0 +1,125 @@
+package dev.mallard.operations.flow.connect;
+
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.Planner;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.connect.Candidates;
+import dev.mallard.stake.BridgeAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Begins the first epochs of the chains that an account administers. */
+public final class FirstEpochs {
+  private FirstEpochs() {}
+
+  /**
+   * Begins each chain's first epoch if the administrator approves. It shows the candidates, or
+   * accepts only those that a review has shown.
+   *
+   * @param chains all chains of the connection that have a registry
+   */
+  static Dialog.Result begin(
+      List<Planner> planners,
+      List<Deployment> chains,
+      ConnectionTerms terms,
+      Dialog dialog,
+      Optional<Review> review)
+      throws IOException {
+    if (review.isEmpty()) {
+      checkExcluded(planners.stream().map(Planner::deployment).toList(), terms.excluded());
+    }
+    List<Plan> plans = new ArrayList<>();
+    for (Planner planner : planners) {
+      Deployment chain = planner.deployment();
+      if (chain.registry().epoch().signum() > 0) {
+        continue;
+      }
+      Set<BridgeAddress> named = terms.admitted().on(chain);
+      terms.admitted().requireUnambiguous(chains);
+      Candidates candidates = chain.registry().candidates(terms.excluded(), named);
+      if (candidates.all().isEmpty()) {
+        continue;
+      }
+      requireVouchedFor(chain, candidates, named, terms);
+      if (review.isPresent()) {
+        review.get().verify(candidates);
+      } else {
+        dialog.println("Registered validators on " + chain.label() + ":");
+        candidates.lines().forEach(line -> dialog.println("  " + line));
+      }
+      plans.add(planner.beginFirstEpoch(candidates));
+    }
+    Dialog.Result result = dialog.execute(plans);
+    // This comes last, because an earlier run's activation can be mined at any time until now.
+    for (Planner planner : planners) {
+      planner.verifyFirstEpoch();
+    }
+    return result;
+  }
+
+  /**
+   * Fails unless a person reviews the candidates, or they are named. All named keys must take part,
+   * because the others would have a larger share than the administrator expects.
+   */
+  private static void requireVouchedFor(
+      Deployment chain, Candidates candidates, Set<BridgeAddress> named, ConnectionTerms terms)
+      throws Refusal {
+    if (named.isEmpty() && !terms.isReviewed()) {
+      throw new ConnectionTerms.Unsuitable(
+          ("any account can register as a validator of " + chain.label())
+              + (", and --yes skips their review: give --admit " + chain.id() + "=KEY")
+              + " for each bridge key that its validators have given you, or omit --yes");
+    }
+    for (BridgeAddress key : named) {
+      if (!candidates.stakes().containsKey(key)) {
+        throw new Refusal(
+            (key.toHex() + " is to be admitted, but has no place among the candidates of ")
+                + (chain.label()
+                    + ": it must register first. --dry-run without --admit lists them"));
+      }
+    }
+  }
+
+  /**
+   * Checks the bridge keys that the administrator wants to exclude from the first epoch. A mistyped
+   * key would exclude no validator, so the unwanted one would join.
+   *
+   * @throws IOException if a key is already an active validator, or is registered on none of the
+   *     chains although a first epoch is still to begin
+   */
+  public static void checkExcluded(List<Deployment> sides, Set<BridgeAddress> excluded)
+      throws IOException {
+    for (BridgeAddress key : excluded) {
+      for (Deployment side : sides) {
+        if (side.registry().status(key).isActive()) {
+          throw new Refusal(
+              side.label()
+                  + " has begun its first epoch with "
+                  + key.toHex()
+                  + ": it can no longer be excluded");
+        }
+      }
+      requireRegistered(sides, key);
+    }
+  }
+
+  /** Fails if no chain knows the key, unless every first epoch has begun. */
+  private static void requireRegistered(List<Deployment> sides, BridgeAddress key)
+      throws IOException {
+    boolean isNeeded = false;
+    boolean isKnown = false;
+    for (Deployment side : sides) {
+      isNeeded |= side.registry().epoch().signum() == 0;
+      isKnown |= side.registry().status(key).isRegistered();
+    }
+    if (isNeeded && !isKnown) {
+      throw new Refusal(
+          ("no validator has registered " + key.toHex() + ", which is to be excluded")
+              + ": check the list of candidates");
+    }
+  }
+}

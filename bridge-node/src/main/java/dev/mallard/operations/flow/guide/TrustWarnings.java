@@ -1,0 +1,191 @@
+package dev.mallard.operations.flow.guide;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+import static dev.mallard.operations.family.chain.ChainNames.chainTitle;
+
+import dev.mallard.operations.family.model.guide.OldContracts;
+import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.trust.SetTrust;
+import dev.mallard.stake.RsmId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Builds the warnings that a sender needs about both chains' contract versions and trusted
+ * validator sets.
+ */
+public final class TrustWarnings {
+  public static final String OLD_CONTRACTS = "old-contracts";
+  private static final String EXPIRED = "set-expired";
+  private static final String REPLACEMENT = "set-replacement";
+
+  private TrustWarnings() {}
+
+  /**
+   * Returns warnings about outdated contracts, expired validator sets and announced replacements.
+   *
+   * @param onSource the status of the destination's validator set, as the source's contracts hold
+   *     it
+   * @param onDestination the status of the source's validator set on the destination; empty if the
+   *     destination is unreachable
+   * @param isDeposit whether the tokens leave their origin chain. If false, they return to it, and
+   *     none of the warnings is fatal
+   */
+  public static List<Quote.Warning> of(
+      SetTrust onSource, Optional<SetTrust> onDestination, boolean isDeposit) {
+    List<SetTrust> both = Stream.concat(Stream.of(onSource), onDestination.stream()).toList();
+    List<Quote.Warning> warnings = new ArrayList<>();
+    Set<OldContracts> named = new HashSet<>();
+    for (SetTrust set : both) {
+      set.oldContracts()
+          .filter(named::add)
+          .ifPresent(old -> warnings.add(oldContracts(set.chain(), old)));
+    }
+    for (SetTrust set : both) {
+      boolean isOnSource = set.chain().equals(onSource.chain());
+      if (set.isExpired()) {
+        warnings.add(expired(set, isOnSource, isDeposit));
+      }
+      if (set.notice().isLapsed()) {
+        warnings.add(lapsed(set, isDeposit));
+      } else {
+        set.notice()
+            .readyAt()
+            .ifPresent(readyAt -> warnings.add(announced(set, readyAt, isDeposit)));
+      }
+    }
+    // If the destination could be read, an expiry there is reported above. Otherwise it has a later
+    // set whose confirmation has not arrived, which stops only deposits.
+    if (onSource.ownSetExpiredAt().isPresent()
+        && onDestination.map(set -> isDeposit && !set.isExpired()).orElse(true)) {
+      warnings.add(unconfirmed(onSource, isDeposit));
+    }
+    if (onSource.notice().isOnlyRemote() && onDestination.filter(SetTrust::isAnnounced).isEmpty()) {
+      warnings.add(remoteAnnouncement(onSource, isDeposit));
+    }
+    return warnings;
+  }
+
+  /**
+   * Like {@link #of}, for a token route. Unlike the TokenBridge, it also refuses to send to the
+   * chain that locks the token while its own chain's validator set has expired there.
+   */
+  static List<Quote.Warning> ofRoute(SetTrust onSource, SetTrust onDestination, boolean isDeposit) {
+    List<Quote.Warning> warnings =
+        new ArrayList<>(of(onSource, Optional.of(onDestination), isDeposit));
+    if (!isDeposit && onSource.ownSetExpiredAt().isPresent()) {
+      warnings.add(unconfirmed(onSource, /* isDeposit= */ true));
+    }
+    if (!onSource.notice().isLapsed() && !onDestination.notice().isLapsed()) {
+      String exit =
+          "Unless you trust that administrator, send your tokens to the chain that locks them, if the route has one.";
+      warnings.replaceAll(one ->
+          one.code().equals(REPLACEMENT)
+              ? new Quote.Warning(REPLACEMENT, one.text(), exit, one.isFatal())
+              : one);
+    }
+    return warnings;
+  }
+
+  private static Quote.Warning oldContracts(RsmId chain, OldContracts old) {
+    return new Quote.Warning(
+        OLD_CONTRACTS,
+        (chainTitle(chain) + " has version " + old.version())
+            + (" contracts: " + old.weaknesses().getFirst() + "."),
+        "`mallard audit` lists all weaknesses. If the bridge has a successor, move there: between"
+            + " EVM chains, with `mallard migrate`; for Algorand, see \"Move to a successor\" in"
+            + " docs/operate/ALGORAND.md.",
+        false);
+  }
+
+  private static Quote.Warning expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
+    String expired =
+        ("The validator set of "
+                + chainLabel(set.remote())
+                + " expired on "
+                + chainLabel(set.chain()))
+            + (" at " + set.trustedUntil().orElseThrow());
+    if (isOnSource && !isDeposit) {
+      return new Quote.Warning(
+          EXPIRED,
+          expired + ". That only affects refunds: none can come back.",
+          "If the transfer fails, its refund waits until the administrator replaces the set.",
+          false);
+    }
+    return new Quote.Warning(
+        EXPIRED,
+        expired
+            + (isOnSource
+                ? ", so no tokens or refunds can come back."
+                : ", so nothing can be delivered to the destination chain."),
+        isDeposit
+            ? "Deposit nothing until the administrator has replaced the set."
+            : "Delivery resumes once the administrator replaces the set.",
+        isDeposit);
+  }
+
+  private static Quote.Warning unconfirmed(SetTrust set, boolean isDeposit) {
+    return new Quote.Warning(
+        EXPIRED,
+        ("The last validator set of "
+                + chainLabel(set.chain())
+                + " that "
+                + chainLabel(set.remote()))
+            + (" has confirmed expired at " + set.ownSetExpiredAt().orElseThrow())
+            + (isDeposit
+                ? ", so the bridge accepts no deposits."
+                : ", so delivery may have stopped."),
+        ("Wait until " + chainLabel(set.remote()) + " has a later set, and its confirmation")
+            + (" has been delivered to " + chainLabel(set.chain()) + "."),
+        isDeposit);
+  }
+
+  private static Quote.Warning lapsed(SetTrust set, boolean isFatal) {
+    return new Quote.Warning(
+        REPLACEMENT,
+        ("The announcement on " + chainLabel(set.chain()) + " to replace the validator set of ")
+            + (chainLabel(set.remote())
+                + " lapsed at "
+                + set.notice().lapsesAt().orElseThrow()
+                + "."),
+        "Deposits stay closed until it is withdrawn, which any account can do with `mallard council"
+            + (" call Outbox.withdrawReplacement " + set.remote() + " --at " + set.chain() + "`."),
+        isFatal);
+  }
+
+  /**
+   * Returns the warning for a validator set replacement that the destination has reported to the
+   * source, but that the destination's contracts do not confirm. Either the destination is
+   * unreachable, or its announcement has ended and the source has not learned that yet.
+   */
+  private static Quote.Warning remoteAnnouncement(SetTrust set, boolean isFatal) {
+    return new Quote.Warning(
+        REPLACEMENT,
+        ("The administrator of " + chainLabel(set.remote()))
+            + (" has announced a replacement of the validator set of " + chainLabel(set.chain()))
+            + ", so the bridge accepts no deposits.",
+        "`mallard audit` shows whether the announcement still stands. If so, return your wrapped"
+            + " tokens to their origin chain unless you trust that administrator.",
+        isFatal);
+  }
+
+  private static Quote.Warning announced(SetTrust set, Instant readyAt, boolean isFatal) {
+    return new Quote.Warning(
+        REPLACEMENT,
+        "The administrator of "
+            + chainLabel(set.chain())
+            + " has announced a replacement of the validator set of "
+            + chainLabel(set.remote())
+            + ", possible from "
+            + readyAt
+            + (isFatal ? "; Mallard accepts no deposits meanwhile." : "."),
+        "Unless you trust that administrator, return your wrapped tokens to their origin chain"
+            + " before then.",
+        isFatal);
+  }
+}

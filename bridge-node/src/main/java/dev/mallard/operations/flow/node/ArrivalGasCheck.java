@@ -1,0 +1,198 @@
+package dev.mallard.operations.flow.node;
+
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.GasPoolPort;
+import dev.mallard.operations.family.RoutePort;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.price.GasNeeds;
+import dev.mallard.operations.family.model.route.RouteLink;
+import dev.mallard.operations.family.model.transfer.Carrier;
+import dev.mallard.operations.family.model.transfer.Carrier.Kind;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.StreamId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/**
+ * Compares the arrival gas of a stream's TokenBridge, listed routes and listed gas pools with what
+ * payouts need on the destination.
+ *
+ * @param needs the destination's {@link GasNeeds#raisedArrivalGas}
+ */
+public record ArrivalGasCheck(StreamId stream, Map<Kind, Long> needs) {
+  /**
+   * One carrier's arrival gas.
+   *
+   * @param isFromEntry whether it is the gas of the newest payout that has arrived, so that the
+   *     setting may have changed since
+   */
+  public record Reading(Carrier carrier, long gas, long needed, boolean isFromEntry) {
+    public boolean isShort() {
+      return gas < needed;
+    }
+
+    private String text() {
+      return String.format(
+          Locale.ROOT,
+          isFromEntry
+              ? "%s gave its newest payout %,d gas, and payouts need up to %,d"
+              : "%s gives a payout %,d gas, and payouts need up to %,d",
+          carrier.name(),
+          gas,
+          needed);
+    }
+  }
+
+  /** Finds the gas of a carrier's newest payout that has reached the destination's nodes. */
+  public interface Arrivals {
+    /**
+     * Returns that gas, or empty if no such payout is known.
+     *
+     * @param recipient the carrier's contract on the destination
+     */
+    OptionalLong newestGas(Carrier carrier, BridgeAddress recipient) throws IOException;
+  }
+
+  /** Returns the finding of one direction, or none if the destination has its original costs. */
+  public static List<Finding> check(Deployment source, Deployment destination) throws IOException {
+    ArrivalGasCheck check =
+        new ArrivalGasCheck(
+            new StreamId(source.id(), destination.id()),
+            destination.inbox().gasNeedsAhead().raisedArrivalGas());
+    return finding(check.stream(), check.onSource(source)).stream().toList();
+  }
+
+  /** Reads the settings on the source. It sends no request if all defaults suffice. */
+  public List<Reading> onSource(Deployment source) throws IOException {
+    List<Reading> readings = new ArrayList<>();
+    if (needs.containsKey(Kind.TOKEN_BRIDGE)
+        && hasTokenBridge(source)
+        && source.tokenBridge().peer(stream.destination()).isPresent()) {
+      Carrier bridge = new Carrier(Kind.TOKEN_BRIDGE, stream, source.tokenBridge().address());
+      readings.add(reading(bridge, source.tokenBridge().arrivalGas(stream.destination()), false));
+    }
+    for (RoutePort route : routes(source)) {
+      Carrier carrier = new Carrier(Kind.ROUTE, stream, route.address());
+      route
+          .link(stream.destination())
+          .ifPresent(link -> readings.add(reading(carrier, link.arrivalGas(), false)));
+    }
+    for (GasPoolPort pool : gasPools(source)) {
+      if (pool.peer(stream.destination()).isEmpty()) {
+        continue;
+      }
+      Carrier carrier =
+          new Carrier(Kind.GAS_POOL, stream, pool.address(), pool.hasFixedArrivalGas());
+      Reading reading = reading(carrier, pool.arrivalGas(stream.destination()), false);
+      // A pool that only pays has never made an offer, and needs no gas.
+      if (!reading.isShort() || pool.terms(stream.destination()).expiresAt().getEpochSecond() > 0) {
+        readings.add(reading);
+      }
+    }
+    return readings;
+  }
+
+  /**
+   * Returns the gas of the newest arrivals, for which a node needs no RPC of the source.
+   *
+   * @param known the readings of the source, whose carriers are left out
+   */
+  public List<Reading> onDestination(Deployment destination, List<Reading> known, Arrivals arrivals)
+      throws IOException {
+    List<Reading> readings = new ArrayList<>();
+    for (Map.Entry<Carrier, BridgeAddress> peer : peers(destination, known)) {
+      Carrier carrier = peer.getKey();
+      if (known.stream().noneMatch(other -> other.carrier().address().equals(carrier.address()))) {
+        arrivals
+            .newestGas(carrier, peer.getValue())
+            .ifPresent(gas -> readings.add(reading(carrier, gas, true)));
+      }
+    }
+    return readings;
+  }
+
+  /** Returns each carrier that the destination's contracts accept, with the accepting contract. */
+  private List<Map.Entry<Carrier, BridgeAddress>> peers(Deployment destination, List<Reading> known)
+      throws IOException {
+    List<Map.Entry<Carrier, BridgeAddress>> peers = new ArrayList<>();
+    if (needs.containsKey(Kind.TOKEN_BRIDGE)
+        && known.stream().noneMatch(reading -> reading.carrier().kind() == Kind.TOKEN_BRIDGE)
+        && hasTokenBridge(destination)) {
+      BridgeAddress own = destination.tokenBridge().address();
+      destination
+          .tokenBridge()
+          .peer(stream.source())
+          .ifPresent(
+              peer -> peers.add(Map.entry(new Carrier(Kind.TOKEN_BRIDGE, stream, peer), own)));
+    }
+    for (RoutePort route : routes(destination)) {
+      route
+          .link(stream.source())
+          .map(RouteLink::peer)
+          .ifPresent(
+              peer -> peers.add(Map.entry(new Carrier(Kind.ROUTE, stream, peer), route.address())));
+    }
+    for (GasPoolPort pool : gasPools(destination)) {
+      pool.peer(stream.source())
+          .ifPresent(peer ->
+              peers.add(Map.entry(new Carrier(Kind.GAS_POOL, stream, peer), pool.address())));
+    }
+    return peers;
+  }
+
+  private static boolean hasTokenBridge(Deployment chain) throws IOException {
+    return !chain.tokenBridge().address().equals(BridgeAddress.ZERO);
+  }
+
+  private List<RoutePort> routes(Deployment chain) throws IOException {
+    List<RoutePort> genuine = new ArrayList<>();
+    for (RoutePort route : chain.routes()) {
+      if (needs.containsKey(Kind.ROUTE) && route.custody().isPresent()) {
+        genuine.add(route);
+      }
+    }
+    return genuine;
+  }
+
+  private List<GasPoolPort> gasPools(Deployment chain) throws IOException {
+    List<GasPoolPort> genuine = new ArrayList<>();
+    for (GasPoolPort pool : chain.gasPools()) {
+      if (needs.containsKey(Kind.GAS_POOL) && pool.isGenuine()) {
+        genuine.add(pool);
+      }
+    }
+    return genuine;
+  }
+
+  private Reading reading(Carrier carrier, long gas, boolean isFromEntry) {
+    return new Reading(carrier, gas, needs.getOrDefault(carrier.kind(), 0L), isFromEntry);
+  }
+
+  /** Joins a stream's readings into one finding, which is a warning if any is short. */
+  public static Optional<Finding> finding(StreamId stream, List<Reading> readings) {
+    if (readings.isEmpty()) {
+      return Optional.empty();
+    }
+    String part = "arrival-gas " + stream;
+    List<Reading> low = readings.stream().filter(Reading::isShort).toList();
+    if (low.isEmpty()) {
+      return Optional.of(
+          Finding.ok(Finding.Code.ARRIVAL_GAS, part, "covers the destination's costs"));
+    }
+    return Optional.of(
+        Finding.warning(
+            Finding.Code.ARRIVAL_GAS,
+            part,
+            "payouts can run out of gas on the destination, now or after a fork that is scheduled there: "
+                + low.stream().map(Reading::text).collect(Collectors.joining("; ")),
+            low.stream()
+                .map(reading -> reading.carrier().remedy(OptionalLong.empty()))
+                .collect(Collectors.joining("; "))));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.mallard.operations.flow.price;
+
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.model.price.Price;
+import dev.mallard.operations.family.model.price.PriceBounds;
+import dev.mallard.operations.family.model.price.PriceSchedule;
+import dev.mallard.operations.family.model.price.PriceTerms;
+import dev.mallard.operations.family.model.trust.SetTrust;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The rules for a message price that is derived from gas prices, and so set without review. */
+public final class PriceTarget {
+  /** The period whose median gas price counts, so that a spike does not set a day's price. */
+  public static final Duration GAS_PERIOD = Duration.ofHours(6);
+
+  /** A price falls only by more than one part in this many, because it can change once a day. */
+  private static final BigInteger FALL_DIVISOR = BigInteger.TEN;
+
+  private PriceTarget() {}
+
+  /** Returns a chain's gas price over {@link #GAS_PERIOD} or, if it is younger, the present one. */
+  public static BigInteger gasPrice(Deployment chain) throws IOException {
+    Optional<BigInteger> median = chain.inbox().medianGasPrice(GAS_PERIOD);
+    return median.isPresent() ? median.get() : chain.inbox().gasPrice();
+  }
+
+  /** Returns whether a chain knows of an announced replacement on its connection with another. */
+  public static boolean isUnderNotice(Deployment chain, RsmId remote) throws IOException {
+    if (!chain.inbox().stream(remote).isConnected()) {
+      return false;
+    }
+    SetTrust trust = chain.inbox().trust(remote);
+    return trust.isAnnounced() || trust.notice().isOnlyRemote();
+  }
+
+  /**
+   * Plans the steps towards a derived price. They never move the range, which would warn holders
+   * and restart notices, so the schedule may end short of the target.
+   */
+  public static PriceChange plan(StreamPrice stream, Price target) {
+    Price present = stream.price();
+    BigInteger fall = present.weiPerGas().subtract(target.weiPerGas());
+    boolean isSmallFall =
+        fall.signum() > 0 && fall.multiply(FALL_DIVISOR).compareTo(present.weiPerGas()) <= 0;
+    Price wanted = isSmallFall ? new Price(present.weiPerGas(), target.messageGas()) : target;
+    PriceTerms terms = stream.terms();
+    PriceBounds fixed =
+        new PriceBounds(terms.bounds().range(), terms.bounds().setAt(), Optional.empty());
+    Price reached =
+        PriceSchedule.plan(present, fixed, terms.stage(), wanted, terms.now()).reached();
+    return new PriceChange(
+        stream, PriceSchedule.plan(present, fixed, terms.stage(), reached, terms.now()), false);
+  }
+}

@@ -1,0 +1,15 @@
+package dev.mallard.operations.flow.register;
+
+import java.util.List;
+import java.util.Map;
+
+/** The user's choice of rate limits. */
+public interface LimitChoices {
+  /** Returns the choices in the given order. A token without one gets no call. */
+  Map<BridgedAsset, LimitChoice> choose(List<BridgedAsset> tokens);
+
+  /** Says in the imperative whether limits will be set, without amounts. */
+  default String describe() {
+    return "set a rate limit for each token in both directions";
+  }
+}

@@ -1,0 +1,55 @@
+package dev.mallard.operations.flow.send;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * The properties of a command that the runner uses.
+ *
+ * @param request the command and the arguments that decide what it sends; a repeat has the same
+ * @param isPayment whether the command pays again when it is repeated after its success
+ * @param isUrgent whether it must send promptly, and so replaces the account's pending
+ *     transactions. Its calls must do no harm if they execute twice
+ * @param key the idempotency key
+ */
+public record Invocation(
+    String request,
+    boolean isPayment,
+    boolean isUrgent,
+    Optional<String> key,
+    boolean isDryRun,
+    User user,
+    Optional<ExportRequest> export) {
+  /** Describes a command that signs its transactions. */
+  public Invocation(
+      String request,
+      boolean isPayment,
+      boolean isUrgent,
+      Optional<String> key,
+      boolean isDryRun,
+      User user) {
+    this(request, isPayment, isUrgent, key, isDryRun, user, Optional.empty());
+  }
+
+  /** Describes a part of this command that is urgent, and has records of its own. */
+  Invocation urgently() {
+    return new Invocation(
+        request + " urgently",
+        /* isPayment= */ false,
+        /* isUrgent= */ true,
+        Optional.empty(),
+        isDryRun,
+        user);
+  }
+
+  /** The person or script that runs the command. */
+  public interface User {
+    /** Prints a line of progress. */
+    void tell(String line);
+
+    void warn(String warning);
+
+    /** Asks a question, unless the command line has answered it already. */
+    boolean confirms(String question) throws IOException;
+  }
+}

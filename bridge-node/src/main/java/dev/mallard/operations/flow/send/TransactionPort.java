@@ -1,0 +1,130 @@
+package dev.mallard.operations.flow.send;
+
+import dev.mallard.operations.family.model.Plan;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Signs, sends and looks up the transactions of one account on one chain.
+ *
+ * @param <U> the family's unsigned transaction
+ */
+public interface TransactionPort<U> {
+  /** Identifies the account and its network. */
+  Sender sender();
+
+  /** Returns whether the account may send without a record, as those of test networks do. */
+  boolean maySendUnrecorded();
+
+  /**
+   * Checks that the account may send without a record.
+   *
+   * @throws IllegalStateException if it may not
+   */
+  default void requireMaySendUnrecorded() {
+    if (!maySendUnrecorded()) {
+      throw new IllegalStateException(
+          "account "
+              + sender().address()
+              + " must not send without a record: send on a thread that is inside Runner.run,"
+              + " or open a test network's wallet with an UnrecordedKey");
+    }
+  }
+
+  /** Returns what takes the place of signing and sending, if the account has no signer. */
+  default Optional<ExportPort<U>> exporter() {
+    return Optional.empty();
+  }
+
+  /** Returns what finds the account's exported files on chain, even if this run has its signer. */
+  default Optional<ExportPort<U>> exportedFiles() {
+    return exporter();
+  }
+
+  /**
+   * Signs a transaction, and sends nothing.
+   *
+   * @param earlier a transaction that may still execute. The result outbids it if that is possible,
+   *     or else is that transaction if it makes the same calls, or else is an ordinary new one
+   * @param collisions how many results have had another record's id. After one, a detail changes at
+   *     random
+   */
+  SignedTransaction sign(U unsigned, Optional<TransactionRecord> earlier, int collisions)
+      throws IOException;
+
+  /** Returns the lowest slot in which a transaction can still execute. */
+  long firstOpenSlot() throws IOException;
+
+  /**
+   * Returns the slot that follows the account's pooled transactions, whichever program sent them.
+   * It exceeds {@link #firstOpenSlot} only if a new transaction would wait behind them.
+   */
+  default long firstFreeSlot() throws IOException {
+    return firstOpenSlot();
+  }
+
+  /**
+   * Returns the hashes of some final blocks by their numbers, with which {@link #lookUp} recognizes
+   * a chain that was reset. Omits blocks that the node does not serve.
+   */
+  Map<Long, String> checkpoints(SignedTransaction signed);
+
+  /**
+   * Sends a transaction, waits for its block, and returns it as executed or reverted.
+   *
+   * @param replacements must receive each new version before that is sent
+   * @throws Dropped if it will not execute; after any other exception it still may
+   */
+  TransactionRecord send(TransactionRecord transaction, Recorder replacements) throws IOException;
+
+  /**
+   * Returns the transaction with its current status on chain. Sends nothing. An equal transaction
+   * that has finally used the nonce of a labelled one is returned as its newest version.
+   */
+  TransactionRecord lookUp(TransactionRecord transaction) throws IOException;
+
+  /** Returns whether a wallet may have sent a payment with another nonce than the recorded one. */
+  default boolean mayHaveOtherNonce(TransactionRecord transaction) {
+    return false;
+  }
+
+  /**
+   * An account on a network.
+   *
+   * @param hasNonces whether its transactions execute in the order of their slots, one in each
+   */
+  record Sender(String network, String address, boolean hasNonces) {}
+
+  /** Builds an unsigned transaction from the chain's current state. */
+  @FunctionalInterface
+  interface Builder<U> {
+    U build() throws IOException;
+  }
+
+  /** Durably records a transaction that has a new version. */
+  @FunctionalInterface
+  interface Recorder {
+    /** Returns false, and records nothing, if that version belongs to another record. */
+    boolean record(SignedTransaction replaced) throws IOException;
+  }
+
+  /** A plan's payer that sends through the runner. */
+  interface Payer extends Plan.Payer {
+    TransactionPort<?> port();
+  }
+
+  /** Signals that a transaction has not executed, and will not. */
+  final class Dropped extends IOException {
+    private final IOException reason;
+
+    public Dropped(IOException reason) {
+      super(reason.getMessage(), reason);
+      this.reason = reason;
+    }
+
+    IOException reason() {
+      return reason;
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package dev.mallard.operations.flow.send;
+
+import java.util.Map;
+
+/**
+ * A transaction, and what is known of its fate.
+ *
+ * @param step the description of the plan's step that sent it
+ * @param payment that step's identity as a payment, or empty
+ * @param label identifies an action that must happen once, whatever bytes a repeat would sign;
+ *     empty if the chain's state shows whether the step is done
+ * @param sentMillis when a run last began to send it
+ * @param checkpoints see {@link TransactionPort#checkpoints}
+ * @param id the id of the version that is in a block, or else of the newest one
+ */
+public record TransactionRecord(
+    TransactionPort.Sender sender,
+    String step,
+    String payment,
+    String label,
+    Kind kind,
+    long sentMillis,
+    Map<Long, String> checkpoints,
+    SignedTransaction signed,
+    Status status,
+    String id) {
+
+  /** Describes a transaction that is sent without a runner, and so is never stored. */
+  static TransactionRecord unstored(TransactionPort.Sender sender, SignedTransaction signed) {
+    return new TransactionRecord(
+        sender, "", "", "", Kind.PLAIN, 0, Map.of(), signed, Status.SIGNED, signed.ids().getLast());
+  }
+
+  /** Determines how a later run may resend a transaction. */
+  public enum Kind {
+    /** It may be sent again, and its fees may rise. */
+    PLAIN,
+    /**
+     * Its step has permanent effects or guards, so only that step may send it, after its checks.
+     */
+    GUARDED,
+    /** Like {@link #PLAIN}, and no other record may count one of its ids. */
+    PAYMENT
+  }
+
+  /** The fate of a transaction. */
+  public enum Status {
+    /** It is about to be sent for the first time. In a stored record, it may have been. */
+    SIGNED("is unconfirmed"),
+    /** The node's pool holds it. */
+    POOLED("is pending"),
+    /** The node does not know it, but it is still valid, and another node may hold it. */
+    MISSING("is unconfirmed, and may still execute"),
+    /** It has taken effect. */
+    EXECUTED("has executed"),
+    /** It is a payment without effect so far, which a reorg could still execute. */
+    REVERTING("has reverted in a block that is not final"),
+    /** It can no longer execute. It has no label, so the chain's state shows whether it has. */
+    LAPSED("is no longer pending"),
+    /** It is in a block, without effect. */
+    REVERTED("has reverted"),
+    /** It was refused, it has expired, or another transaction has its nonce. */
+    DROPPED("was not executed"),
+    /** The node lags or has pruned the blocks that would tell. */
+    UNKNOWN("may have executed: the chain node lacks the final blocks that would tell"),
+    /**
+     * The node lacks an earlier nonce. It lags, or a pool may keep this until the gap is filled.
+     */
+    BEHIND_GAP(
+        "may have executed, or may still execute: the chain node lacks an earlier nonce of the account"),
+    /** The chain has other final blocks than the one for which it was signed. */
+    OTHER_CHAIN("belongs to another chain with this ID, or the chain was reset");
+
+    private final String text;
+
+    Status(String text) {
+      this.text = text;
+    }
+
+    /** Returns whether it can still execute. */
+    public boolean isOpen() {
+      return this == SIGNED || this == POOLED || this == MISSING;
+    }
+
+    /** Returns whether it describes only the node that was asked. Another node may know more. */
+    boolean isUndecided() {
+      return this == UNKNOWN || this == BEHIND_GAP || this == OTHER_CHAIN;
+    }
+
+    String text() {
+      return text;
+    }
+
+    boolean isVoid() {
+      return this == REVERTED || this == DROPPED;
+    }
+  }
+
+  /** Returns this transaction with another status. */
+  public TransactionRecord with(Status next) {
+    return with(next, id);
+  }
+
+  /** Returns this transaction with the status of the given version. */
+  public TransactionRecord with(Status next, String version) {
+    return new TransactionRecord(
+        sender, step, payment, label, kind, sentMillis, checkpoints, signed, next, version);
+  }
+
+  TransactionRecord withoutLabel() {
+    return new TransactionRecord(
+        sender, step, payment, "", kind, sentMillis, checkpoints, signed, status, id);
+  }
+
+  TransactionRecord sentAt(long millis) {
+    return new TransactionRecord(
+        sender, step, payment, label, kind, millis, checkpoints, signed, status, id);
+  }
+
+  /** Returns this transaction with other versions. */
+  public TransactionRecord with(SignedTransaction replaced) {
+    return new TransactionRecord(
+        sender,
+        step,
+        payment,
+        label,
+        kind,
+        sentMillis,
+        checkpoints,
+        replaced,
+        status,
+        replaced.ids().getLast());
+  }
+
+  /** Returns whether it must happen once, and may have happened or may still. */
+  boolean counts() {
+    return !label.isEmpty() && !status.isVoid() && status != Status.OTHER_CHAIN;
+  }
+
+  String describe() {
+    return "transaction " + id + (step.isEmpty() ? " " : " (" + step + ") ") + status.text;
+  }
+}

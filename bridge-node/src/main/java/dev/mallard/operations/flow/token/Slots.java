@@ -1,0 +1,28 @@
+package dev.mallard.operations.flow.token;
+
+import dev.mallard.operations.family.Deployment;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How many more transfers from one chain another can delay. It rejects further ones, which are
+ * refunded.
+ */
+public record Slots(RsmId from, RsmId to, long free) {
+  /** Returns the directions between a catalog's chains that have such a bound. */
+  public static List<Slots> read(TokenCatalog catalog) throws IOException {
+    List<Slots> slots = new ArrayList<>();
+    for (Deployment to : catalog.chains()) {
+      for (Deployment from : catalog.chains()) {
+        if (!from.id().equals(to.id())) {
+          to.tokenBridge()
+              .freeSlots(from.id())
+              .ifPresent(free -> slots.add(new Slots(from.id(), to.id(), free)));
+        }
+      }
+    }
+    return slots;
+  }
+}

@@ -1,5 +1,0 @@
-/** The proofs of forgery in a watcher's data folder, which commands read too. */
-@NullMarked
-package dev.mallard.watch.evidence;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The transactions of the watcher's key: pauses, and a route verifier's confirmations. */
-@NullMarked
-package dev.mallard.watch.key;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads a token route's link for the watcher, and tracks its waiting payouts. */
-@NullMarked
-package dev.mallard.watch.route;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,253 @@
+package dev.mallard.watcher;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.operations.family.model.recover.RecoveryFacts;
+import dev.mallard.operations.family.model.recover.RecoveryStep;
+import dev.mallard.operations.family.model.recover.RecoveryStep.Action;
+import dev.mallard.operations.family.model.stream.StandingProof;
+import dev.mallard.operations.flow.recover.Runbook;
+import dev.mallard.operations.flow.recover.StepText;
+import dev.mallard.stake.RsmId;
+import dev.mallard.watcher.key.Administrator;
+import dev.mallard.watcher.view.ChainView;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Alerts before the deadlines of a stream's recovery, and prolongs its pauses if the key may. The
+ * end of the destination's pause comes from the Inbox's state alone, so that also works with
+ * Algorand, and while the source is unreachable. The rest comes from the steps that {@code mallard
+ * recover} lists. Used by one thread.
+ */
+final class DeadlineWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(DeadlineWatch.class);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofHours(1);
+
+  /** Reading the steps takes all logs of the stream, so it is this much rarer than an audit. */
+  private static final int AUDITS_PER_READING = 10;
+
+  private static final Duration INTERVAL_MAX = Duration.ofHours(1);
+
+  private final WatchContext context;
+  private final WatchedStream stream;
+  private final StreamAlerts texts;
+  private final Poller<ChainView, Reading> readings;
+  private final List<Prolongation> prolongations;
+  private List<Alert> stepAlerts;
+
+  /** The chains on which a quorum's last reading has shown an open step to prolong the pause. */
+  private List<RsmId> dueChains = List.of();
+
+  private Optional<Instant> failingSince = Optional.empty();
+
+  /** Whether the last reading has shown steps. Some of them can outlast the proof. */
+  private boolean isRecovering;
+
+  private record Reading(boolean hasSteps, List<RsmId> dueChains, List<Alert> alerts) {}
+
+  DeadlineWatch(WatchContext context, WatchedStream stream, StreamAlerts texts) {
+    this.context = context;
+    this.stream = stream;
+    this.texts = texts;
+    this.readings = new Poller<>(context, stream.destination(), TIMEOUT);
+    this.prolongations =
+        stream.administrators().entrySet().stream()
+            .map(key -> new Prolongation(key.getKey(), key.getValue()))
+            .toList();
+    this.stepAlerts =
+        stream.hasRecovery() ? context.findAlerts(AlertKind.DEADLINE, subjectPrefix()) : List.of();
+    this.isRecovering = !stepAlerts.isEmpty();
+  }
+
+  /**
+   * Returns the alerts, without waiting for a chain.
+   *
+   * @param isForged whether the watcher knows of a forgery that has not been rewound
+   * @param pauseEnd the end of the destination's pause, if that must not run out
+   * @param now the destination's time
+   */
+  List<Alert> poll(
+      boolean isForged, List<StandingProof> proofs, Optional<Instant> pauseEnd, Instant now) {
+    List<Alert> alerts = new ArrayList<>();
+    if (stream.hasRecovery() && (isForged || isRecovering)) {
+      readSteps(proofs).ifPresent(alerts::add);
+    } else {
+      dueChains = List.of();
+    }
+    Set<String> keys = new HashSet<>();
+    Stream.concat(
+            pauseEnd.filter(end -> Runbook.isNear(end, now)).map(this::pauseAlert).stream(),
+            stepAlerts.stream())
+        .filter(alert -> keys.add(alert.key()))
+        .forEach(alerts::add);
+    return alerts;
+  }
+
+  /**
+   * Starts to prolong the pauses that are due, without waiting for a chain. Call it after {@link
+   * #poll}.
+   *
+   * @param isDestinationDue whether the Inbox's state alone shows that its payouts need a new hold
+   */
+  void prolong(boolean isDestinationDue) {
+    for (Prolongation one : prolongations) {
+      if (dueChains.contains(one.chain)
+          || (isDestinationDue && one.chain.equals(stream.id().destination()))) {
+        one.start();
+      }
+    }
+  }
+
+  /** The attempts to prolong one chain's pause, through each of its endpoints in turn. */
+  private final class Prolongation {
+    private final RsmId chain;
+    private final Poller<Administrator, Boolean> attempts;
+    private final AtomicInteger turn = new AtomicInteger();
+    private Optional<String> loggedError = Optional.empty();
+
+    Prolongation(RsmId chain, Administrator key) {
+      this.chain = chain;
+      this.attempts = new Poller<>(context, List.of(key), TIMEOUT);
+    }
+
+    void start() {
+      boolean isSource = chain.equals(stream.id().source());
+      int endpoints = (isSource ? stream.source() : stream.destination()).size();
+      boolean hasSucceeded = attempts.values().contains(true);
+      attempts.start(
+          hasSucceeded ? context.settings().auditInterval() : RETRY_INTERVAL,
+          key -> key.prolong(Math.floorMod(turn.getAndIncrement(), endpoints)));
+      Optional<String> error = attempts.error();
+      if (error.isPresent() && !error.equals(loggedError)) {
+        LOG.error(
+            "Prolonging the pause on {} failed, and will be retried: {}",
+            chainLabel(chain),
+            error.get());
+      }
+      loggedError = error;
+    }
+  }
+
+  /** Returns a warning if too few endpoints can show the steps. The earlier alerts then stand. */
+  private Optional<Alert> readSteps(List<StandingProof> proofs) {
+    Duration interval =
+        context
+            .settings()
+            .auditInterval()
+            .multipliedBy(failingSince.isEmpty() ? AUDITS_PER_READING : 1);
+    readings.start(Collections.min(List.of(interval, INTERVAL_MAX)), view -> read(view, proofs));
+    List<Reading> found = readings.values();
+    if (found.size() < context.quorum()) {
+      // As in `mallard recover run --wait`, no pause runs out while the steps cannot be read.
+      if (readings.error().isPresent()) {
+        dueChains = List.of(stream.id().source(), stream.id().destination());
+      }
+      Instant since = failingSince.orElse(context.now());
+      failingSince = readings.error().map(_ -> since);
+      return readings
+          .error()
+          .filter(_ -> context.hasPassed(context.settings().grace(), since))
+          .map(this::unreadableAlert);
+    }
+    failingSince = Optional.empty();
+    List<String> agreed =
+        context.agreed(
+            found.stream().map(one -> one.alerts().stream().map(Alert::key).toList()).toList());
+    stepAlerts =
+        found.stream()
+            .flatMap(one -> one.alerts().stream())
+            .filter(alert -> agreed.contains(alert.key()))
+            .toList();
+    dueChains = context.agreed(found.stream().map(Reading::dueChains).toList());
+    isRecovering = found.stream().anyMatch(Reading::hasSteps);
+    return Optional.empty();
+  }
+
+  /** Pairs a destination's endpoint with the first of the source's endpoints that works. */
+  private Reading read(ChainView destination, List<StandingProof> proofs) throws IOException {
+    List<ChainView> sources = new ArrayList<>(stream.source());
+    Collections.rotate(sources, -stream.destination().indexOf(destination));
+    IOException failure = new IOException("there is no endpoint");
+    for (ChainView source : sources) {
+      try {
+        return destination
+            .recovery(source, proofs)
+            .map(this::evaluate)
+            .orElse(new Reading(false, List.of(), List.of()));
+      } catch (IOException unreadable) {
+        failure = unreadable;
+      }
+    }
+    throw failure;
+  }
+
+  private Reading evaluate(RecoveryFacts facts) {
+    List<RecoveryStep> steps = Runbook.steps(facts);
+    List<Alert> alerts = new ArrayList<>();
+    for (RecoveryStep step : Runbook.urgent(facts, steps)) {
+      // A missing pause of the destination has an alert of its own.
+      if (step.action() != Action.PAUSE || !step.chain().equals(stream.id().destination())) {
+        alerts.add(
+            alert(
+                step.action(),
+                step.chain(),
+                recovery() + " needs this step: " + StepText.of(step, facts).text(),
+                "that party runs " + texts.recover("run")));
+      }
+    }
+    List<RsmId> due =
+        steps.stream()
+            .filter(step -> step.action() == Action.PROLONG && step.isOpen())
+            .map(RecoveryStep::chain)
+            .toList();
+    return new Reading(!steps.isEmpty(), due, alerts);
+  }
+
+  private Alert pauseAlert(Instant end) {
+    RsmId destination = stream.id().destination();
+    return alert(
+        Action.PROLONG,
+        destination,
+        ("payouts from " + chainLabel(stream.id().source()) + " on " + chainLabel(destination))
+            + (" are held only until " + end + ", and forged ones can be paid after that"),
+        "the administrator prolongs the pause with "
+            + (stream.hasRecovery()
+                ? texts.recover("run") + "; with --wait it keeps doing so"
+                : texts.call("prolongPause " + stream.id().source())));
+  }
+
+  private Alert unreadableAlert(String error) {
+    return new Alert(
+        AlertKind.AUDIT_FAILED,
+        stream.id().destination().toString(),
+        subjectPrefix() + "deadlines",
+        "of the deadlines of " + recovery() + ", only the pause's end can be read: " + error,
+        "use RPCs that have all logs since the deployment, and run " + texts.recover("status"));
+  }
+
+  private Alert alert(Action action, RsmId chain, String detail, String remedy) {
+    return new Alert(
+        AlertKind.DEADLINE, chain.toString(), subjectPrefix() + action.label(), detail, remedy);
+  }
+
+  private String subjectPrefix() {
+    return stream.id() + "-";
+  }
+
+  private String recovery() {
+    return "the recovery of the stream from " + chainLabel(stream.id().source());
+  }
+}

@@ -1,0 +1,427 @@
+package dev.mallard.watcher;
+
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
+import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.operations.flow.audit.SourceCheck;
+import dev.mallard.stake.StreamId;
+import dev.mallard.watcher.evidence.Proof;
+import dev.mallard.watcher.evidence.Sighting;
+import dev.mallard.watcher.view.ChainView;
+import dev.mallard.watcher.view.InboxTrack;
+import dev.mallard.watcher.view.Witnesses;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows an Inbox through each endpoint of its chain, and reports what a quorum of them shows. */
+final class InboxQuorum {
+  private static final Logger LOG = LoggerFactory.getLogger(InboxQuorum.class);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration FINALITY_INTERVAL = Duration.ofSeconds(30);
+
+  private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
+
+  /** Generous, because a chain's timestamps can lag after a halt. */
+  private static final Duration REPLAY_AGE = Duration.ofDays(1);
+
+  private final WatchContext context;
+  private final StreamId stream;
+  private final List<Member> members = new ArrayList<>();
+  private final Poller<Member, ChainView.Observation> poller;
+
+  /**
+   * Notices an endpoint that could check no entry of the reverse stream, also while that is idle.
+   */
+  private final Poller<Member, Long> finality;
+
+  /** Asks the source again about the verified position, whose blocks it may have replaced. */
+  private final Poller<ChainView, Recheck> rechecks;
+
+  private StreamPosition rechecked = StreamPosition.START;
+  private Instant recheckedSince = Instant.EPOCH;
+
+  private record Recheck(StreamPosition position, SourceCheck.Outcome outcome) {}
+
+  /** The endpoints whose last request has succeeded. Only these count towards a quorum. */
+  private List<Current> current = List.of();
+
+  private volatile boolean isAdvancing;
+
+  private static final class Member {
+    final ChainView view;
+    final String id;
+    final InboxTrack track;
+    final SourceQuorum source;
+    Instant lastHealthy;
+    String problem = "no response yet";
+    boolean hasResult;
+
+    Member(ChainView view, String id, InboxTrack track, SourceQuorum source, Instant lastHealthy) {
+      this.view = view;
+      this.id = id;
+      this.track = track;
+      this.source = source;
+      this.lastHealthy = lastHealthy;
+    }
+  }
+
+  private record Current(Member member, InboxTrack track, ChainView.Observation seen) {
+    /** Returns whether the Inbox still holds the set of a proof, or one that its signers chose. */
+    boolean showsSignersOf(Proof proof) {
+      return seen.trust().hasSameHistory(proof.trust())
+          && (seen.block() >= proof.block() || seen.time().isAfter(proof.provenAt()));
+    }
+
+    Optional<Sighting> refuted() {
+      return track.unverified().stream()
+          .filter(sighting -> member.source.outcome(sighting).isProof())
+          .findFirst();
+    }
+  }
+
+  /** Continues the saved tracks of those endpoints that still have the same place and name. */
+  InboxQuorum(WatchContext context, WatchedStream watched, Map<String, InboxTrack.Saved> saved) {
+    this.context = context;
+    this.stream = watched.id();
+    for (ChainView view : watched.destination()) {
+      String id = "RPC " + (members.size() + 1) + " (" + view.name() + ")";
+      boolean wasFailing =
+          context.findAlert(AlertKind.ENDPOINT, stream.destination(), id).isPresent();
+      members.add(
+          new Member(
+              view,
+              id,
+              new InboxTrack(saved.getOrDefault(id, InboxTrack.Saved.NONE)),
+              new SourceQuorum(context, watched.source()),
+              wasFailing ? Instant.EPOCH : context.now()));
+    }
+    this.poller = new Poller<>(context, members, TIMEOUT);
+    this.finality = new Poller<>(context, members, TIMEOUT);
+    this.rechecks = new Poller<>(context, watched.source(), SourceQuorum.TIMEOUT);
+  }
+
+  Map<String, InboxTrack.Saved> save() {
+    return members.stream()
+        .collect(Collectors.toMap(member -> member.id, member -> member.track.save()));
+  }
+
+  void poll() {
+    finality.start(FINALITY_INTERVAL, member -> member.view.finalizedBlock());
+    poller.start(Duration.ZERO, member -> member.view.observe());
+    Poller.await(List.of(poller));
+    List<Current> responding = new ArrayList<>();
+    for (var result : poller.results()) {
+      Member member = result.endpoint();
+      member.problem = result.error();
+      result
+          .value()
+          .ifPresent(seen -> {
+            member.track.see(seen, context.now());
+            responding.add(new Current(member, member.track, seen));
+            member.problem = problem(member, seen);
+            if (member.problem.isEmpty()) {
+              member.lastHealthy = context.now();
+            }
+          });
+      if (!member.hasResult && !member.problem.isEmpty()) {
+        // A mistyped URL should not have to wait for the grace period.
+        LOG.warn("{} of {}: {}", member.id, chainLabel(stream.destination()), member.problem);
+      }
+      member.hasResult = true;
+    }
+    current = responding;
+    isAdvancing =
+        count(one -> !context.settings().isStalled(one.seen().time(), context.now()))
+            >= context.quorum();
+  }
+
+  /** Returns whether a quorum showed a recent block at the last poll. Thread-safe. */
+  boolean isAdvancing() {
+    return isAdvancing;
+  }
+
+  private String problem(Member member, ChainView.Observation seen) {
+    if (context.settings().isStalled(seen.time(), context.now())) {
+      return "its newest block is " + seen.block() + ", of " + seen.time();
+    }
+    return finality.results().stream()
+        .filter(result -> result.endpoint().equals(member) && result.value().isEmpty())
+        .map(result -> "its finalized block cannot be read: " + result.error())
+        .findFirst()
+        .orElse("");
+  }
+
+  boolean hasQuorum() {
+    return current.size() >= context.quorum();
+  }
+
+  /** Says what the source's endpoints have returned for an unverified position. */
+  String describeResponses() {
+    return current.stream()
+        .flatMap(one -> one.track().unverified().stream().map(one.member().source::describe))
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * Asks the source at most once an interval, and returns a proof if a quorum shows refuted
+   * positions. These need not be equal, because endpoints are rarely at the same block.
+   */
+  Optional<Proof> verify(Duration interval) {
+    current.forEach(one -> one.member().source.ask(one.track().unverified(), interval));
+    SourceQuorum.collect(current.stream().map(one -> one.member().source).toList());
+    List<Proof.Finding> findings = new ArrayList<>();
+    for (Current one : current) {
+      SourceQuorum source = one.member().source;
+      one.track().apply(source::outcome);
+      one.refuted()
+          .ifPresent(sighting ->
+              findings.add(
+                  new Proof.Finding(
+                      one.member().view.name(), sighting, source.refutations(sighting))));
+    }
+    return findings.size() < context.quorum()
+        ? Optional.empty()
+        : Optional.of(new Proof(context.now(), reached(one -> one.seen().block()), findings));
+  }
+
+  /**
+   * Returns how many of the verified entries the source's finalized blocks still have. If it
+   * refutes them, {@link #verify} checks the Inbox's position again, and so finds the proof.
+   *
+   * @param isNeeded whether a confirmation depends on the result
+   */
+  long recheck(boolean isNeeded) {
+    long verified = verified();
+    if (verified == 0) {
+      return 0;
+    }
+    StreamPosition position =
+        current.stream()
+            .map(one -> one.track().verifiedPosition())
+            .filter(one -> one.last() == verified)
+            .findFirst()
+            .orElseThrow();
+    if (!position.equals(rechecked)) {
+      rechecked = position;
+      recheckedSince = context.now();
+    }
+    Duration margin = context.settings().clockMargin();
+    Instant sentBy =
+        context.hasPassed(margin, recheckedSince) ? recheckedSince.plus(margin) : Instant.MAX;
+    Duration soon = stillSent() < verified ? Duration.ZERO : RECHECK_INTERVAL;
+    rechecks.start(
+        isNeeded ? soon : context.settings().auditInterval(),
+        source -> new Recheck(position, source.check(position, sentBy).outcome()));
+    Poller.await(List.of(rechecks));
+    List<Recheck> refuted =
+        rechecks.values().stream().filter(one -> one.outcome().isProof()).toList();
+    if (stillSent() == 0
+        && refuted.stream().filter(one -> one.position().equals(position)).count()
+            >= context.quorum()) {
+      members.forEach(member -> member.track.forgetVerified());
+    }
+    return refuted.size() >= context.quorum() ? 0 : Math.min(stillSent(), verified);
+  }
+
+  private long stillSent() {
+    return context
+        .reached(
+            rechecks.values().stream()
+                .filter(one -> one.outcome() == SourceCheck.Outcome.GENUINE)
+                .<Long>map(one -> one.position().last()))
+        .orElse(0L);
+  }
+
+  /** Returns how often a quorum shows that the Inbox's validator set was replaced or rewound. */
+  long replacements() {
+    return reached(one -> one.seen().trust().replacements());
+  }
+
+  /** Returns whether a quorum still has a proof's entries among its unverified ones. */
+  boolean stillShows(Proof proof) {
+    return count(one -> one.track().unverified().stream().anyMatch(proof::refutes))
+        >= context.quorum();
+  }
+
+  /** Returns whether a quorum shows a replacement since a proof, which may have been a rewind. */
+  boolean mayBeRewound(Proof proof) {
+    return count(one -> proof.mayBeRewound(one.seen().trust())) >= context.quorum();
+  }
+
+  /** Returns since when a quorum has shown entries that are not verified. */
+  Optional<Instant> uncheckedSince() {
+    return inDoubt()
+        .flatMap(one -> one.track().uncheckedSince().stream())
+        .sorted()
+        .skip(context.quorum() - 1L)
+        .findFirst();
+  }
+
+  boolean isPaused() {
+    return shows(ChainView.Observation::isPaused);
+  }
+
+  /** Returns the time until which a quorum shows that payouts are paused or held. */
+  Optional<Instant> pausedUntil() {
+    long end = reached(one -> one.seen().pausedUntil().map(Instant::getEpochSecond).orElse(0L));
+    return end > 0 && isPaused() ? Optional.of(Instant.ofEpochSecond(end)) : Optional.empty();
+  }
+
+  boolean isInboxPaused() {
+    return shows(ChainView.Observation::isInboxPaused);
+  }
+
+  /** Returns whether a quorum shows a state, and no quorum denies it in blocks that are as new. */
+  private boolean shows(Predicate<ChainView.Observation> state) {
+    return reached(one -> state.test(one.seen()) ? one.seen().block() : 0)
+        > reached(one -> state.test(one.seen()) ? 0 : one.seen().block());
+  }
+
+  /** Returns the time of a block whose validator set has expired, if a quorum shows one. */
+  Optional<Instant> expiredBlockTime() {
+    return shows(seen -> seen.time().isAfter(seen.trust().trustedUntil()))
+        ? Optional.of(Instant.ofEpochSecond(reached(one -> one.seen().time().getEpochSecond())))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether a quorum shows an unexpired validator set, without counting stale endpoints.
+   */
+  boolean hasUnexpiredSet() {
+    return count(one -> !isStale(one) && one.seen().trust().trustedUntil().isAfter(context.now()))
+        >= context.quorum();
+  }
+
+  /** Returns whether a quorum shows refuted positions, without counting stale endpoints. */
+  boolean isRefuted() {
+    return inDoubt().filter(one -> one.refuted().isPresent()).count() >= context.quorum();
+  }
+
+  /** Returns the endpoints that show unverified entries, and may count towards a pause. */
+  private Stream<Current> inDoubt() {
+    return current.stream().filter(one -> !one.track().unverified().isEmpty() && !isStale(one));
+  }
+
+  /**
+   * Returns whether an endpoint shows old history: it is syncing, or has stalled at a position that
+   * a quorum has passed with genuine entries.
+   */
+  private boolean isStale(Current one) {
+    Duration ageMax = context.settings().headAgeMax();
+    ChainView.Observation seen = one.seen();
+    if (ageMax.isZero()) {
+      return false;
+    }
+    long ahead =
+        count(other ->
+            other.seen().block() > seen.block()
+                && other.track().verified() >= seen.accepted().last());
+    return context.hasPassed(REPLAY_AGE, seen.time())
+        || (ahead >= context.quorum() && context.hasPassed(ageMax, seen.time()));
+  }
+
+  long accepted() {
+    return reached(one -> one.seen().accepted().last());
+  }
+
+  long verified() {
+    return reached(one -> one.track().verified());
+  }
+
+  /** Returns the destination's time, or the watcher's if that is later, as on an idle chain. */
+  Instant time() {
+    return Instant.ofEpochSecond(
+        Math.max(
+            context.now().getEpochSecond(), reached(one -> one.seen().time().getEpochSecond())));
+  }
+
+  /** Returns the endpoints that show unverified entries. */
+  Witnesses witnessesOfUnverified() {
+    return witnesses(inDoubt());
+  }
+
+  /**
+   * Returns the endpoints that show refuted entries. If they are no quorum, it adds those that
+   * still show the signers of one of the proofs.
+   */
+  Witnesses witnessesOf(List<Proof> proofs) {
+    List<Proof> stored = isRefuted() ? List.of() : proofs;
+    return witnesses(
+        current.stream()
+            .filter(one -> !isStale(one))
+            .filter(
+                one -> one.refuted().isPresent() || stored.stream().anyMatch(one::showsSignersOf)));
+  }
+
+  private Witnesses witnesses(Stream<Current> endpoints) {
+    return new Witnesses(
+        endpoints.collect(Collectors.toMap(one -> members.indexOf(one.member()), Current::seen)),
+        context.quorum());
+  }
+
+  /** Returns the highest value that a quorum has reached, or zero without a quorum. */
+  private long reached(Function<Current, Long> value) {
+    return context.reached(current.stream().map(value)).orElse(0L);
+  }
+
+  private long count(Predicate<Current> test) {
+    return current.stream().filter(test).count();
+  }
+
+  /**
+   * Returns alerts for the endpoints that fail, stall or disagree, and for the lack of a quorum.
+   */
+  List<Alert> alerts() {
+    Duration grace = context.settings().grace();
+    String chain = chainLabel(stream.destination());
+    List<Alert> alerts = new ArrayList<>();
+    for (Member member : members) {
+      boolean isAlone =
+          hasQuorum()
+              && uncheckedSince().isEmpty()
+              && member
+                  .track
+                  .uncheckedSince()
+                  .filter(since -> context.hasPassed(grace, since))
+                  .isPresent();
+      boolean isFailing = !member.problem.isEmpty() && context.hasPassed(grace, member.lastHealthy);
+      if (isFailing || isAlone) {
+        String problem =
+            isFailing ? member.problem : "it shows unverified entries that no quorum shows";
+        alerts.add(
+            new Alert(
+                AlertKind.ENDPOINT,
+                stream.destination().toString(),
+                member.id,
+                member.id + " of " + chain + ": " + problem,
+                "repair or replace it; for a chain without empty blocks, set --head-age-max 0"));
+      }
+    }
+    int usable = members.size() - alerts.size();
+    if (usable < context.quorum()) {
+      alerts.add(
+          Alert.at(
+              AlertKind.NO_QUORUM,
+              stream.destination(),
+              "a forgery on "
+                  + chain
+                  + " could go unnoticed: "
+                  + usable
+                  + " of its endpoints work, and the quorum is "
+                  + context.quorum(),
+              "see the endpoint alerts"));
+    }
+    return alerts;
+  }
+}

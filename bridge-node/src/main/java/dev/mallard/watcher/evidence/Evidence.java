@@ -1,0 +1,20 @@
+package dev.mallard.watcher.evidence;
+
+import dev.mallard.operations.family.model.stream.RawDelivery;
+import java.util.List;
+
+/**
+ * The content of an evidence file.
+ *
+ * @param deliveries each different delivery that an endpoint has returned for the refuted position
+ */
+public record Evidence(String stream, Proof proof, List<RawDelivery> deliveries) {
+  /** Returns the file's name, without its extension. */
+  public String name() {
+    return "evidence-" + id();
+  }
+
+  String id() {
+    return stream + "-" + proof.provenAt().getEpochSecond();
+  }
+}

@@ -1,0 +1,23 @@
+package dev.mallard.watcher.evidence;
+
+import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.operations.family.model.trust.InboxTrust;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The first time that an endpoint showed the Inbox at a position.
+ *
+ * @param block the endpoint's newest block then, whose timestamp is {@code blockTime}
+ * @param seenAt by the watcher's clock, after the response had arrived
+ */
+public record Sighting(
+    StreamPosition accepted, long block, Instant blockTime, InboxTrust trust, Instant seenAt) {
+  /**
+   * Returns the time after which every finalized source block has these entries, if they are
+   * genuine. The destination's clock counts too, in case the watcher's is slow.
+   */
+  public Instant sentBy(Duration clockMargin) {
+    return (blockTime.isAfter(seenAt) ? blockTime : seenAt).plus(clockMargin);
+  }
+}

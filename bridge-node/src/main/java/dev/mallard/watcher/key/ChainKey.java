@@ -1,0 +1,368 @@
+package dev.mallard.watcher.key;
+
+import dev.mallard.keys.AccountKey;
+import dev.mallard.keys.RekeyedAccount;
+import dev.mallard.keys.RemoteKey;
+import dev.mallard.keys.WalletAccount;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.Planner;
+import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.IoFunction;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.pause.CooldownException;
+import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.flow.send.Invocation;
+import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.StuckNonceCheck;
+import dev.mallard.operations.flow.send.UrgentQueue;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The watcher's key on one chain, whose nonces the pauses and confirmations of all connections
+ * share. At most one confirmation is in flight, and a pause stops it and takes its nonce. It opens
+ * the chain for each attempt, because the nonce and the fee rules change while a watcher runs.
+ * Thread-safe; calls block.
+ */
+public final class ChainKey {
+  private static final Logger LOG = LoggerFactory.getLogger(ChainKey.class);
+
+  /** How long a pause that is still pending keeps its nonce for the next attempt. */
+  private static final Duration PAUSE_RETRY_TIME = Duration.ofMinutes(1);
+
+  /** Bounds the immediate repeats of a pause that other pauses keep displacing. */
+  private static final int PAUSE_RUNS_MAX = 8;
+
+  private final UrgentQueue pauses = new UrgentQueue(InstantSource.system());
+  private final AccountKey key;
+  private final List<ChainDescriptor> endpoints;
+  private final Path confirmations;
+
+  /** Is fair, so that a flood in one route does not starve another. */
+  private final Semaphore turn = new Semaphore(1, /* fair= */ true);
+
+  /** The running attempts to pause a route, oldest first. */
+  private final List<Attempt> routePauses = new CopyOnWriteArrayList<>();
+
+  private Optional<Runner> confirming = Optional.empty();
+  private int pausesInFlight;
+  private Instant reservedUntil = Instant.EPOCH;
+
+  /** Whether a pool may hold a confirmation, or an earlier process's pause of a route. */
+  private boolean mayHaveRouteTransaction;
+
+  /**
+   * Creates the key without a request.
+   *
+   * @param endpoints the chain's file, once for each RPC endpoint
+   * @param confirmations the folder of the confirmations' transaction records
+   */
+  public ChainKey(AccountKey key, List<ChainDescriptor> endpoints, Path confirmations) {
+    this.key = key;
+    this.endpoints = List.copyOf(endpoints);
+    this.confirmations = confirmations;
+    this.mayHaveRouteTransaction = Files.isDirectory(confirmations);
+  }
+
+  /** Has an identity, because several endpoints' attempts share one request. */
+  private static final class Attempt {
+    final String request;
+
+    Attempt(String request) {
+      this.request = request;
+    }
+  }
+
+  private static final class Unattended implements Invocation.User {
+    @Override
+    public void tell(String line) {
+      LOG.info("{}", line.strip());
+    }
+
+    @Override
+    public void warn(String warning) {
+      LOG.warn("{}", warning);
+    }
+
+    @Override
+    public boolean confirms(String question) {
+      return true;
+    }
+  }
+
+  /** Returns whether an EVM address is this key's. */
+  public boolean is(BridgeAddress account) {
+    try {
+      return key.evmAddress().equals(account);
+    } catch (IOException none) {
+      return false;
+    }
+  }
+
+  /** Notes that an earlier process may have left a route's pause in a pool. */
+  public synchronized void onEarlierRoutePause() {
+    mayHaveRouteTransaction = true;
+  }
+
+  /** Sends a pause of the TokenBridge or the Inbox, ahead of all transactions for routes. */
+  void pause(String request, Path records, int endpoint, IoFunction<Planner, Plan> planning)
+      throws IOException {
+    pause(request, records, endpoint, planning, /* hasPriority= */ true);
+  }
+
+  /** Sends a route's pause, behind the other pauses and ahead of any confirmation. */
+  void pauseRoute(String request, Path records, int endpoint, IoFunction<Planner, Plan> planning)
+      throws IOException {
+    Attempt attempt = new Attempt(request);
+    routePauses.add(attempt);
+    try {
+      pause(request, records, endpoint, planning, /* hasPriority= */ false);
+    } finally {
+      routePauses.remove(attempt);
+    }
+  }
+
+  /** Counts the routes' pauses that began before a running one, and that the balance must pay. */
+  long countRoutePausesBefore(String request) {
+    return routePauses.stream()
+        .map(attempt -> attempt.request)
+        .takeWhile(other -> !other.equals(request))
+        .distinct()
+        .count();
+  }
+
+  private void pause(
+      String request,
+      Path records,
+      int endpoint,
+      IoFunction<Planner, Plan> planning,
+      boolean hasPriority)
+      throws IOException {
+    for (int run = 1; ; run++) {
+      Runner runner =
+          runner(records.resolve("rpc-" + (endpoint + 1)), request, /* isUrgent= */ true);
+      UrgentQueue.Ticket ticket = pauses.join(request, endpoint, hasPriority);
+      boolean hasSucceeded = false;
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        runner.run(() -> {
+          Runner.urgentNonces().orElseThrow().share(ticket);
+          // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
+          return sendPause(runner, planning.apply(chains.open(endpoints.get(endpoint)).as(key)));
+        });
+        hasSucceeded = true;
+        return;
+      } catch (IOException failure) {
+        if (!ticket.wasDisplaced() || run == PAUSE_RUNS_MAX) {
+          throw failure;
+        }
+      } finally {
+        ticket.leave(hasSucceeded);
+      }
+    }
+  }
+
+  /** Sends a pause as {@code mallard pause} does. */
+  private int sendPause(Runner runner, Plan plan) throws IOException {
+    boolean takesNonce = !plan.steps().isEmpty();
+    if (beginPause(takesNonce)) {
+      Runner.urgentNonces().orElseThrow().skipGrace();
+    }
+    boolean isMined = false;
+    try {
+      int code = execute(runner, plan);
+      isMined = takesNonce;
+      return code;
+    } catch (IOException failure) {
+      if (plan.blocksPayer(failure)) {
+        onPausePending();
+      }
+      throw failure;
+    } finally {
+      endPause(isMined);
+    }
+  }
+
+  /** Returns whether the pause must replace a transaction that is no other pause at once. */
+  private synchronized boolean beginPause(boolean takesNonce) {
+    pausesInFlight++;
+    if (takesNonce) {
+      confirming.ifPresent(Runner::interrupt);
+    }
+    return takesNonce && mayHaveRouteTransaction;
+  }
+
+  private synchronized void onPausePending() {
+    reservedUntil = InstantSource.system().instant().plus(PAUSE_RETRY_TIME);
+  }
+
+  private synchronized void endPause(boolean isMined) {
+    pausesInFlight--;
+    mayHaveRouteTransaction &= !isMined;
+  }
+
+  /** Returns this key as the administrator of the payouts from a chain. */
+  public Administrator asAdministrator(RsmId remote) {
+    return endpoint -> {
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        if (chains.open(endpoints.get(endpoint)).as(key).prolongPause(remote).steps().isEmpty()) {
+          return true;
+        }
+      }
+      // A prolongation has days to spare, so it ranks with the confirmations.
+      return confirm(endpoint, new CompletableFuture<>(), planner -> planner.prolongPause(remote));
+    };
+  }
+
+  /** Sends a confirmation until it is stopped. Returns false if it had to give way to a pause. */
+  boolean confirm(int endpoint, CompletionStage<?> stop, IoFunction<Planner, Plan> planning)
+      throws IOException {
+    try {
+      turn.acquire();
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
+    Runner runner = runner(confirmations, "mallard watch confirm", /* isUrgent= */ false);
+    var _ = stop.thenRun(runner::interrupt);
+    boolean isMined = false;
+    try (Chains chains = new Chains(Access.COMMAND)) {
+      if (beginConfirmation(runner)) {
+        runner.run(
+            () -> execute(runner, planning.apply(chains.open(endpoints.get(endpoint)).as(key))));
+        isMined = true;
+      }
+      return isMined;
+    } finally {
+      endConfirmation(isMined);
+      turn.release();
+    }
+  }
+
+  private synchronized boolean beginConfirmation(Runner runner) {
+    boolean isFree = pausesInFlight == 0 && InstantSource.system().instant().isAfter(reservedUntil);
+    if (isFree) {
+      confirming = Optional.of(runner);
+      mayHaveRouteTransaction = true;
+    }
+    return isFree;
+  }
+
+  private synchronized void endConfirmation(boolean isMined) {
+    confirming = Optional.empty();
+    mayHaveRouteTransaction &= !isMined;
+  }
+
+  private static Runner runner(Path records, String request, boolean isUrgent) {
+    Invocation invocation =
+        new Invocation(
+            request,
+            /* isPayment= */ false,
+            isUrgent,
+            Optional.empty(),
+            /* isDryRun= */ false,
+            new Unattended());
+    return new Runner(records, invocation, InstantSource.system());
+  }
+
+  private static int execute(Runner runner, Plan plan) throws IOException {
+    List<Plan> plans = List.of(plan);
+    runner.prepare(plans);
+    runner.announceBlockers(plans);
+    runner.execute(plans, new Unattended()::tell);
+    return 0;
+  }
+
+  /**
+   * Fails with the reason unless an endpoint shows that the account could send a plan now. It signs
+   * nothing.
+   */
+  void requireReady(StuckNonceCheck nonces, IoFunction<Planner, Plan> planning, long furtherGas)
+      throws IOException {
+    requireSigner(key);
+    Set<String> problems = new LinkedHashSet<>();
+    for (ChainDescriptor file : endpoints) {
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        Plan plan = planning.apply(chains.open(file).as(key));
+        Optional<String> stuck = nonces.check(plan.payer());
+        if (stuck.isPresent()) {
+          problems.add(stuck.get() + ", which a pause would have to outbid");
+          break; // Another endpoint may not show it, although the block producers hold it.
+        }
+        // The plan runs at an unknown later time, so today's estimate would be too low before a
+        // fork.
+        long usual = plan.steps().stream().mapToLong(Step::cost).sum();
+        requireFunds(plan.payer(), plan.payer().reserve(usual + furtherGas));
+        return;
+      } catch (IOException refused) {
+        problems.add(String.valueOf(refused.getMessage()));
+      }
+    }
+    throw new IOException(String.join("; ", problems));
+  }
+
+  /** Fails unless the payer can afford a cost, in the unit of {@link Plan#cost}. */
+  static void requireFunds(Plan.Payer payer, long cost) throws IOException {
+    Plan.Estimate estimate = payer.estimate(BigInteger.valueOf(cost), BigInteger.ZERO);
+    if (estimate.balance().compareTo(estimate.cost()) < 0) {
+      throw new IOException(
+          "account "
+              + estimate.payer()
+              + " has "
+              + estimate.currency().balance(estimate.balance())
+              + ", and needs "
+              + estimate.currency().estimate(estimate.cost())
+              + (estimate.mayIncludeDeposits() ? " above its minimum balance" : ""));
+    }
+  }
+
+  /** Returns whether an endpoint shows that the key is the TokenBridge's guardian. */
+  boolean guardsTokenBridge(RsmId source) {
+    for (ChainDescriptor file : endpoints) {
+      try (Chains chains = new Chains(Access.COMMAND)) {
+        Plan _ =
+            chains
+                .open(file)
+                .as(key)
+                .setPaused(
+                    Part.TOKEN_BRIDGE, BigInteger.valueOf(source.value()), /* pauses= */ true);
+        return true;
+      } catch (CooldownException cooldown) {
+        return true;
+      } catch (IOException notShown) {
+        LOG.debug("The key is not known to be the guardian", notShown);
+      }
+    }
+    return false;
+  }
+
+  /** Asks for no signature, which would prompt a wallet's user at every check. */
+  private void requireSigner(AccountKey account) throws IOException {
+    switch (account) {
+      case RemoteKey remote -> remote.requireListed();
+      case WalletAccount wallets ->
+          wallets.on(endpoints.getFirst().id().value()).requireReachable();
+      case RekeyedAccount rekeyed -> requireSigner(rekeyed.authorizer());
+      default -> {}
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package dev.mallard.watcher.key;
+
+import dev.mallard.operations.family.model.pause.CooldownException;
+import dev.mallard.operations.family.model.pause.Part;
+import java.io.IOException;
+
+/** The guardian's key on the destination of one stream. It cannot resume. Calls block. */
+public interface Guardian {
+  /**
+   * Pauses a contract for the stream through the endpoint with this index, unless it is paused.
+   *
+   * @throws CooldownException if that contract's last pause is too recent
+   */
+  void pause(Part part, int endpoint) throws IOException;
+
+  /**
+   * Fails with the reason if the chain would refuse a pause now, the account cannot pay, or its
+   * signer is unreachable. It signs nothing.
+   */
+  void requireReady() throws IOException;
+
+  /** Returns false for a key that serves token routes, and has never been this guardian. */
+  default boolean isExpectedToPause() {
+    return true;
+  }
+}

@@ -1,0 +1,297 @@
+package dev.mallard.watcher.route;
+
+import dev.mallard.chain.model.Payout;
+import dev.mallard.config.input.Amounts;
+import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.watcher.route.PayoutBacklog.Tracked;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Bounds what a verifier confirms on one link within any 24 hours. A payout is charged before its
+ * confirmation is sent. A larger one than the allowance is charged a whole allowance a day, until
+ * the rest fits. Not thread-safe.
+ */
+public final class Allowance {
+  private static final Logger LOG = LoggerFactory.getLogger(Allowance.class);
+  private static final Duration DAY = Duration.ofDays(1);
+
+  /** Bounds the file. Older charges are summed by the hour. */
+  private static final int CHARGES_MAX = 4 * PayoutBacklog.PAGE;
+
+  private final String link;
+  private final Predicate<Saved> store;
+  private Saved state;
+  private TokenMetadata unit = TokenMetadata.UNKNOWN;
+
+  /** Zero while it is unknown. */
+  private BigInteger daily = BigInteger.ZERO;
+
+  /** Why the operator must choose the allowance, while none is chosen. */
+  private Optional<String> noDefault = Optional.empty();
+
+  private Optional<Tracked> delayed = Optional.empty();
+  private boolean isDecided;
+
+  /**
+   * What a payout takes from the allowance for the day after {@code time}.
+   *
+   * @param id zero for a sum of charges
+   * @param gathered what it has taken on earlier days
+   * @param isLast whether this completes the payout's amount
+   */
+  public record Charge(
+      long id, Hash32 cause, BigInteger gathered, BigInteger amount, boolean isLast, Instant time) {
+    private boolean isOf(Payout payout) {
+      return id == payout.id() && cause.equals(payout.cause());
+    }
+
+    private boolean counts(Instant now) {
+      return now.isBefore(time.plus(DAY));
+    }
+
+    private boolean isSimple() {
+      return isLast && gathered.signum() == 0;
+    }
+  }
+
+  /**
+   * The state that survives a restart.
+   *
+   * @param standard the default allowance; zero until the supply was seen
+   * @param nextId no older payout waited for the allowance; zero if that is not known
+   */
+  public record Saved(BigInteger standard, long nextId, List<Charge> charges) {
+    public static final Saved NONE = new Saved(BigInteger.ZERO, 0, List.of());
+  }
+
+  /**
+   * Continues from a stored state.
+   *
+   * @param link names the link in the log
+   * @param store returns whether the state is durable
+   */
+  public Allowance(String link, Saved saved, Predicate<Saved> store) {
+    this.link = link;
+    this.state = saved;
+    this.store = store;
+  }
+
+  /**
+   * Sets the allowance to the chosen one, or else to a tenth of the supply. The first supply above
+   * zero stays, so that forgers cannot raise the allowance by minting.
+   */
+  public void resize(
+      BridgeAddress contract,
+      RouteView.Token token,
+      ChosenAllowances given,
+      RouteSupplies.Route route) {
+    int decimals = token.custody().decimals();
+    List<RouteView.Token> all =
+        Stream.concat(Stream.of(token), route.contracts().stream()).toList();
+    Optional<BigDecimal> chosen = given.namedFor(contract, token.peers().values());
+    noDefault = Optional.empty();
+    if (chosen.isEmpty()
+        && !given.named().isEmpty()
+        && all.stream().anyMatch(RouteView.Token::isSuccessor)) {
+      // A name may be that of any earlier contract, on any chain, and those are no longer listed.
+      noDefault =
+          Optional.of(
+              "the route is a successor, which an amount for its predecessor does not cover");
+    } else {
+      chosen = chosen.or(given::general);
+      if (chosen.isEmpty() && all.stream().anyMatch(one -> one.custody().isNativeLock())) {
+        noDefault = Optional.of("the route locks a native token, and so has no default allowance");
+      }
+    }
+    route
+        .supply()
+        .filter(_ -> token.isOpen() && state.standard().signum() == 0 && noDefault.isEmpty())
+        .map(total -> total.movePointRight(decimals - 1).setScale(0, RoundingMode.UP))
+        .ifPresent(tenth -> save(new Saved(tenth.toBigInteger(), state.nextId(), state.charges())));
+    boolean wasKnown = daily.signum() > 0;
+    unit = token.metadata();
+    daily =
+        chosen
+            .map(tokens -> tokens.movePointRight(decimals).toBigInteger())
+            .orElse(noDefault.isEmpty() ? state.standard() : BigInteger.ZERO);
+    if (!wasKnown && daily.signum() > 0) {
+      LOG.info(
+          "Confirming at most {} a day for {} ({})",
+          unit.format(daily),
+          link,
+          ChosenAllowances.OPTION);
+    }
+  }
+
+  private boolean save(Saved next) {
+    boolean isDurable = store.test(next);
+    if (isDurable) {
+      state = next;
+    }
+    return isDurable;
+  }
+
+  /**
+   * Charges the oldest payouts that may be confirmed, and returns those that are paid for.
+   *
+   * @param prefix how many of the stream's entries are verified
+   */
+  public List<Tracked> admit(PayoutBacklog backlog, long prefix, Instant now) {
+    // After a restart, the newest payouts are read first, and must not overtake the older ones.
+    if (state.nextId() > 0 && !backlog.hasReadFrom(state.nextId())) {
+      return List.of();
+    }
+    List<Charge> charges = new ArrayList<>(state.charges());
+    charges.removeIf(one -> isObsolete(one, backlog, now));
+    List<Tracked> candidates = backlog.confirmable(prefix, now);
+    List<Tracked> batch = new ArrayList<>();
+    delayed = Optional.empty();
+    for (Tracked next : candidates) {
+      if (batch.size() == PayoutBacklog.PAGE) {
+        break;
+      }
+      if (charge(next.payout(), charges, now)) {
+        batch.add(next);
+      } else if (delayed.isEmpty()) {
+        delayed = Optional.of(next);
+      }
+    }
+    isDecided = !candidates.isEmpty() || (backlog.isComplete() && !backlog.hasConfirmable());
+    return save(new Saved(state.standard(), backlog.oldestConfirmable(), compact(charges)))
+        ? List.copyOf(batch)
+        : List.of();
+  }
+
+  /** A payout that ends while it gathers has never been sent, so its charge is given back. */
+  private static boolean isObsolete(Charge charge, PayoutBacklog backlog, Instant now) {
+    return !(charge.isLast() && charge.counts(now))
+        && (charge.isSimple() || backlog.needsNoConfirmation(charge.id(), charge.cause()));
+  }
+
+  /** Returns whether a payout is paid for. Each further attempt to send it renews its charge. */
+  private boolean charge(Payout payout, List<Charge> charges, Instant now) {
+    Optional<Charge> before = charges.stream().filter(one -> one.isOf(payout)).findFirst();
+    Optional<Charge> current = before.filter(one -> one.counts(now));
+    BigInteger gathered =
+        before
+            .map(one ->
+                one.isLast() || one.counts(now) ? one.gathered() : one.gathered().add(one.amount()))
+            .orElse(BigInteger.ZERO);
+    BigInteger amount = payout.amount().subtract(gathered);
+    boolean isLast = true;
+    if (current.filter(Charge::isLast).isEmpty()) {
+      isLast = amount.compareTo(daily) <= 0;
+      amount = amount.min(daily);
+      BigInteger others =
+          used(charges, now).subtract(current.map(Charge::amount).orElse(BigInteger.ZERO));
+      if (delayed.isPresent()
+          || amount.signum() <= 0
+          || (current.isPresent() && !isLast)
+          || others.add(amount).compareTo(daily) > 0) {
+        return false;
+      }
+    }
+    before.ifPresent(charges::remove);
+    charges.add(new Charge(payout.id(), payout.cause(), gathered, amount, isLast, now));
+    return isLast;
+  }
+
+  private static BigInteger used(List<Charge> charges, Instant now) {
+    return charges.stream()
+        .filter(one -> one.counts(now))
+        .map(Charge::amount)
+        .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  private static List<Charge> compact(List<Charge> charges) {
+    Map<Instant, BigInteger> sums = new TreeMap<>();
+    List<Charge> kept = new ArrayList<>();
+    for (int i = 0; i < charges.size(); i++) {
+      Charge one = charges.get(i);
+      if (one.isSimple() && i < charges.size() - CHARGES_MAX) {
+        Instant endOfHour =
+            one.time().minusNanos(1).truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(1));
+        sums.merge(endOfHour, one.amount(), BigInteger::add);
+      } else {
+        kept.add(one);
+      }
+    }
+    return Stream.concat(
+            sums.entrySet().stream()
+                .map(sum ->
+                    new Charge(
+                        0,
+                        Hash32.ZERO,
+                        BigInteger.ZERO,
+                        sum.getValue(),
+                        /* isLast= */ true,
+                        sum.getKey())),
+            kept.stream())
+        .toList();
+  }
+
+  /** Returns the allowance in whole tokens, or empty while it is unknown. */
+  public Optional<String> daily() {
+    return Optional.of(daily).filter(known -> known.signum() > 0).map(this::tokens);
+  }
+
+  /** Returns the whole tokens that count against the allowance. */
+  public Optional<String> used(Instant now) {
+    return daily().map(_ -> tokens(used(state.charges(), now)));
+  }
+
+  private String tokens(BigInteger units) {
+    return Amounts.format(units, unit.decimals().orElse(0));
+  }
+
+  /** Returns false while the last {@link #admit} could not tell whether a payout is delayed. */
+  public boolean isDecided() {
+    return isDecided;
+  }
+
+  /** Says why no payout is confirmed until the operator chooses an allowance, if that is so. */
+  public Optional<String> describeMissing() {
+    return noDefault.map(why -> "the watcher confirms nothing for " + link + ", because " + why);
+  }
+
+  /**
+   * Says which payout the allowance delays, if any.
+   *
+   * @param graceStart a payout seen after this time may still wait for the first read of the supply
+   */
+  public Optional<String> describeDelay(Instant graceStart, Instant now) {
+    if (daily.signum() == 0) {
+      return delayed
+          .filter(one -> !one.seenAt().isAfter(graceStart))
+          .map(one ->
+              "payout "
+                  + one.payout().describe()
+                  + " for "
+                  + link
+                  + " waits, because the token's supply is unknown, and with it the daily allowance");
+    }
+    return delayed.map(one ->
+        ("payout " + one.payout().describe() + " of " + unit.format(one.payout().amount()))
+            + (" for "
+                + link
+                + " and all later ones wait for the daily allowance of "
+                + unit.format(daily))
+            + (", of which " + unit.format(used(state.charges(), now)) + " is taken"));
+  }
+}

@@ -1,0 +1,400 @@
+package dev.mallard.watcher.route;
+
+import dev.mallard.chain.model.Payout;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The waiting payouts of one link, and the order in which their ids are read. New ids are read
+ * first. A sweep through all older ids finds those that waited before the start, and those that a
+ * flood has pushed out of memory. Nothing is stored, because the chain holds it all. Not
+ * thread-safe.
+ */
+public final class PayoutBacklog {
+  /** Bounds the memory during a flood. The sweeps come back to the payouts beyond it. */
+  public static final int TRACKED_MAX = 1_024;
+
+  /** The ids of one request, and the payouts of one confirmation: about a million gas. */
+  public static final int PAGE = 64;
+
+  /** How long a payout is read at every poll, unless it is settled. */
+  private static final Duration RECENT = Duration.ofMinutes(2);
+
+  /** How often all ids are read again, in case an RPC had hidden one. */
+  private static final Duration SWEEP_INTERVAL = Duration.ofDays(1);
+
+  /** How long a confirmation gets to appear at a quorum before it is sent again. */
+  private static final Duration RESEND_INTERVAL = Duration.ofSeconds(10);
+
+  /** How long new ids may stay unread while the list counts as complete. */
+  private static final Duration LAG_MAX = Duration.ofSeconds(30);
+
+  private static final int NAMES_MAX = 10;
+
+  private final Duration reviewInterval;
+
+  /** In the order of their last read. Endpoints may disagree on an id's cause. */
+  private final SequencedMap<Key, Tracked> tracked = new LinkedHashMap<>();
+
+  /** The ids on which no quorum has agreed yet, and since when. */
+  private final Map<Long, Instant> unread = new TreeMap<>();
+
+  private final Deque<Long> review = new ArrayDeque<>();
+  private Instant reviewedAt = Instant.EPOCH;
+
+  /** Higher ids are new; negative before the first count. */
+  private long top = -1;
+
+  private long count;
+  private Instant countedAt = Instant.EPOCH;
+
+  /** When new ids were last read, or there were none. */
+  private Instant advancedAt = Instant.MIN;
+
+  /** The next id of the sweep, which runs down to 1, and a block that has it. */
+  private long sweep;
+
+  private long sweepBlock = Long.MAX_VALUE;
+  private boolean wasSweep;
+  private long lowestSwept = Long.MAX_VALUE;
+  private Instant sweptAt = Instant.EPOCH;
+
+  /** Whether a payout was lost since the last sweep began, or during the one before. */
+  private boolean hasLost;
+
+  private boolean hadLost = true;
+
+  /** The source's verdict on the entry that caused a payout. */
+  public enum Verdict {
+    GENUINE,
+    /** It was genuine, and must be checked again before it is confirmed. */
+    DOUBTED,
+    REFUTED,
+    UNDECIDED;
+
+    public boolean wasGenuine() {
+      return this == GENUINE || this == DOUBTED;
+    }
+  }
+
+  /** The three reasons to read ids. */
+  public enum Purpose {
+    NEW,
+    REVIEW,
+    SWEEP
+  }
+
+  /** Ids to read, and why. */
+  public record Task(Purpose purpose, RouteView.Query query) {}
+
+  /**
+   * A payout that a quorum has shown.
+   *
+   * @param sentAt when the watcher last sent its confirmation
+   */
+  public record Tracked(Payout payout, Verdict verdict, Instant seenAt, Instant sentAt) {
+    /** Returns since when it waits. */
+    public Instant since() {
+      return payout.delivery().map(Payout.Delivery::time).filter(seenAt::isAfter).orElse(seenAt);
+    }
+
+    private boolean isAmongFirst(long entries) {
+      return payout.delivery().filter(by -> by.lastEntry() <= entries).isPresent();
+    }
+
+    private boolean isConfirmable() {
+      return verdict == Verdict.GENUINE && payout.awaitsVerifier();
+    }
+
+    private boolean isSettled() {
+      return verdict == Verdict.REFUTED || (verdict == Verdict.GENUINE && !payout.awaitsVerifier());
+    }
+  }
+
+  private record Key(long id, Hash32 cause) {
+    static Key of(Payout payout) {
+      return new Key(payout.id(), payout.cause());
+    }
+  }
+
+  /** Creates an empty backlog that reads each tracked payout again at this interval. */
+  public PayoutBacklog(Duration reviewInterval) {
+    this.reviewInterval = reviewInterval;
+  }
+
+  /** Notes the id of the route's newest payout, which a reorg can lower. */
+  public void onCount(long newest, Instant now) {
+    if (top < 0) {
+      top = Math.max(0, newest - PAGE);
+      sweep = top;
+      sweptAt = now;
+      hadLost = sweep > 0;
+    }
+    count = newest;
+    top = Math.min(top, newest);
+    sweep = Math.min(sweep, newest);
+    lowestSwept = Math.min(lowestSwept, sweep + 1);
+    tracked.keySet().removeIf(key -> key.id() > newest);
+    unread.keySet().removeIf(id -> id > newest);
+    countedAt = now;
+    if (top == count) {
+      advancedAt = now;
+    }
+  }
+
+  /**
+   * Returns the new ids, and recent payouts that are neither confirmed nor refuted. A count must be
+   * known.
+   */
+  public Optional<Task> nextRecent(Instant now) {
+    Stream<Long> fresh = LongStream.rangeClosed(top + 1, count).limit(PAGE).boxed();
+    Stream<Long> unsettled =
+        tracked.values().stream()
+            .filter(one ->
+                !one.isSettled()
+                    && Stream.of(one.seenAt(), one.sentAt()).anyMatch(now.minus(RECENT)::isBefore))
+            .limit(PAGE)
+            .map(one -> one.payout().id());
+    Stream<Long> retried =
+        unread.entrySet().stream()
+            .filter(one -> now.minus(RECENT).isBefore(one.getValue()) && one.getKey() > top - PAGE)
+            .map(Map.Entry::getKey);
+    return task(
+        Purpose.NEW, Stream.of(fresh, unsettled, retried).flatMap(ids -> ids), Long.MAX_VALUE);
+  }
+
+  /** Returns the next ids of a review or a sweep, which take turns. */
+  public Optional<Task> nextOld(Instant now) {
+    if (review.isEmpty() && hasPassed(reviewInterval, reviewedAt, now)) {
+      reviewedAt = now;
+      // A reorg can give the newest ids to other payouts.
+      Stream<Long> newest = LongStream.rangeClosed(Math.max(1, top - PAGE + 1), top).boxed();
+      Stream.of(newest, tracked.keySet().stream().map(Key::id), unread.keySet().stream())
+          .flatMap(ids -> ids)
+          .distinct()
+          .sorted()
+          .forEach(review::add);
+    }
+    if (sweep == 0 && hasPassed(hasLost ? reviewInterval : SWEEP_INTERVAL, sweptAt, now)) {
+      sweep = Math.max(0, top);
+      sweepBlock = Long.MAX_VALUE;
+      sweptAt = now;
+      hadLost = hasLost;
+      hasLost = false;
+    }
+    wasSweep = sweep > 0 && (review.isEmpty() || !wasSweep);
+    if (wasSweep) {
+      return task(
+          Purpose.SWEEP,
+          LongStream.rangeClosed(Math.max(1, sweep - PAGE + 1), sweep).boxed(),
+          sweepBlock);
+    }
+    return task(
+        Purpose.REVIEW,
+        Stream.generate(review::poll).limit(Math.min(PAGE, review.size())),
+        Long.MAX_VALUE);
+  }
+
+  /** Has all tracked payouts read again soon, as after a change of the verifier. */
+  public void reviewSoon() {
+    reviewedAt = Instant.EPOCH;
+  }
+
+  private static boolean hasPassed(Duration time, Instant since, Instant now) {
+    return Duration.between(since, now).abs().compareTo(time) >= 0;
+  }
+
+  private Optional<Task> task(Purpose purpose, Stream<Long> wanted, long lastBlock) {
+    List<Long> ids = wanted.distinct().toList();
+    Set<Hash32> genuine =
+        tracked.values().stream()
+            .filter(one -> one.verdict() == Verdict.GENUINE && ids.contains(one.payout().id()))
+            .map(one -> one.payout().cause())
+            .collect(Collectors.toSet());
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Task(purpose, new RouteView.Query(ids, genuine, lastBlock)));
+  }
+
+  /**
+   * Takes the result of a task.
+   *
+   * @param waiting the payouts that a quorum has shown
+   * @param ended the ids of which a quorum has shown that they do not wait for this link
+   */
+  public void onRead(Task task, Map<Payout, Verdict> waiting, Set<Long> ended, Instant now) {
+    Set<Long> shown = waiting.keySet().stream().map(Payout::id).collect(Collectors.toSet());
+    Set<Key> keys = waiting.keySet().stream().map(Key::of).collect(Collectors.toSet());
+    tracked
+        .keySet()
+        .removeIf(
+            key -> !keys.contains(key) && (shown.contains(key.id()) || ended.contains(key.id())));
+    waiting.entrySet().stream()
+        .sorted(Comparator.comparingLong(entry -> entry.getKey().id()))
+        .forEach(entry -> put(entry.getKey(), entry.getValue(), now));
+    List<Long> ids = task.query().ids();
+    for (long id : ids) {
+      if (shown.contains(id) || ended.contains(id) || id > count) {
+        unread.remove(id);
+      } else if (unread.size() < TRACKED_MAX) {
+        unread.putIfAbsent(id, now);
+      } else {
+        hasLost = true;
+      }
+    }
+    if (task.purpose() == Purpose.NEW) {
+      advancedAt = now;
+      top = Math.min(count, Math.max(top, Collections.max(ids)));
+    } else if (task.purpose() == Purpose.SWEEP) {
+      sweep = Math.min(sweep, ids.getFirst() - 1);
+      waiting.keySet().stream()
+          .flatMap(payout -> payout.delivery().stream())
+          .forEach(delivery -> sweepBlock = Math.min(sweepBlock, delivery.block()));
+      hadLost &= sweep > 0;
+    }
+  }
+
+  /**
+   * Notes that no quorum has served a task. Its ids are read again later, so that a page whose logs
+   * are pruned blocks no other.
+   */
+  public void onFailure(Task task, Instant now) {
+    onRead(task, Map.of(), Set.of(), now);
+  }
+
+  private void put(Payout payout, Verdict verdict, Instant now) {
+    Tracked before = tracked.remove(Key.of(payout));
+    tracked.put(
+        Key.of(payout),
+        before == null
+            ? new Tracked(payout, verdict, now, Instant.EPOCH)
+            : new Tracked(
+                payout.withDelivery(payout.delivery().or(before.payout()::delivery)),
+                verdict == Verdict.UNDECIDED || before.verdict() == Verdict.GENUINE
+                    ? before.verdict()
+                    : verdict,
+                before.seenAt(),
+                before.sentAt()));
+    if (tracked.size() > TRACKED_MAX) {
+      // Payouts that can be confirmed keep their place, oldest first, so no flood starves them.
+      Tracked evicted =
+          Stream.<Predicate<Tracked>>of(Tracked::isSettled, one -> !one.isConfirmable())
+              .flatMap(isEvictable -> tracked.values().stream().filter(isEvictable))
+              .findFirst()
+              .orElseGet(() -> all().getLast());
+      tracked.remove(Key.of(evicted.payout()));
+      hasLost = true;
+    }
+  }
+
+  /** Returns whether every id has been read, and no waiting payout is missing from {@link #all}. */
+  public boolean isComplete() {
+    return count - top <= PAGE
+        && advancedAt.isAfter(countedAt.minus(LAG_MAX))
+        && unread.isEmpty()
+        && !hasLost
+        && !hadLost;
+  }
+
+  /** Returns the tracked payouts, oldest first. */
+  public List<Tracked> all() {
+    return tracked.values().stream()
+        .sorted(Comparator.comparingLong(one -> one.payout().id()))
+        .toList();
+  }
+
+  /** Returns the sum of the genuine payouts, or empty while one is unread or undecided. */
+  public Optional<BigInteger> genuineTotal() {
+    return Optional.of(total(one -> one.verdict().wasGenuine()))
+        .filter(
+            _ -> isComplete() && total(one -> one.verdict() == Verdict.UNDECIDED).signum() == 0);
+  }
+
+  /** Returns the sum of some tracked payouts. */
+  public BigInteger total(Predicate<Tracked> counts) {
+    return tracked.values().stream()
+        .filter(counts)
+        .map(one -> one.payout().amount())
+        .reduce(BigInteger.ZERO, BigInteger::add);
+  }
+
+  /** Returns the payouts to confirm among a stream's first entries, oldest first. */
+  List<Tracked> confirmable(long entries, Instant now) {
+    return all().stream()
+        .filter(one -> one.isConfirmable() && hasPassed(RESEND_INTERVAL, one.sentAt(), now))
+        .filter(one -> one.isAmongFirst(entries))
+        .toList();
+  }
+
+  /** Returns whether a genuine payout awaits the verifier. */
+  public boolean hasConfirmable() {
+    return tracked.values().stream().anyMatch(Tracked::isConfirmable);
+  }
+
+  /** Returns the id of the oldest genuine payout that awaits the verifier, or else the next id. */
+  long oldestConfirmable() {
+    return tracked.values().stream()
+        .filter(one -> one.verdict().wasGenuine() && one.payout().awaitsVerifier())
+        .mapToLong(one -> one.payout().id())
+        .min()
+        .orElse(top + 1);
+  }
+
+  /** Returns whether the first sweep has reached an id. */
+  boolean hasReadFrom(long id) {
+    return lowestSwept <= id;
+  }
+
+  /** Returns whether a payout is known to be confirmed, refuted or ended. */
+  boolean needsNoConfirmation(long id, Hash32 cause) {
+    Tracked known = tracked.get(new Key(id, cause));
+    return known == null ? isComplete() && top == count : known.isSettled();
+  }
+
+  /**
+   * Has the source check the payouts beyond an entry again, because it may replace their entries.
+   */
+  public void doubtAfter(long entry) {
+    tracked.replaceAll((_, one) ->
+        one.verdict() == Verdict.GENUINE && !one.isAmongFirst(entry)
+            ? new Tracked(one.payout(), Verdict.DOUBTED, one.seenAt(), one.sentAt())
+            : one);
+  }
+
+  /** Names the first of some payouts, and counts the others. */
+  public String describe(List<Tracked> payouts) {
+    return payouts.stream()
+            .limit(NAMES_MAX)
+            .map(one -> one.payout().describe())
+            .collect(Collectors.joining(", "))
+        + (payouts.size() > NAMES_MAX
+            ? " and " + (isComplete() ? "" : "at least ") + (payouts.size() - NAMES_MAX) + " more"
+            : "");
+  }
+
+  /** Notes an attempt to confirm these payouts. */
+  public void onSent(List<Tracked> batch, Instant now) {
+    for (Tracked sent : batch) {
+      tracked.computeIfPresent(
+          Key.of(sent.payout()),
+          (_, one) -> new Tracked(one.payout(), one.verdict(), one.seenAt(), now));
+    }
+  }
+}

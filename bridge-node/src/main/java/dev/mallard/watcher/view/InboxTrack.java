@@ -1,0 +1,119 @@
+package dev.mallard.watcher.view;
+
+import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.operations.flow.audit.SourceCheck;
+import dev.mallard.watcher.evidence.Sighting;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The positions that one endpoint has shown of an Inbox, and that are not verified yet. An
+ * accumulator covers all entries before it, so two suffice: the newest, and an older one whose
+ * first sight forgers cannot postpone by delivering more.
+ */
+public final class InboxTrack {
+  private StreamPosition verified;
+  private Optional<Sighting> oldest;
+  private Optional<Sighting> newest;
+  private Optional<Instant> uncheckedSince;
+
+  /** The part of a track that survives a restart. */
+  public record Saved(
+      StreamPosition verified, Optional<Sighting> oldest, Optional<Instant> uncheckedSince) {
+    public static final Saved NONE =
+        new Saved(StreamPosition.START, Optional.empty(), Optional.empty());
+  }
+
+  public InboxTrack(Saved saved) {
+    verified = saved.verified();
+    oldest = saved.oldest();
+    newest = oldest;
+    uncheckedSince = saved.uncheckedSince();
+  }
+
+  public Saved save() {
+    return new Saved(verified, oldest, uncheckedSince);
+  }
+
+  public void see(ChainView.Observation seen, Instant now) {
+    StreamPosition accepted = seen.accepted();
+    // A lagging RPC can return a block from before the sighting.
+    if (oldest
+        .filter(one -> seen.block() < one.block() && seen.time().isBefore(one.seenAt()))
+        .isPresent()) {
+      return;
+    }
+    // After a rewind, the Inbox may have passed a forged position with genuine entries.
+    if (oldest.filter(one -> !one.trust().hasSameHistory(seen.trust())).isPresent()) {
+      verifyAll(verified);
+    }
+    if (newest.filter(one -> one.accepted().equals(accepted)).isPresent()) {
+      return;
+    }
+    if (accepted.equals(verified) || accepted.last() == 0) {
+      verifyAll(accepted);
+      return;
+    }
+    // Positions that the Inbox has not passed were undone by a reorg or a rewind.
+    if (accepted.last() <= verified.last()) {
+      verified = StreamPosition.START;
+    }
+    newest = Optional.of(new Sighting(accepted, seen.block(), seen.time(), seen.trust(), now));
+    oldest =
+        oldest
+            .filter(
+                one -> one.accepted().last() < accepted.last() || one.accepted().equals(accepted))
+            .or(() -> newest);
+    uncheckedSince = uncheckedSince.or(() -> Optional.of(now));
+  }
+
+  /** Moves past the positions that the source has confirmed, or will never be able to decide. */
+  public void apply(Function<Sighting, SourceCheck.Outcome> outcomes) {
+    if (oldest.isEmpty() || newest.isEmpty()) {
+      return;
+    }
+    SourceCheck.Outcome older = outcomes.apply(oldest.get());
+    if (outcomes.apply(newest.get()) == SourceCheck.Outcome.GENUINE) {
+      verifyAll(newest.get().accepted());
+    } else if (older == SourceCheck.Outcome.GENUINE) {
+      verified = oldest.get().accepted();
+      oldest = newest;
+      uncheckedSince = newest.map(Sighting::seenAt);
+    } else if (older == SourceCheck.Outcome.UNREADABLE) {
+      oldest = newest;
+    }
+  }
+
+  private void verifyAll(StreamPosition accepted) {
+    verified = accepted;
+    oldest = Optional.empty();
+    newest = Optional.empty();
+    uncheckedSince = Optional.empty();
+  }
+
+  /** Returns the positions to check, oldest first. */
+  public List<Sighting> unverified() {
+    return Stream.concat(oldest.stream(), newest.stream()).distinct().toList();
+  }
+
+  /** Has the Inbox's next position checked from the start, as after a reorg of the source. */
+  public void forgetVerified() {
+    verified = StreamPosition.START;
+  }
+
+  public StreamPosition verifiedPosition() {
+    return verified;
+  }
+
+  /** Returns the number of entries that are known to be genuine. */
+  public long verified() {
+    return verified.last();
+  }
+
+  public Optional<Instant> uncheckedSince() {
+    return uncheckedSince;
+  }
+}

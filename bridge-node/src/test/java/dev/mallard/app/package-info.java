@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.app;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the files that set up a bridge. */
-@NullMarked
-package dev.mallard.app.setup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.cli;
+
+import org.jspecify.annotations.NullMarked;

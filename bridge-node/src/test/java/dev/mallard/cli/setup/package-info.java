@@ -1,0 +1,5 @@
+/** Tests of the files that set up a bridge. */
+@NullMarked
+package dev.mallard.cli.setup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package dev.mallard.operations.algorand.node;
+
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Builds the state of a stream whose price has doubled from its lowest. Times are in seconds. */
+final class TestStreams {
+  private TestStreams() {}
+
+  static StreamBox of(long pausedUntil, long announcedAt, long segments, long trustedUntil) {
+    return of(pausedUntil, announcedAt, segments, trustedUntil, 0, 0);
+  }
+
+  static StreamBox of(
+      long pausedUntil,
+      long announcedAt,
+      long segments,
+      long trustedUntil,
+      long confirmedEnd,
+      long holdEnd) {
+    long price = 200_001;
+    long messageGas = 600_000;
+    return new StreamBox(
+        0,
+        Hash32.ZERO,
+        0,
+        1,
+        1,
+        BridgeAddress.ZERO,
+        BridgeAddress.ZERO,
+        BundleLimits.V1,
+        pausedUntil,
+        announcedAt,
+        announcedAt != 0,
+        false,
+        0,
+        0,
+        price,
+        messageGas,
+        0,
+        price,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        segments,
+        Bytes.EMPTY,
+        trustedUntil,
+        false,
+        false,
+        price / 2,
+        Hash32.ZERO,
+        0,
+        confirmedEnd,
+        holdEnd,
+        0);
+  }
+}

@@ -1,5 +1,0 @@
-/** The observations of a demo run, and the checks that decide whether it passed. */
-@NullMarked
-package dev.mallard.testnet.demo.evidence;
-
-import org.jspecify.annotations.NullMarked;

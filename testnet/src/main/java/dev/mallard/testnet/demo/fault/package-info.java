@@ -1,5 +1,0 @@
-/** The disturbances that a demo causes: node kills, partitions and validator set changes. */
-@NullMarked
-package dev.mallard.testnet.demo.fault;
-
-import org.jspecify.annotations.NullMarked;

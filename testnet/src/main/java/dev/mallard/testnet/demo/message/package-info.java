@@ -1,7 +1,0 @@
-/**
- * The demo's messages between chains of any family, and their checks against the chains' blocks.
- */
-@NullMarked
-package dev.mallard.testnet.demo.message;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Polls the bridge nodes of a running network for counters, timings and resource usage. */
-@NullMarked
-package dev.mallard.testnet.demo.monitor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The demo's token transfers on a network with Algorand, and the checks of their balances. */
-@NullMarked
-package dev.mallard.testnet.demo.token;
-
-import org.jspecify.annotations.NullMarked;

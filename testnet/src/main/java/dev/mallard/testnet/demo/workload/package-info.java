@@ -1,5 +1,0 @@
-/** Sends a demo's transfers, and reads their outcomes from the chains. */
-@NullMarked
-package dev.mallard.testnet.demo.workload;
-
-import org.jspecify.annotations.NullMarked;

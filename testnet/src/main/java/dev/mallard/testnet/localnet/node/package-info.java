@@ -1,5 +1,0 @@
-/** Writes the files of a local network's bridge nodes, and launches them. */
-@NullMarked
-package dev.mallard.testnet.localnet.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Starts and waits for the processes of a local network. */
-@NullMarked
-package dev.mallard.testnet.localnet.process;
-
-import org.jspecify.annotations.NullMarked;

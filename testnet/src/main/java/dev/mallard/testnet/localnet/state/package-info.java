@@ -1,5 +1,0 @@
-/** The plan of a local network, and the folder in which it records its processes. */
-@NullMarked
-package dev.mallard.testnet.localnet.state;
-
-import org.jspecify.annotations.NullMarked;

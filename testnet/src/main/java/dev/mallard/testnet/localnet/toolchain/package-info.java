@@ -1,5 +1,0 @@
-/** Builds and caches the chain clients that local networks run. */
-@NullMarked
-package dev.mallard.testnet.localnet.toolchain;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Shows a demo's progress, and prints its report as text or JSON. */
+@NullMarked
+package dev.mallard.testnet.scenarios.demo.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package dev.mallard.testnet.scenarios.demo.token;
+
+import dev.mallard.chain.algorand.internal.token.Origin;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
+
+/**
+ * The test user's tokens on one of two chains. Amounts are in the origin chain's smallest unit.
+ * Returns and refunds go to a second account, the receiver, whose balance no fee changes.
+ */
+public interface TokenHolder {
+  /** The accounts to which the demo sends. */
+  enum Recipient {
+    USER,
+    RECEIVER,
+    /** An account that the token bridge refuses to pay. */
+    UNPAYABLE
+  }
+
+  /** A token of this chain. */
+  record Token(Origin origin, String symbol, int decimals) {}
+
+  /** Returns this chain's native token and its test token. */
+  List<Token> originals() throws IOException;
+
+  /** Returns an account's 20 or 32 bytes. */
+  Bytes address(Recipient recipient);
+
+  /** Submits a transfer without waiting for its block. It does not read the other chain. */
+  void send(Origin token, BigInteger amount, Bytes recipient) throws IOException;
+
+  /** Returns what the receiver has got of a token. */
+  BigInteger received(Origin token) throws IOException;
+
+  /**
+   * Returns the token bridge's balance of an original token, or the supply of a wrapped one. Both
+   * come from the token, and not from the bridge's own records.
+   */
+  BigInteger bridged(Origin token) throws IOException;
+}

@@ -1,0 +1,43 @@
+package dev.mallard.testnet.scenarios.demo.workload;
+
+import dev.mallard.chain.algorand.internal.algod.Algod;
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.testnet.harness.chain.AlgodChain;
+import dev.mallard.testnet.harness.state.NetworkPlan;
+import java.io.IOException;
+import java.util.List;
+
+/** The test user's account on an Algorand chain of a local network. */
+public record AlgorandSender(BridgeReader chain, Signer account) {
+  /** A payment for a message or a transfer, of which the excess returns. */
+  public static final long FEE_MAX = 10_000 * AlgodChain.ALGO;
+
+  private static final int ATTEMPTS_MAX = 5;
+
+  public AlgorandSender(BridgeReader chain) {
+    this(chain, AlgodChain.testAccount(NetworkPlan.USER));
+  }
+
+  /** Submits a group without waiting for its block. */
+  public void submit(List<Transaction> calls) throws IOException {
+    Algod algod = chain.algod();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        algod.send(chain.apps().planner(algod, account).plan(calls).orThrow().signed());
+        return;
+      } catch (AlgodException.Rejected rejected) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw new IOException(
+              "a call was refused: "
+                  + chain.apps().explain(algod, String.valueOf(rejected.getMessage())),
+              rejected);
+        }
+        // The plan ignores the pool, whose messages can change what this one needs.
+        algod.waitForBlockAfter(algod.status().lastRound());
+      }
+    }
+  }
+}

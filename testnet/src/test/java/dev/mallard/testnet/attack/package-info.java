@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.testnet.attack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.testnet.demo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.testnet.epochs;
-
-import org.jspecify.annotations.NullMarked;

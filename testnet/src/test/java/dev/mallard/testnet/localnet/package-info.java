@@ -1,4 +1,0 @@
-@NullMarked
-package dev.mallard.testnet.localnet;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.testnet.scenarios.attack;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.testnet.scenarios.demo;
+
+import org.jspecify.annotations.NullMarked;

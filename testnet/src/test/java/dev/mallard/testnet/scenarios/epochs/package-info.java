@@ -1,0 +1,4 @@
+@NullMarked
+package dev.mallard.testnet.scenarios.epochs;
+
+import org.jspecify.annotations.NullMarked;

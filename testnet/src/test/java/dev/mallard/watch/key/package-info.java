@@ -1,5 +1,0 @@
-/** Tests the watcher's key against real transaction pools. */
-@NullMarked
-package dev.mallard.watch.key;
-
-import org.jspecify.annotations.NullMarked;
