@@ -363,7 +363,9 @@ final class ArchitectureTest implements OneMechanismRules {
     // These select the chains of EVM-only commands, recognize a Safe, and register a connector.
     String allowed = "(BridgeOptions|SendingCommand|TransactionOptions|EvmProvider)[.]java";
     assertEquals(List.of(), naming.stream().filter(file -> !file.matches(allowed)).toList());
-    String[] traits = {root + "bridge/family/Family.java", root + "bridge/family/model/traits"};
+    String[] traits = {
+      root + "operations/family/Family.java", root + "operations/family/model/traits"
+    };
     assertEquals(List.of(), Sources.matching("boolean \\w+([(][)]|[,)])", traits));
   }
 
