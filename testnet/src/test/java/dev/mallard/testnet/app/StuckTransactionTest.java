@@ -12,6 +12,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.DevChain;
+import dev.mallard.testnet.harness.server.DialectProxy;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;

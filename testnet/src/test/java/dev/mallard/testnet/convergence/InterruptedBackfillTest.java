@@ -3,7 +3,7 @@ package dev.mallard.testnet.convergence;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.fixture.Seeds;
-import dev.mallard.testnet.app.DialectProxy;
+import dev.mallard.testnet.harness.server.DialectProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

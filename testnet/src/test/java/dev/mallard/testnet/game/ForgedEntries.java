@@ -3,7 +3,7 @@ package dev.mallard.testnet.game;
 import static java.math.BigInteger.ONE;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.testnet.app.ForgedValues;
+import dev.mallard.testnet.harness.ForgedValues;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -11,7 +11,7 @@ import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.picsou.internal.certify.Attestations;
 import dev.mallard.stake.StreamId;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.app.FakeBundleNode;
+import dev.mallard.testnet.harness.server.FakeBundleNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.testnet.app.DialectProxy;
+import dev.mallard.testnet.harness.server.DialectProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

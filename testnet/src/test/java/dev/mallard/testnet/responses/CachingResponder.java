@@ -1,7 +1,7 @@
 package dev.mallard.testnet.responses;
 
 import dev.mallard.operations.flow.audit.Audit;
-import dev.mallard.testnet.app.DialectProxy;
+import dev.mallard.testnet.harness.server.DialectProxy;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.responses;
 
-import dev.mallard.testnet.app.DialectProxy;
+import dev.mallard.testnet.harness.server.DialectProxy;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Set;

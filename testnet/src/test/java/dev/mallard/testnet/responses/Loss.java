@@ -1,6 +1,6 @@
 package dev.mallard.testnet.responses;
 
-import static dev.mallard.testnet.app.DialectProxy.error;
+import static dev.mallard.testnet.harness.server.DialectProxy.error;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

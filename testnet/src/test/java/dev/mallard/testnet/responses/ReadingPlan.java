@@ -1,7 +1,7 @@
 package dev.mallard.testnet.responses;
 
-import dev.mallard.testnet.app.EvmStory;
 import dev.mallard.testnet.clients.AlgorandStory;
+import dev.mallard.testnet.commands.EvmStory;
 import dev.mallard.testnet.repeat.Story;
 import java.util.List;
 import java.util.Map;
