@@ -40,14 +40,14 @@ import dev.mallard.chain.evm.internal.read.EndpointCheck;
 import dev.mallard.chain.evm.internal.read.HeadFailover;
 import dev.mallard.chain.evm.internal.read.HeadReader;
 import dev.mallard.chain.evm.internal.read.HeadStateCache;
-import dev.mallard.chain.evm.internal.read.InboxReader;
 import dev.mallard.chain.evm.internal.read.InboxStateVerifier;
+import dev.mallard.chain.evm.internal.read.InboxStreams;
 import dev.mallard.chain.evm.internal.read.IndexedPayouts;
 import dev.mallard.chain.evm.internal.read.LogPrefetcher;
 import dev.mallard.chain.evm.internal.read.OutboxLogs;
-import dev.mallard.chain.evm.internal.read.OutboxReader;
 import dev.mallard.chain.evm.internal.read.OutboxStart;
 import dev.mallard.chain.evm.internal.read.OutboxStateVerifier;
+import dev.mallard.chain.evm.internal.read.OutboxStreams;
 import dev.mallard.chain.evm.internal.read.PastLogs;
 import dev.mallard.chain.evm.internal.read.RecentBlocks;
 import dev.mallard.chain.evm.internal.read.UnfinalReader;
@@ -95,8 +95,8 @@ public final class EvmConnector implements ChainConnector {
   private final LogPrefetcher prefetcher;
   private final HeadReader heads;
 
-  private final OutboxReader outboxReader;
-  private final InboxReader inboxReader;
+  private final OutboxStreams outboxStreams;
+  private final InboxStreams inboxStreams;
   private final ConnectionReader connections;
   private final List<UnfinalReader> unfinalReaders;
   private final BridgeAddress payer;
@@ -175,12 +175,12 @@ public final class EvmConnector implements ChainConnector {
     HeadFailover failover = new HeadFailover(options.headAgeMax(), environment.wallClock(), clock);
     this.heads = new HeadReader(pool, stateCache, finality, failover, profile);
     OutboxStateVerifier outboxVerifier = new OutboxStateVerifier(options.outbox());
-    this.outboxReader =
-        new OutboxReader(pool, options.outbox(), accumulator, stateCache, recent, outboxVerifier);
+    this.outboxStreams =
+        new OutboxStreams(pool, options.outbox(), accumulator, stateCache, recent, outboxVerifier);
     InboxStateVerifier inboxVerifier =
         new InboxStateVerifier(options.inbox(), options.deploymentBlock());
-    this.inboxReader =
-        new InboxReader(
+    this.inboxStreams =
+        new InboxStreams(
             pool,
             options.inbox(),
             new IndexedPayouts(options.tokenBridge(), options.routes()),
@@ -189,9 +189,9 @@ public final class EvmConnector implements ChainConnector {
             inboxVerifier);
     this.prefetcher =
         new LogPrefetcher(
-            options, profile, environment, endpoints, stateCache, recent, inboxReader);
+            options, profile, environment, endpoints, stateCache, recent, inboxStreams);
     EndpointCheck.Part inboxCheck =
-        (endpoint, latest) -> inboxReader.check(endpoint, chain, latest);
+        (endpoint, latest) -> inboxStreams.check(endpoint, chain, latest);
     EndpointCheck checks = new EndpointCheck(pool, heads, List.of(outboxVerifier, inboxCheck));
     pool.beforeEachRead(checks::startDue);
     this.connections = new ConnectionReader(pool, options.outbox(), options.inbox(), inboxVerifier);
@@ -253,7 +253,7 @@ public final class EvmConnector implements ChainConnector {
   public void dropCaches() {
     stateCache.clear();
     recent.clear();
-    outboxReader.forgetCursors();
+    outboxStreams.forgetCursors();
     heads.forget();
     pool.endpoints().forEach(EndpointState::checkSoon);
   }
@@ -269,7 +269,7 @@ public final class EvmConnector implements ChainConnector {
       StreamId stream, BlockRef block, long count, Hash32 acc, BlockHead finalized)
       throws ChainUnavailableException {
     requireSource(stream);
-    return outboxReader.resume(stream, block, count, acc, finalized);
+    return outboxStreams.resume(stream, block, count, acc, finalized);
   }
 
   @Override
@@ -279,10 +279,10 @@ public final class EvmConnector implements ChainConnector {
     requireSource(stream);
     Optional<OutboxRead.FinalityBroken> fork = heads.anchor().fork();
     if (fork.isPresent()) {
-      outboxReader.forgetCursors();
+      outboxStreams.forgetCursors();
       return fork.get();
     }
-    OutboxRead read = outboxReader.read(stream, cursor, finalized, blocksMax);
+    OutboxRead read = outboxStreams.read(stream, cursor, finalized, blocksMax);
     // Record a reorg of the cursor's block only if entries have been read. Before that, the block
     // may be the invention of a single endpoint, and no attestation depends on it.
     if (read instanceof OutboxRead.FinalityBroken replaced && cursor.count() > 0) {
@@ -303,7 +303,7 @@ public final class EvmConnector implements ChainConnector {
               + heads.anchor().block().orElseThrow().ref()
               + ", which this node has read");
     }
-    InboxState confirmed = inboxReader.confirm(incoming, finalized);
+    InboxState confirmed = inboxStreams.confirm(incoming, finalized);
     heads.anchor().onServed(confirmed.at());
     return confirmed;
   }
@@ -311,7 +311,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public OptionalLong sentCount(StreamId outgoing, BlockRef at) {
     requireSource(outgoing);
-    return outboxReader.cached(outgoing, at).stream()
+    return outboxStreams.cached(outgoing, at).stream()
         .mapToLong(OutboxLogs.StreamState::count)
         .findFirst();
   }
@@ -324,7 +324,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public InboxState inbox(StreamId stream, BlockRef at) throws ChainUnavailableException {
     requireDestination(stream);
-    InboxState state = inboxReader.state(stream, at);
+    InboxState state = inboxStreams.state(stream, at);
     // Without a new-head notification, the latest block's state is only known now.
     prefetcher.prefetch(stream.source());
     return state;
@@ -334,7 +334,7 @@ public final class EvmConnector implements ChainConnector {
   public List<InboxEvent> inboxEvents(StreamId incoming, long fromBlock, long toBlock)
       throws ChainUnavailableException {
     requireDestination(incoming);
-    List<InboxEvent> events = inboxReader.events(incoming, fromBlock, toBlock);
+    List<InboxEvent> events = inboxStreams.events(incoming, fromBlock, toBlock);
     events.forEach(routine::onEvent);
     return events;
   }
@@ -343,7 +343,7 @@ public final class EvmConnector implements ChainConnector {
   public Optional<ChainHistory> history() {
     RpcPool own = new RpcPool(rsm(), newEndpoints(), options.limits(), environment.steadyClock());
     return Optional.of(
-        new PastLogs(pool, own, inboxReader, options.outbox(), options.deploymentBlock()));
+        new PastLogs(pool, own, inboxStreams, options.outbox(), options.deploymentBlock()));
   }
 
   @Override
@@ -361,7 +361,7 @@ public final class EvmConnector implements ChainConnector {
 
   @Override
   public StakeTable remoteStakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    return inboxReader.stakeTable(source, epoch);
+    return inboxStreams.stakeTable(source, epoch);
   }
 
   @Override
@@ -380,7 +380,7 @@ public final class EvmConnector implements ChainConnector {
   public BelievedTable believed(RsmId source, InboxState inbox) throws ChainUnavailableException {
     // The node stores the epoch and its first bundle, but the given state may be one response's.
     return ChainConnector.super.believed(
-        source, inboxReader.confirmedState(new StreamId(source, rsm()), inbox.at()));
+        source, inboxStreams.confirmedState(new StreamId(source, rsm()), inbox.at()));
   }
 
   @Override
@@ -472,7 +472,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public boolean isAllReported(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
-    return outboxReader.isAllReported(outgoing);
+    return outboxStreams.isAllReported(outgoing);
   }
 
   @Override

@@ -42,18 +42,18 @@ public final class BridgeAbi {
   public static final Hash32 DELIVERED = topic(Inbox.DELIVERED_EVENT);
 
   /** The topic of {@code EntryFailed}, which carries the reason why an entry failed. */
-  static final Hash32 ENTRY_FAILED = topic(Inbox.ENTRYFAILED_EVENT);
+  public static final Hash32 ENTRY_FAILED = topic(Inbox.ENTRYFAILED_EVENT);
 
   /**
    * The topic of {@code Retried}, which the Inbox emits when a failed message is executed again.
    */
-  static final Hash32 RETRIED = topic(Inbox.RETRIED_EVENT);
+  public static final Hash32 RETRIED = topic(Inbox.RETRIED_EVENT);
 
   /**
    * The topic of {@code ReceiptReceived}, which carries the outcomes of entries that this chain
    * sent ([DLV-4]).
    */
-  static final Hash32 RECEIPT_RECEIVED = topic(Inbox.RECEIPTRECEIVED_EVENT);
+  public static final Hash32 RECEIPT_RECEIVED = topic(Inbox.RECEIPTRECEIVED_EVENT);
 
   /**
    * The topic of {@code AnswerReceived}, which the Inbox emits when it reports a message's outcome

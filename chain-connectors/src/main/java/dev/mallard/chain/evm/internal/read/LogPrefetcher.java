@@ -64,7 +64,7 @@ public final class LogPrefetcher {
   private final List<RpcEndpoint> endpoints = new ArrayList<>();
   private final HeadStateCache states;
   private final RecentBlocks recent;
-  private final InboxReader inbox;
+  private final InboxStreams inbox;
   private final InstantSource clock;
 
   /** The last block that was tried for each remote chain. An idle chain's is not fetched again. */
@@ -98,7 +98,7 @@ public final class LogPrefetcher {
       List<RpcEndpoint> poolEndpoints,
       HeadStateCache states,
       RecentBlocks recent,
-      InboxReader inbox) {
+      InboxStreams inbox) {
     this.options = options;
     this.states = states;
     this.recent = recent;

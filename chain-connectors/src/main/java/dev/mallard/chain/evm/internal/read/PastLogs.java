@@ -33,7 +33,7 @@ import java.util.Set;
  * @param own separate clients of the same URLs, so that refusals lower none of relaying's limits
  */
 public record PastLogs(
-    RpcPool relaying, RpcPool own, InboxReader inbox, BridgeAddress outbox, long firstBlock)
+    RpcPool relaying, RpcPool own, InboxStreams inbox, BridgeAddress outbox, long firstBlock)
     implements ChainHistory {
 
   /** Skips block 0, which has no logs, and does not exist on a Cosmos chain. */

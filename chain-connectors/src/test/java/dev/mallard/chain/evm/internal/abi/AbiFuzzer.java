@@ -6,6 +6,7 @@ import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.Selectors;
+import dev.mallard.chain.evm.internal.contracts.InboxEventDecoder;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
 import dev.mallard.chain.evm.internal.contracts.SentLog;

@@ -1,8 +1,9 @@
-package dev.mallard.chain.evm.internal.abi;
+package dev.mallard.chain.evm.internal.contracts;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;

@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * HeadStateCache} has the contract's state, an idle stream costs only an occasional request, to
  * advance its cursor. Thread-safe.
  */
-public final class OutboxReader {
+public final class OutboxStreams {
 
   /**
    * How many blocks an idle stream's cursor may lag behind the finalized head. Beyond that it
@@ -59,7 +59,7 @@ public final class OutboxReader {
   /** Each stream's last cursor that was inside a block. */
   private final Map<StreamId, OutboxCursor> openCursors = new ConcurrentHashMap<>();
 
-  public OutboxReader(
+  public OutboxStreams(
       RpcPool pool,
       BridgeAddress outbox,
       Accumulator accumulator,

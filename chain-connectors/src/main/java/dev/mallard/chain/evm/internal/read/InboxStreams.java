@@ -11,7 +11,7 @@ import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.abi.InboxEventDecoder;
+import dev.mallard.chain.evm.internal.contracts.InboxEventDecoder;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -48,9 +48,9 @@ import org.slf4j.LoggerFactory;
  * Reads the Inbox: its state by block hash, its events for display, and the remote validator sets
  * that it stores.
  */
-public final class InboxReader {
+public final class InboxStreams {
   private static final int STAKE_BITS = 96;
-  private static final Logger LOG = LoggerFactory.getLogger(InboxReader.class);
+  private static final Logger LOG = LoggerFactory.getLogger(InboxStreams.class);
 
   private final RpcPool pool;
   private final BridgeAddress inbox;
@@ -59,7 +59,7 @@ public final class InboxReader {
   private final InboxStateVerifier verifier;
   private final IndexedPayouts payouts;
 
-  public InboxReader(
+  public InboxStreams(
       RpcPool pool,
       BridgeAddress inbox,
       IndexedPayouts payouts,
