@@ -1,9 +1,6 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
-
-import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import java.math.BigInteger;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 
 /** Detects whether an Outbox records bundle limits for its streams ([OUT-3]). */
 public final class BundleLimitsReader {
@@ -16,7 +13,6 @@ public final class BundleLimitsReader {
    * revert of a missing function.
    */
   public static boolean isVersion1(String outboxCode) {
-    return BridgeAbi.hasFunction(outboxCode, OUTBOX.firstEpoch(BigInteger.ZERO))
-        && !BridgeAbi.hasFunction(outboxCode, OUTBOX.limits(BigInteger.ZERO));
+    return OutboxReader.lacksLimits(outboxCode);
   }
 }

@@ -1,8 +1,8 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
-
-import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +12,7 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.protocol.core.Response;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthGetCode;
+import org.web3j.utils.Numeric;
 
 /**
  * The version of a deployment's contracts, as its Outbox reports it.
@@ -75,18 +76,16 @@ public record ContractsVersion(long major, long minor) {
    */
   public static ContractsVersion read(Web3j web3j, String outbox) throws IOException {
     EthGetCode code = web3j.ethGetCode(outbox, DefaultBlockParameterName.LATEST).send();
-    if (!BridgeAbi.hasFunction(resultOf(code), OUTBOX.VERSION())) {
+    if (!OutboxReader.hasVersion(resultOf(code))) {
       return UNVERSIONED;
     }
-    Transaction call =
-        Transaction.createEthCallTransaction(null, outbox, OUTBOX.VERSION().encodeFunctionCall());
+    View<ContractsVersion> version = new OutboxReader(BridgeAddress.fromHex(outbox)).version();
+    Transaction call = Transaction.createEthCallTransaction(null, outbox, version.data());
     String response = resultOf(web3j.ethCall(call, DefaultBlockParameterName.LATEST).send());
     if (!response.matches("0x(0{60}\\p{XDigit}{4}){2}")) {
       throw new IOException("the contract at " + outbox + " reports no valid version");
     }
-    return new ContractsVersion(
-        Long.parseLong(response.substring(62, 66), 16),
-        Long.parseLong(response.substring(126), 16));
+    return version.decode(Numeric.hexStringToByteArray(response));
   }
 
   private static String resultOf(Response<String> response) throws IOException {

@@ -1,7 +1,5 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.INBOX;
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
 
 import dev.mallard.chain.Accumulator;
@@ -32,6 +30,9 @@ import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.UnfinalEntries;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.ValidatorList;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.read.BundleLimitsQuery;
 import dev.mallard.chain.evm.internal.read.ChainClock;
 import dev.mallard.chain.evm.internal.read.ConnectionReader;
@@ -44,7 +45,6 @@ import dev.mallard.chain.evm.internal.read.InboxStateVerifier;
 import dev.mallard.chain.evm.internal.read.InboxStreams;
 import dev.mallard.chain.evm.internal.read.IndexedPayouts;
 import dev.mallard.chain.evm.internal.read.LogPrefetcher;
-import dev.mallard.chain.evm.internal.read.OutboxLogs;
 import dev.mallard.chain.evm.internal.read.OutboxStart;
 import dev.mallard.chain.evm.internal.read.OutboxStateVerifier;
 import dev.mallard.chain.evm.internal.read.OutboxStreams;
@@ -56,15 +56,16 @@ import dev.mallard.chain.evm.internal.registry.RegistryCalls;
 import dev.mallard.chain.evm.internal.registry.RegistryDuties;
 import dev.mallard.chain.evm.internal.registry.RegistryReport;
 import dev.mallard.chain.evm.internal.routine.EvmRoutine;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointState;
 import dev.mallard.chain.evm.internal.rpc.HttpEnvironment;
-import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.tx.EvmSubmitter;
 import dev.mallard.chain.evm.internal.tx.NonceQueue;
 import dev.mallard.chain.evm.internal.tx.RoutineSender;
 import dev.mallard.chain.evm.internal.tx.SenderAccount;
+import dev.mallard.chain.model.StreamState;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -72,6 +73,7 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -311,9 +313,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public OptionalLong sentCount(StreamId outgoing, BlockRef at) {
     requireSource(outgoing);
-    return outboxStreams.cached(outgoing, at).stream()
-        .mapToLong(OutboxLogs.StreamState::count)
-        .findFirst();
+    return outboxStreams.cached(outgoing, at).stream().mapToLong(StreamState::count).findFirst();
   }
 
   @Override
@@ -367,13 +367,10 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public Optional<Instant> believesUntil(RsmId source, BlockRef at)
       throws ChainUnavailableException {
-    RpcCall call = RpcCall.view(options.inbox(), INBOX.tableEnd(id(source)), at);
+    View<BigInteger> end = new InboxReader(options.inbox()).tableEnd(id(source));
     return pool.confirmedConstant(
         "the end of the Inbox's trusting period for the validators of chain " + source,
-        endpoint ->
-            Optional.of(
-                Instant.ofEpochSecond(
-                    endpoint.send(call).abi("the contract's return data").number(0))));
+        endpoint -> Optional.of(Instant.ofEpochSecond(AbiReader.toLong(end.from(endpoint, at)))));
   }
 
   @Override
@@ -386,16 +383,12 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public Epoch firstEpoch(StreamId outgoing) throws ChainUnavailableException {
     requireSource(outgoing);
-    RpcCall call =
-        RpcCall.view(
-            options.outbox(),
-            OUTBOX.firstEpoch(id(outgoing.destination())),
-            heads().finalized().ref());
+    View<BigInteger> first =
+        new OutboxReader(options.outbox()).firstEpoch(id(outgoing.destination()));
+    BlockRef finalized = heads().finalized().ref();
     return pool.confirmedConstant(
         "the first epoch of stream " + outgoing,
-        endpoint ->
-            new Epoch(
-                Math.max(1, endpoint.send(call).abi("the contract's return data").number(0))));
+        endpoint -> new Epoch(Math.max(1, AbiReader.toLong(first.from(endpoint, finalized)))));
   }
 
   @Override

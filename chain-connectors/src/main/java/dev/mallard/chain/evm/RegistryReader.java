@@ -1,13 +1,13 @@
 package dev.mallard.chain.evm;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.ValidatorList;
-import dev.mallard.chain.evm.internal.abi.RegistryTableResponse;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -26,8 +26,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * Reads a chain's StakeRegistry contract. Validator sets are always read at a finalized block, so
@@ -41,8 +41,6 @@ public final class RegistryReader implements ValidatorList {
   public static final BridgeAddress NOBODY =
       BridgeAddress.fromHex("0xffffffffffffffffffffffffffffffffffffffff");
 
-  private static final int STAKE_BITS = 96;
-
   /**
    * The byte offset of the expiry time in the payload of a validator set update. It follows a type
    * byte and the 8-byte epoch number.
@@ -50,7 +48,7 @@ public final class RegistryReader implements ValidatorList {
   private static final int EXPIRY_OFFSET = 1 + Long.BYTES;
 
   private final RpcPool pool;
-  private final BridgeAddress contract;
+  private final StakeRegistryReader reader;
   private final RsmId chain;
   private volatile @Nullable Registry lastRead;
 
@@ -81,7 +79,7 @@ public final class RegistryReader implements ValidatorList {
 
   RegistryReader(RpcPool pool, RsmId chain, BridgeAddress contract) {
     this.chain = chain;
-    this.contract = contract;
+    this.reader = new StakeRegistryReader(contract);
     this.pool = pool;
   }
 
@@ -108,16 +106,17 @@ public final class RegistryReader implements ValidatorList {
   public StakeTable table(Epoch epoch) throws IOException {
     return pool.confirmedConstant(
         "the validators of epoch " + epoch,
-        endpoint -> registry(endpoint, BlockReader.finalized(endpoint), epoch.number()).table());
+        endpoint ->
+            call(endpoint, reader.registry(chain, epoch), BlockReader.finalized(endpoint)).table());
   }
 
   @Override
   public Optional<Instant> trustedUntil(Epoch epoch) throws IOException {
-    var update = REGISTRY.tableUpdate(unsigned(epoch.number()));
+    View<Bytes> update = reader.tableUpdate(unsigned(epoch.number()));
     return pool.confirmedConstant(
         "the trusting period of epoch " + epoch,
         endpoint -> {
-          byte[] payload = call(endpoint, update, BlockReader.finalized(endpoint)).dynamicBytes(0);
+          byte[] payload = call(endpoint, update, BlockReader.finalized(endpoint)).toArrayUnsafe();
           long end =
               payload.length < EXPIRY_OFFSET + Long.BYTES
                   ? -1
@@ -137,18 +136,20 @@ public final class RegistryReader implements ValidatorList {
    */
   @Override
   public boolean isBonded(BridgeAddress key) throws IOException {
-    RpcCall call = RpcCall.view(contract, REGISTRY.links(key.toHex()), "latest");
+    View<StakeRegistryReader.Link> view = reader.links(key);
     return pool.confirmed(
         "the bond of " + key,
         endpoint -> {
-          AbiReader link = sendCall(endpoint, call, "the newest block", FailureKind.OTHER);
-          return !link.address(0).equals(BridgeAddress.ZERO)
-              || link.unsigned(1, STAKE_BITS).signum() > 0;
+          StakeRegistryReader.Link link =
+              view.decoder()
+                  .from(
+                      sendCall(endpoint, view.at("latest"), "the newest block", FailureKind.OTHER));
+          return link.isListed() || link.stake().signum() > 0;
         });
   }
 
   private String noEpoch() {
-    return "StakeRegistry " + contract + " of chain " + chain + " has no epoch yet";
+    return "StakeRegistry " + reader.contract() + " of chain " + chain + " has no epoch yet";
   }
 
   /**
@@ -158,32 +159,18 @@ public final class RegistryReader implements ValidatorList {
    */
   private Registry read(RpcEndpoint endpoint, AtomicBoolean isEmpty) throws EndpointFaultException {
     BlockRef finalized = BlockReader.finalized(endpoint);
-    long epoch = call(endpoint, REGISTRY.epoch(), finalized).number(0);
+    long epoch = AbiReader.toLong(call(endpoint, reader.epoch(), finalized));
     if (epoch == 0) {
       isEmpty.set(true);
       throw new EndpointFaultException(noEpoch());
     }
-    return registry(endpoint, finalized, epoch);
+    return call(endpoint, reader.registry(chain, new Epoch(epoch)), finalized);
   }
 
-  private Registry registry(RpcEndpoint endpoint, BlockRef finalized, long epoch)
+  private <T> T call(RpcEndpoint endpoint, View<T> view, BlockRef at)
       throws EndpointFaultException {
-    var table = REGISTRY.table(unsigned(epoch));
-    RegistryTableResponse response = RegistryTableResponse.decode(call(endpoint, table, finalized));
-    try {
-      return Registry.of(chain, new Epoch(epoch), response.entries(), response.faultModel());
-    } catch (IllegalArgumentException unsound) {
-      throw new EndpointFaultException("invalid validator set: " + unsound.getMessage(), unsound);
-    }
-  }
-
-  private AbiReader call(RpcEndpoint endpoint, RemoteFunctionCall<?> function, BlockRef at)
-      throws EndpointFaultException {
-    return sendCall(
-        endpoint,
-        RpcCall.view(contract, function, at),
-        "the finalized block " + at.number(),
-        FailureKind.NOT_DEPLOYED);
+    String block = "the finalized block " + at.number();
+    return view.decoder().from(sendCall(endpoint, view.at(at), block, FailureKind.NOT_DEPLOYED));
   }
 
   private AbiReader sendCall(
@@ -194,7 +181,7 @@ public final class RegistryReader implements ValidatorList {
         .send(call)
         .abi(
             "the StakeRegistry's return data",
-            contract + " in " + block + ": " + remedy,
+            reader.contract() + " in " + block + ": " + remedy,
             ifMissing);
   }
 }

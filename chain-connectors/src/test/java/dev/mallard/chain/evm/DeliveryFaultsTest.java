@@ -116,7 +116,7 @@ final class DeliveryFaultsTest {
                     "to",
                     bridge.inbox().toHex(),
                     "data",
-                    BridgeAbi.stream(stream.source()).encodeFunctionCall()),
+                    BridgeAbi.INBOX.stream(BridgeAbi.id(stream.source())).encodeFunctionCall()),
                 "latest")
             .stringValue();
     return Long.parseLong(response.substring(2, 66), 16);

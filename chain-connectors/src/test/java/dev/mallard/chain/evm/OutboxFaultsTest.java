@@ -347,7 +347,7 @@ final class OutboxFaultsTest {
         "to",
         bridge.outbox().toHex(),
         "data",
-        BridgeAbi.stream(TestBridge.OTHER).encodeFunctionCall());
+        BridgeAbi.OUTBOX.stream(BridgeAbi.id(TestBridge.OTHER)).encodeFunctionCall());
   }
 
   @Test

@@ -2,9 +2,12 @@ package dev.mallard.chain.evm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.evm.internal.abi.RegistryTableResponse;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
+import dev.mallard.stake.RsmId;
 import java.util.Arrays;
 import java.util.HexFormat;
 import net.jqwik.api.ForAll;
@@ -22,8 +25,12 @@ class RegistryResponsePropertyTest {
     bytes[offset % bytes.length] ^= damage;
     byte[] truncated = Arrays.copyOf(bytes, Math.min(length, bytes.length));
     try {
-      RegistryTableResponse decoded = RegistryTableResponse.decode(new AbiReader(truncated));
-      assertTrue(decoded.entries().size() <= truncated.length / 32);
+      var decoded =
+          new StakeRegistryReader(BridgeAddress.ZERO)
+              .registry(new RsmId(1), new Epoch(1))
+              .decoder()
+              .from(new AbiReader(truncated));
+      assertTrue(decoded.table().size() <= truncated.length / 32);
     } catch (EndpointFaultException refused) {
       assertTrue(refused.getMessage() != null);
     }

@@ -1,6 +1,10 @@
 package dev.mallard.chain.evm.internal.abi;
 
 import dev.mallard.chain.TypedData;
+import dev.mallard.contracts.BridgedToken;
+import dev.mallard.contracts.Council;
+import dev.mallard.contracts.GasPool;
+import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.QbftHeaderStake;
@@ -71,20 +75,19 @@ public final class BridgeAbi {
       TokenBridge.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
   public static final TokenRoute ROUTE = TokenRoute.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+  public static final GasPool GAS_POOL = GasPool.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+  public static final Gateway GATEWAY = Gateway.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+  public static final Council COUNCIL = Council.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
-  /** Encodes calls of the QBFT header adapter, and {@code stakeOf} of any stake module. */
+  /** Encodes the calls of any ERC-20 token. */
+  public static final BridgedToken TOKEN =
+      BridgedToken.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+
+  /** Encodes calls of the QBFT header adapter. */
   public static final QbftHeaderStake HEADER_STAKE =
       QbftHeaderStake.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
   private BridgeAbi() {}
-
-  /**
-   * Returns the call {@code stream(uint64)}. The Outbox and the Inbox share its encoding, but
-   * return different fields.
-   */
-  public static RemoteFunctionCall<?> stream(RsmId other) {
-    return OUTBOX.stream(id(other));
-  }
 
   /** Encodes a chain id as a log topic. */
   public static Hash32 topic(RsmId other) {

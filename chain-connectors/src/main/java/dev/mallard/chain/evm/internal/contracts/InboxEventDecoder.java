@@ -11,7 +11,6 @@ import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.tuweni.bytes.Bytes;
 
 /** Decodes the Inbox's logs into {@link InboxEvent}s. */
 public final class InboxEventDecoder {
@@ -53,33 +52,36 @@ public final class InboxEventDecoder {
 
   private static InboxEvent decode(Hash32 event, LogRecord log, BlockHead head)
       throws EndpointFaultException {
-    AbiReader data = log.data();
+
     if (event.equals(BridgeAbi.DELIVERED)) {
+      InboxReader.Delivered delivered = InboxReader.DELIVERED.read(log);
       return new InboxEvent.Delivered(
           head,
           log.transaction(),
-          data.number(0),
-          data.number(2),
-          data.address(4),
-          outcomes(data.dynamicBytes(5)));
+          delivered.firstIndex(),
+          delivered.sequence(),
+          delivered.submitter(),
+          outcomes(delivered.outcomes().toArrayUnsafe()));
     }
     if (event.equals(BridgeAbi.ENTRY_FAILED)) {
       return new InboxEvent.EntryFailed(
-          head, log.transaction(), log.entryIndex(), Bytes.wrap(data.dynamicBytes(0)));
+          head, log.transaction(), log.entryIndex(), InboxReader.ENTRY_FAILED.read(log));
     }
     if (event.equals(BridgeAbi.RETRIED)) {
       return new InboxEvent.Retried(head, log.transaction(), log.entryIndex());
     }
     if (event.equals(BridgeAbi.ANSWER_RECEIVED)) {
+      InboxReader.Answer answer = InboxReader.ANSWER_RECEIVED.read(log);
       return new InboxEvent.AnswerReceived(
           head,
           log.transaction(),
           log.entryIndex(),
-          outcome(data.unsigned(0, Byte.SIZE).intValue()),
-          Bytes.wrap(data.dynamicBytes(1)),
-          data.bool(2),
-          data.number(3));
+          outcome(answer.outcome()),
+          answer.answer(),
+          answer.handled(),
+          answer.entry());
     }
+    AbiReader data = log.data();
     byte[] outcomes = data.dynamicBytes(1);
     if (outcomes.length > OUTCOMES_MAX) {
       throw new EndpointFaultException("oversized receipt: " + outcomes.length + " entries");

@@ -37,7 +37,7 @@ public record PayoutReader(RsmId chain, BridgeAddress contract, boolean isRoute)
 
   /** Reads the id of the newest payout that had to wait. Ids count from 1. */
   public View<Long> count() {
-    return new View<>(contract, BRIDGE.delayedCount(), result -> result.number(0));
+    return View.number(contract, BRIDGE.delayedCount());
   }
 
   /**
@@ -84,12 +84,12 @@ public record PayoutReader(RsmId chain, BridgeAddress contract, boolean isRoute)
    * waits. A TokenBridge of version 1 lacks this view.
    */
   public View<Hash32> cause(long id) {
-    return new View<>(contract, BRIDGE.causeOf(unsigned(id)), result -> result.hash(0));
+    return View.hash(contract, BRIDGE.causeOf(unsigned(id)));
   }
 
   /** Reads whether the payouts that a remote chain has caused are paused. */
   public View<Boolean> isPaused(long remote) {
-    return new View<>(contract, BRIDGE.isPaused(unsigned(remote)), result -> result.bool(0));
+    return View.bool(contract, BRIDGE.isPaused(unsigned(remote)));
   }
 
   /** Reads the capacity of the rate limit that applies to a payout; zero if none is set. */
@@ -106,7 +106,6 @@ public record PayoutReader(RsmId chain, BridgeAddress contract, boolean isRoute)
    * refusal is recorded. Only a route that is newer than release 0.5.0 has this view.
    */
   public View<BigInteger> cancellableAt(long id) {
-    return new View<>(
-        contract, ROUTE.cancellableAt(unsigned(id)), result -> result.unsigned(0, 256));
+    return View.unsigned(contract, ROUTE.cancellableAt(unsigned(id)), 256);
   }
 }

@@ -6,18 +6,15 @@ import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcPool.Decoder;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Bool;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.abi.datatypes.DynamicStruct;
-import org.web3j.abi.datatypes.Function;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.Utf8String;
 import org.web3j.abi.datatypes.generated.Uint256;
@@ -36,7 +33,7 @@ public record StakingReader(BridgeAddress contract) {
 
   /** Reads a result that is exactly one number; any other result is empty. */
   public View<Optional<BigInteger>> number(String function, Type<?>... arguments) {
-    return view(function, StakingReader::onlyNumber, arguments);
+    return view(function, View::onlyNumber, arguments);
   }
 
   /** Reads a result that is exactly one number of seconds, of at most 68 years. */
@@ -44,7 +41,7 @@ public record StakingReader(BridgeAddress contract) {
     return view(
         function,
         result ->
-            onlyNumber(result)
+            View.onlyNumber(result)
                 .filter(seconds -> seconds.bitLength() < Integer.SIZE)
                 .map(seconds -> Duration.ofSeconds(seconds.longValueExact())));
   }
@@ -102,14 +99,7 @@ public record StakingReader(BridgeAddress contract) {
   }
 
   private <T> View<T> view(String function, Decoder<T> decoder, Type<?>... arguments) {
-    String data = FunctionEncoder.encode(new Function(function, List.of(arguments), List.of()));
-    return new View<>(contract, data, decoder);
-  }
-
-  private static Optional<BigInteger> onlyNumber(AbiReader result) throws EndpointFaultException {
-    return result.size() == Hash32.HASH_BYTES
-        ? Optional.of(result.unsigned(0, 256))
-        : Optional.empty();
+    return View.named(contract, function, decoder, arguments);
   }
 
   private static <T> List<T> each(List<AbiReader> elements, Decoder<T> decoder)

@@ -1,13 +1,12 @@
 package dev.mallard.chain.evm.internal.read;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.evm.BundleLimitsReader;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -51,19 +50,8 @@ public final class BundleLimitsQuery {
         Numeric.toHexString(endpoint.send(code).object("the Outbox's code").asData()))) {
       return Optional.of(BundleLimits.V1);
     }
-    RpcCall call = RpcCall.view(outbox, OUTBOX.limits(id(destination)), finalized);
-    AbiReader fields = endpoint.send(call).abi("the bundle limits");
-    long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
-    int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
-    int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());
-    boolean isFixed = fields.bool(3);
-    return isFixed ? Optional.of(new BundleLimits(entries, payloadBytes, gas)) : Optional.empty();
-  }
-
-  private static long limit(long value, long max) throws EndpointFaultException {
-    if (value < 1 || value > max) {
-      throw new EndpointFaultException("bundle limit " + value + " is not between 1 and " + max);
-    }
-    return value;
+    OutboxReader.Limits limits =
+        new OutboxReader(outbox).limits(id(destination)).from(endpoint, finalized);
+    return limits.isFixed() ? Optional.of(limits.bundles()) : Optional.empty();
   }
 }

@@ -2,8 +2,6 @@ package dev.mallard.chain.evm.internal.read;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.INBOX;
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
 
 import dev.mallard.chain.BlockRef;
@@ -12,9 +10,10 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxRecovery;
 import dev.mallard.chain.NamedOutboxes;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
-import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -59,11 +58,10 @@ public final class ConnectionReader {
     }
     // This call throws unless the stream is connected.
     BundleLimits _ = BundleLimitsQuery.read(pool, outbox, outgoing, finalized);
-    RpcCall call = RpcCall.view(outbox, OUTBOX.outboxAt(id(outgoing.destination())), finalized);
+    View<BridgeAddress> view = new OutboxReader(outbox).outboxAt(id(outgoing.destination()));
     BridgeAddress remote =
         pool.confirmedConstant(
-            "the signing domain of stream " + outgoing,
-            endpoint -> endpoint.send(call).abi("the contract's return data").address(0));
+            "the signing domain of stream " + outgoing, endpoint -> view.from(endpoint, finalized));
     return remote.equals(BridgeAddress.ZERO)
         ? Optional.empty()
         : Optional.of(new NamedOutboxes(outbox, remote));
@@ -77,17 +75,17 @@ public final class ConnectionReader {
     if (!version().has(REWIND)) {
       return InboxRecovery.NONE;
     }
-    RpcCall call = RpcCall.view(inbox, INBOX.recoveryOf(id(incoming.source())), at);
+    View<InboxReader.Recovery> view = new InboxReader(inbox).recoveryOf(id(incoming.source()));
     @Nullable InboxRecovery known = recoveries.get(incoming);
     InboxRecovery recovery =
         pool.confirmedChange(
             "the validator set replacements of stream " + incoming,
             known,
             endpoint -> {
-              AbiReader fields = endpoint.send(call).abi("the contract's return data");
-              long unfinished = fields.bool(0) ? 1 : 0;
+              InboxReader.Recovery stored = view.from(endpoint, at);
+              long unfinished = stored.isUnwinding() ? 1 : 0;
               return new InboxRecovery(
-                  fields.number(4) - unfinished, fields.number(1), fields.number(3));
+                  stored.replacements() - unfinished, stored.count(), stored.voidUntil());
             });
     if (recovery.hasRewound() && !recovery.equals(known)) {
       verifier.onRewound(incoming.source(), at);

@@ -1,13 +1,12 @@
 package dev.mallard.chain.evm.internal.read;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.INBOX;
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
-
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.Mistake;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
@@ -39,14 +38,15 @@ public record ContractsCheck(RpcPool pool, EvmOptions options) {
       throws EndpointFaultException {
     BridgeAddress outbox = options.outbox();
     BridgeAddress inbox = options.inbox();
+    List<View<BridgeAddress>> views =
+        List.of(
+            new OutboxReader(outbox).inbox(),
+            new InboxReader(inbox).outbox(),
+            new InboxReader(outbox).outbox());
     List<RpcResponse> responses =
-        endpoint.send(
-            List.of(
-                RpcCall.view(outbox, OUTBOX.inbox(), "latest"),
-                RpcCall.view(inbox, INBOX.outbox(), "latest"),
-                RpcCall.view(outbox, INBOX.outbox(), "latest")));
-    Optional<BridgeAddress> inboxOfOutbox = returnedAddress(responses.getFirst());
-    Optional<BridgeAddress> outboxOfInbox = returnedAddress(responses.get(1));
+        endpoint.send(views.stream().map(view -> view.at("latest")).toList());
+    Optional<BridgeAddress> inboxOfOutbox = returnedAddress(views.getFirst(), responses.getFirst());
+    Optional<BridgeAddress> outboxOfInbox = returnedAddress(views.get(1), responses.get(1));
     boolean isOutboxNamed = outboxOfInbox.equals(Optional.of(outbox));
     boolean isInboxNamed = inboxOfOutbox.equals(Optional.of(inbox));
     if (isOutboxNamed && isInboxNamed) {
@@ -78,7 +78,8 @@ public record ContractsCheck(RpcPool pool, EvmOptions options) {
                   + inboxOfOutbox.get()
                   + ": write both addresses from the same deployment"));
     }
-    String swappedHint = returnedAddress(responses.get(2)).isPresent() ? "this is the Inbox: " : "";
+    String swappedHint =
+        returnedAddress(views.get(2), responses.get(2)).isPresent() ? "this is the Inbox: " : "";
     return List.of(
         configError("outbox", outbox, swappedHint + "write the address of this chain's Outbox"),
         configError("inbox", inbox, "write the address of this chain's Inbox"));
@@ -96,10 +97,8 @@ public record ContractsCheck(RpcPool pool, EvmOptions options) {
     }
     RpcResponse before =
         endpoint.send(
-            RpcCall.view(
-                options.outbox(),
-                BridgeAbi.stream(outgoing.destination()),
-                RpcCall.quantity(start - 1)));
+            new OutboxReader(options.outbox())
+                .stream(BridgeAbi.id(outgoing.destination())).at(RpcCall.quantity(start - 1)));
     if (before instanceof RpcResponse.Failure || data(before).length == 0) {
       return List.of(); // The state is pruned, or the Outbox was not deployed yet.
     }
@@ -123,13 +122,12 @@ public record ContractsCheck(RpcPool pool, EvmOptions options) {
    * Returns the address that a getter returned, or empty if the result is not a single word or is
    * the zero address.
    */
-  private static Optional<BridgeAddress> returnedAddress(RpcResponse response)
-      throws EndpointFaultException {
-    byte[] data = data(response);
-    if (data.length != WORD_BYTES) {
+  private static Optional<BridgeAddress> returnedAddress(
+      View<BridgeAddress> getter, RpcResponse response) throws EndpointFaultException {
+    if (data(response).length != WORD_BYTES) {
       return Optional.empty();
     }
-    return Optional.of(new AbiReader(data).address(0)).filter(a -> !a.equals(BridgeAddress.ZERO));
+    return Optional.of(getter.in(response)).filter(a -> !a.equals(BridgeAddress.ZERO));
   }
 
   /**

@@ -1,10 +1,8 @@
 package dev.mallard.chain.evm.internal.read;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
-
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
@@ -28,11 +26,10 @@ public final class ContractsVersionQuery {
    */
   public static ContractsVersion read(Rpc rpc, BridgeAddress outbox) throws EndpointFaultException {
     byte[] code = rpc.send(RpcCall.code(outbox, "latest")).object("the Outbox's code").asData();
-    if (!BridgeAbi.hasFunction(Numeric.toHexString(code), OUTBOX.VERSION())) {
+    if (!OutboxReader.hasVersion(Numeric.toHexString(code))) {
       return ContractsVersion.UNVERSIONED;
     }
-    RpcCall call = RpcCall.view(outbox, OUTBOX.VERSION(), "latest");
-    AbiReader fields = rpc.send(call).abi("the contracts' version");
-    return new ContractsVersion(fields.number(0), fields.number(1));
+    View<ContractsVersion> version = new OutboxReader(outbox).version();
+    return version.in(rpc.send(version.at("latest")));
   }
 }

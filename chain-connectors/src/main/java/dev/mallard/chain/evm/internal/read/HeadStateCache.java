@@ -3,6 +3,7 @@ package dev.mallard.chain.evm.internal.read;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.BridgeAddress;
@@ -121,8 +122,10 @@ public final class HeadStateCache {
   private Query query(List<RsmId> others, Hash32 block) {
     List<RpcCall> calls = new ArrayList<>();
     for (RsmId other : others) {
+      // The Inbox's view has the same call data as the Outbox's.
       String data =
-          callData.computeIfAbsent(other, id -> BridgeAbi.stream(id).encodeFunctionCall());
+          callData.computeIfAbsent(
+              other, chain -> new OutboxReader(outbox).stream(BridgeAbi.id(chain)).data());
       calls.add(RpcCall.call(inbox, data, RpcCall.atBlockHash(block)));
       calls.add(RpcCall.call(outbox, data, RpcCall.atBlockHash(block)));
     }

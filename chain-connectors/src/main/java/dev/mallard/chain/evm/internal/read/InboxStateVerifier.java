@@ -5,7 +5,8 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogFilter;
@@ -60,9 +61,8 @@ public final class InboxStateVerifier {
       return new Position(state.count(), state.sequence(), state.acc());
     }
 
-    static Position of(LogRecord delivered) throws EndpointFaultException {
-      AbiReader data = delivered.data();
-      return new Position(data.number(1), data.number(2), data.hash(3));
+    static Position of(InboxReader.Delivered event) {
+      return new Position(event.count(), event.sequence(), event.acc());
     }
   }
 
@@ -296,7 +296,8 @@ public final class InboxStateVerifier {
       }
       if (!page.logs().isEmpty()) {
         LogRecord log = page.logs().getLast();
-        return new Search(Optional.of(new Delivered(Position.of(log), log.block())), page.from());
+        Position position = Position.of(InboxReader.DELIVERED.read(log));
+        return new Search(Optional.of(new Delivered(position, log.block())), page.from());
       }
       to = page.from() - 1;
       window = Math.min(blocksMax, window * WINDOW_GROWTH);
@@ -314,10 +315,9 @@ public final class InboxStateVerifier {
    */
   private boolean wasReplaced(RpcEndpoint endpoint, RsmId source, InboxState state)
       throws EndpointFaultException {
-    RpcResponse response =
-        endpoint.send(
-            RpcCall.view(inbox, BridgeAbi.INBOX.recoveryOf(BridgeAbi.id(source)), state.at()));
+    View<InboxReader.Recovery> view = new InboxReader(inbox).recoveryOf(BridgeAbi.id(source));
+    RpcResponse response = endpoint.send(view.at(state.at()));
     return !(response instanceof RpcResponse.Failure failure && failure.isRevert())
-        && response.abi("the Inbox's replacements").number(4) > 0;
+        && view.in(response).replacements() > 0;
   }
 }

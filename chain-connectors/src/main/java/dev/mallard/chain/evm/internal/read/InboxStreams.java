@@ -1,6 +1,5 @@
 package dev.mallard.chain.evm.internal.read;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.INBOX;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 
@@ -12,6 +11,8 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.InboxState;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.contracts.InboxEventDecoder;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -23,15 +24,13 @@ import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
-import dev.mallard.stake.FaultModel;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
-import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.stake.Validator;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * that it stores.
  */
 public final class InboxStreams {
-  private static final int STAKE_BITS = 96;
+
   private static final Logger LOG = LoggerFactory.getLogger(InboxStreams.class);
 
   private final RpcPool pool;
@@ -102,7 +101,7 @@ public final class InboxStreams {
 
   /** Reads the state without the cache, and requires two responses to agree ([OUT-5]). */
   public InboxState confirmedState(StreamId stream, BlockRef at) throws ChainUnavailableException {
-    RpcCall call = RpcCall.view(inbox, BridgeAbi.stream(stream.source()), at);
+    RpcCall call = stateCall(stream.source(), at);
     return pool.confirmedConstant(
         "the Inbox at block " + at, endpoint -> state(stream, at, endpoint.send(call)));
   }
@@ -115,8 +114,7 @@ public final class InboxStreams {
    * state that was read again at the same block and passes.
    */
   public InboxState confirm(StreamId stream, InboxState claimed) throws ChainUnavailableException {
-    Supplier<RpcCall> call =
-        () -> RpcCall.view(inbox, BridgeAbi.stream(stream.source()), claimed.at());
+    Supplier<RpcCall> call = () -> stateCall(stream.source(), claimed.at());
     // With a quorum above one, several endpoints have agreed on the claimed state. It is then not
     // read again, so that a single endpoint's response cannot replace it.
     RpcPool.Reading<InboxState> readState =
@@ -138,18 +136,23 @@ public final class InboxStreams {
   public void check(RpcEndpoint endpoint, RsmId chain, BlockRef latest)
       throws EndpointFaultException {
     for (RsmId source : stateCache.watched()) {
-      RpcResponse response = endpoint.send(RpcCall.view(inbox, BridgeAbi.stream(source), latest));
-      if (words(response).number(2) > 0) { // Epoch 0 means that the source is not connected yet.
+      RpcResponse response = endpoint.send(stateCall(source, latest));
+      // Epoch 0 means that the source is not connected yet.
+      if (InboxReader.STREAM.from(words(response)).epoch().signum() > 0) {
         verifier.checkNewest(
             endpoint, source, state(new StreamId(source, chain), latest, response));
       }
     }
   }
 
+  private RpcCall stateCall(RsmId source, BlockRef at) {
+    return new InboxReader(inbox).stream(id(source)).at(at);
+  }
+
   private InboxState state(StreamId stream, BlockRef at, RpcResponse response)
       throws EndpointFaultException {
-    AbiReader words = words(response);
-    long epoch = words.number(2);
+    InboxReader.Incoming stored = InboxReader.STREAM.from(words(response));
+    long epoch = AbiReader.toLong(stored.epoch());
     if (epoch == 0) {
       throw new EndpointFaultException.NotSetUp(
           FailureKind.NOT_CONNECTED,
@@ -159,7 +162,7 @@ public final class InboxStreams {
               + stream.source()
               + ": the chains are not connected yet, or the Inbox's address is wrong");
     }
-    return new InboxState(at, words.number(0), words.number(1), new Epoch(epoch), words.hash(3));
+    return new InboxState(at, stored.count(), stored.sequence(), new Epoch(epoch), stored.acc());
   }
 
   /**
@@ -167,33 +170,25 @@ public final class InboxStreams {
    * finalized block, so that no reorg can change it.
    */
   public StakeTable stakeTable(RsmId source, Epoch epoch) throws ChainUnavailableException {
-    RpcCall call =
-        RpcCall.view(inbox, INBOX.stakeTable(id(source), unsigned(epoch.number())), "finalized");
     return pool.confirmedConstant(
         "the validator set of chain " + source + ", epoch " + epoch,
-        endpoint -> stakeTable(source, epoch, endpoint.send(call)));
+        endpoint -> stakeTable(endpoint, source, epoch));
   }
 
-  private StakeTable stakeTable(RsmId source, Epoch epoch, RpcResponse response)
+  private StakeTable stakeTable(RpcEndpoint endpoint, RsmId source, Epoch epoch)
       throws EndpointFaultException {
+    View<ValidatorSet> view =
+        new InboxReader(inbox).stakeTable(id(source), unsigned(epoch.number()));
+    RpcResponse response = endpoint.send(view.at("finalized"));
     if (response instanceof RpcResponse.Failure failure && !failure.data().isEmpty()) {
       throw noValidatorSet(source, epoch, failure.errorName());
     }
-    AbiReader words = words(response);
-    List<AbiReader> keys = words.array(0);
-    List<AbiReader> stakes = words.array(1);
-    if (keys.isEmpty() || keys.size() != stakes.size()) {
-      throw noValidatorSet(source, epoch, keys.size() + " keys, " + stakes.size() + " stakes");
+    ValidatorSet set = view.decoder().from(words(response));
+    if (set.members().isEmpty()) {
+      throw noValidatorSet(source, epoch, "0 keys, 0 stakes");
     }
     try {
-      List<Validator> validators = new ArrayList<>(keys.size());
-      for (int i = 0; i < keys.size(); i++) {
-        Stake stake = new Stake(stakes.get(i).unsigned(0, STAKE_BITS));
-        validators.add(new Validator(i, keys.get(i).address(0), stake));
-      }
-      FaultModel faults =
-          new FaultModel(new Stake(words.unsigned(2, 256)), new Stake(words.unsigned(3, 256)));
-      return new StakeTable(source, epoch, validators, faults);
+      return set.toTable(source, epoch);
     } catch (IllegalArgumentException e) {
       throw new EndpointFaultException("invalid validator set: " + e.getMessage(), e);
     }

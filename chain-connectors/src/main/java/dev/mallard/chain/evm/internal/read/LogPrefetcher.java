@@ -8,8 +8,8 @@ import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.RpcEnvironment;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.chain.evm.internal.contracts.SentLog;
-import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogFilter;
@@ -17,6 +17,7 @@ import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.model.StreamState;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.internal.Backoff;
@@ -74,7 +75,7 @@ public final class LogPrefetcher {
   private final AtomicInteger pauseSeconds = new AtomicInteger(PAUSE_SECONDS_MIN);
 
   /** The state of both streams with a remote chain, after one block. */
-  private record Streams(InboxStateVerifier.Position inbox, OutboxLogs.StreamState outbox) {
+  private record Streams(InboxStateVerifier.Position inbox, StreamState outbox) {
     long entries() {
       return inbox.count() + outbox.count();
     }
@@ -176,9 +177,10 @@ public final class LogPrefetcher {
   }
 
   private Streams streams(List<RpcResponse> responses) throws EndpointFaultException {
-    AbiReader words = responses.getFirst().abi("the Inbox's state");
+    InboxReader.Incoming incoming =
+        InboxReader.STREAM.from(responses.getFirst().abi("the Inbox's state"));
     return new Streams(
-        new InboxStateVerifier.Position(words.number(0), words.number(1), words.hash(3)),
+        new InboxStateVerifier.Position(incoming.count(), incoming.sequence(), incoming.acc()),
         OutboxLogs.parseState(responses.getLast(), options.outbox()));
   }
 
@@ -284,8 +286,7 @@ public final class LogPrefetcher {
   }
 
   /** Decodes entries, which must lead from one state of the Outbox to the other without a gap. */
-  private static List<SentLog> entries(
-      List<LogRecord> logs, OutboxLogs.StreamState before, OutboxLogs.StreamState after)
+  private static List<SentLog> entries(List<LogRecord> logs, StreamState before, StreamState after)
       throws EndpointFaultException {
     List<SentLog> entries = new ArrayList<>(logs.size());
     for (LogRecord log : logs) {
@@ -308,8 +309,9 @@ public final class LogPrefetcher {
     InboxStateVerifier.Position position = before.inbox();
     for (LogRecord log : logs) {
       if (log.topics().getFirst().equals(BridgeAbi.DELIVERED)) {
-        require(log.data().number(0) == position.count() + 1, "the Inbox's count");
-        position = InboxStateVerifier.Position.of(log);
+        InboxReader.Delivered delivered = InboxReader.DELIVERED.read(log);
+        require(delivered.firstIndex() == position.count() + 1, "the Inbox's count");
+        position = InboxStateVerifier.Position.of(delivered);
       }
     }
     require(position.equals(after.inbox()), "the Inbox's state");

@@ -2,6 +2,7 @@ package dev.mallard.chain.evm.internal.read;
 
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -11,6 +12,7 @@ import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.model.StreamState;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -30,11 +32,8 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
    */
   private static final int RANGES_BACK_MAX = 256;
 
-  /** A stream's entry count and accumulator in the Outbox at one block. */
-  public record StreamState(long count, Hash32 acc) {}
-
   RpcCall stateCall(BlockRef at) {
-    return RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), at);
+    return new OutboxReader(outbox).stream(BridgeAbi.id(stream.destination())).at(at);
   }
 
   StreamState parseState(RpcResponse response) throws EndpointFaultException {
@@ -51,7 +50,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
         response.abi(
             "the Outbox's state",
             outbox + ": check the Outbox's address, or wait for its deployment");
-    return new StreamState(words.number(0), words.hash(1));
+    return OutboxReader.STREAM.from(words);
   }
 
   /**

@@ -8,14 +8,18 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxCursor;
 import dev.mallard.chain.OutboxRead;
 import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.model.StreamState;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,7 +133,7 @@ public final class OutboxStreams {
     Map<BlockRef, BlockLogs> blocks =
         recent.logsByBlock(logs.endpoint(), logs.stream().destination());
     // A cached state may be stale, so it moves the cursor by one block at most.
-    Optional<OutboxLogs.StreamState> state =
+    Optional<StreamState> state =
         pool.quorum() == 1 && isNext(cursor, finalized)
             ? cached(logs.stream(), finalized.ref())
             : Optional.empty();
@@ -180,7 +184,7 @@ public final class OutboxStreams {
             throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
           }
           return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
-              .cursorAfter(new OutboxLogs.StreamState(count, acc), block.number(), finalized.ref());
+              .cursorAfter(new StreamState(count, acc), block.number(), finalized.ref());
         });
   }
 
@@ -191,11 +195,10 @@ public final class OutboxStreams {
    */
   public boolean isAllReported(StreamId stream) throws ChainUnavailableException {
     long count = verifier.count(stream);
-    List<RpcCall> calls =
-        List.of(
-            RpcCall.view(outbox, BridgeAbi.stream(stream.destination()), "latest"),
-            RpcCall.view(
-                outbox, BridgeAbi.OUTBOX.feesHeld(BridgeAbi.id(stream.destination())), "latest"));
+    OutboxReader reader = new OutboxReader(outbox);
+    BigInteger destination = BridgeAbi.id(stream.destination());
+    View<BigInteger> fees = reader.feesHeld(destination);
+    List<RpcCall> calls = List.of(reader.stream(destination).at("latest"), fees.at("latest"));
     return pool.read(
         "the fees held for pending messages",
         endpoint -> {
@@ -203,7 +206,7 @@ public final class OutboxStreams {
           if (OutboxLogs.parseState(responses.getFirst(), outbox).count() < count) {
             throw new EndpointFaultException.Behind("stale: its Outbox lacks entry " + count);
           }
-          return responses.getLast().abi("the fees").unsigned(0, 256).signum() == 0;
+          return fees.in(responses.getLast()).signum() == 0;
         });
   }
 
@@ -225,18 +228,18 @@ public final class OutboxStreams {
    * each later head was checked to descend from it.
    */
   private boolean isIdle(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
-    Optional<OutboxLogs.StreamState> state =
+    Optional<StreamState> state =
         cached(stream, finalized)
             .or(() ->
                 stateCache
                     .newestSince(stream.destination(), finalized)
                     .flatMap(block -> cached(stream, block)));
     return finalized.number() - cursor.block().number() <= IDLE_LAG_BLOCKS_MAX
-        && state.equals(Optional.of(new OutboxLogs.StreamState(cursor.count(), cursor.acc())));
+        && state.equals(Optional.of(new StreamState(cursor.count(), cursor.acc())));
   }
 
   /** Returns a stream's cached state at a block, or empty if the cache has no usable response. */
-  public Optional<OutboxLogs.StreamState> cached(StreamId stream, BlockRef at) {
+  public Optional<StreamState> cached(StreamId stream, BlockRef at) {
     try {
       Optional<RpcResponse> response = stateCache.outbox(stream.destination(), at);
       return response.isEmpty()

@@ -7,12 +7,15 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
-import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.read.OutboxLogs;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.model.StreamState;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -27,7 +30,7 @@ import java.util.stream.LongStream;
  */
 final class AccumulatorRecorder {
   private final AccumulatorHistory history;
-  private final BridgeAddress registry;
+  private final StakeRegistryReader registry;
   private final RsmId destination;
   private final int stepEntries;
 
@@ -45,7 +48,7 @@ final class AccumulatorRecorder {
    */
   AccumulatorRecorder(AccumulatorHistory history, BridgeAddress registry, int stepEntries) {
     this.history = history;
-    this.registry = registry;
+    this.registry = new StakeRegistryReader(registry);
     this.stepEntries = stepEntries;
     this.destination = history.stream().destination();
   }
@@ -61,7 +64,7 @@ final class AccumulatorRecorder {
    */
   Optional<String> nextCall(long count, long block, Optional<SubmissionStatus.Mined> lastCall)
       throws ChainUnavailableException {
-    Optional<OutboxLogs.StreamState> recorded =
+    Optional<StreamState> recorded =
         candidateCounts.isEmpty() && lastCall.isEmpty()
             ? Optional.empty()
             : history
@@ -71,7 +74,7 @@ final class AccumulatorRecorder {
       candidateCounts = List.of();
       return Optional.of(REGISTRY.noteAcc(id(destination)).encodeFunctionCall());
     }
-    OutboxLogs.StreamState from = recorded.get();
+    StreamState from = recorded.get();
     if (from.count() <= count) {
       return Optional.empty();
     }
@@ -89,23 +92,21 @@ final class AccumulatorRecorder {
             .encodeFunctionCall());
   }
 
-  private Optional<OutboxLogs.StreamState> lowestRecorded(
+  private Optional<StreamState> lowestRecorded(
       RpcEndpoint endpoint, Optional<SubmissionStatus.Mined> lastCall)
       throws EndpointFaultException {
     List<Long> counts =
         candidateCounts.isEmpty()
             ? countsIn(endpoint, lastCall.orElseThrow().block())
             : candidateCounts;
+    List<View<Hash32>> views =
+        counts.stream().map(count -> registry.accAt(id(destination), count)).toList();
     List<RpcResponse> responses =
-        endpoint.send(
-            counts.stream()
-                .map(at ->
-                    RpcCall.view(registry, REGISTRY.accAt(id(destination), unsigned(at)), "latest"))
-                .toList());
+        endpoint.send(views.stream().map(view -> view.at("latest")).toList());
     for (int i = 0; i < counts.size(); i++) {
-      Hash32 acc = responses.get(i).abi("the recorded accumulator").hash(0);
+      Hash32 acc = views.get(i).in(responses.get(i));
       if (!acc.equals(Hash32.ZERO)) {
-        return Optional.of(new OutboxLogs.StreamState(counts.get(i), acc));
+        return Optional.of(new StreamState(counts.get(i), acc));
       }
     }
     return Optional.empty();
@@ -118,12 +119,9 @@ final class AccumulatorRecorder {
    */
   private List<Long> countsIn(RpcEndpoint endpoint, BlockRef block) throws EndpointFaultException {
     BridgeAddress outbox = history.outbox();
-    var stream = BridgeAbi.stream(destination);
+    View<StreamState> stream = new OutboxReader(outbox).stream(id(destination));
     List<RpcResponse> responses =
-        endpoint.send(
-            List.of(
-                RpcCall.view(outbox, stream, RpcCall.quantity(block.number() - 1)),
-                RpcCall.view(outbox, stream, block)));
+        endpoint.send(List.of(stream.at(RpcCall.quantity(block.number() - 1)), stream.at(block)));
     return LongStream.rangeClosed(
             OutboxLogs.parseState(responses.getFirst(), outbox).count(),
             OutboxLogs.parseState(responses.getLast(), outbox).count())

@@ -1,13 +1,14 @@
 package dev.mallard.chain.evm.internal.registry;
 
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.SubmissionStatus;
 import dev.mallard.chain.ValidatorDuties;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.read.ChainClock;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,8 +59,6 @@ public final class RegistryDuties implements ValidatorDuties {
   /** While nothing is due, the registry is also read after each multiple of this many blocks. */
   private static final int IDLE_BLOCKS = 12;
 
-  private static final int STAKE_BITS = 96;
-
   static final String HEARTBEAT = REGISTRY.awake().encodeFunctionCall();
   private static final String END_EPOCH = REGISTRY.endEpoch().encodeFunctionCall();
 
@@ -68,6 +66,7 @@ public final class RegistryDuties implements ValidatorDuties {
 
   private final RpcPool pool;
   private final RegistryCalls calls;
+  private final StakeRegistryReader registry;
   private final ChainClock clock;
   private final StakeDuties stake;
 
@@ -87,6 +86,7 @@ public final class RegistryDuties implements ValidatorDuties {
   public RegistryDuties(RpcPool pool, RegistryCalls calls, ChainClock clock) {
     this.pool = pool;
     this.calls = calls;
+    this.registry = new StakeRegistryReader(calls.registry());
     this.clock = clock;
     this.stake = new StakeDuties(pool, calls);
   }
@@ -192,19 +192,17 @@ public final class RegistryDuties implements ValidatorDuties {
 
   private List<Long> deadlines(RpcEndpoint endpoint, ValidatorStatus status)
       throws EndpointFaultException {
+    List<View<BigInteger>> views =
+        List.of(registry.epoch(), registry.epochSecondsMin(), registry.epochSecondsMax());
     List<RpcResponse> responses =
-        endpoint.send(
-            Stream.of(REGISTRY.epoch(), REGISTRY.epochSecondsMin(), REGISTRY.epochSecondsMax())
-                .map(getter -> RpcCall.view(calls.registry(), getter, "latest"))
-                .toList());
-    long epoch = words(responses.getFirst()).number(0);
-    if (epoch == 0) {
+        endpoint.send(views.stream().map(view -> view.at("latest")).toList());
+    BigInteger epoch = views.getFirst().in(responses.getFirst());
+    if (epoch.signum() == 0) {
       return List.of();
     }
-    long min = words(responses.get(1)).number(0);
-    long max = words(responses.get(2)).number(0);
-    RpcCall start = RpcCall.view(calls.registry(), REGISTRY.epochs(unsigned(epoch)), "latest");
-    long startedAt = words(endpoint.send(start)).number(1);
+    long min = AbiReader.toLong(views.get(1).in(responses.get(1)));
+    long max = AbiReader.toLong(views.get(2).in(responses.get(2)));
+    long startedAt = registry.startOf(epoch).from(endpoint, "latest");
     return List.of(startedAt + min, startedAt + max, status.bondedAt() + min);
   }
 
@@ -224,24 +222,25 @@ public final class RegistryDuties implements ValidatorDuties {
   }
 
   private ValidatorStatus readStatus(RpcEndpoint endpoint) throws EndpointFaultException {
-    String key = calls.key().toHex();
+    View<StakeRegistryReader.Node> nodes = registry.nodes(calls.key());
+    View<StakeRegistryReader.Link> links = registry.links(calls.key());
+    View<BridgeAddress> owner = registry.ownerOf(calls.key());
     List<RpcResponse> responses =
         endpoint.send(
             List.of(
                 RpcCall.block("latest"),
-                RpcCall.view(calls.registry(), REGISTRY.nodes(key), "latest"),
-                RpcCall.view(calls.registry(), REGISTRY.links(key), "latest"),
-                RpcCall.view(calls.registry(), REGISTRY.ownerOf(key), "latest")));
+                nodes.at("latest"),
+                links.at("latest"),
+                owner.at("latest")));
+    long seconds = responses.getFirst().object("block latest").number("timestamp");
+    StakeRegistryReader.Node node = nodes.in(responses.get(1));
+    StakeRegistryReader.Link link = links.in(responses.get(2));
     return new ValidatorStatus(
-        responses.getFirst().object("block latest").number("timestamp"),
-        words(responses.get(1)).number(0),
-        words(responses.get(1)).number(1),
-        !words(responses.get(2)).address(0).equals(BridgeAddress.ZERO),
-        words(responses.getLast()).address(0),
-        words(responses.get(2)).unsigned(1, STAKE_BITS));
-  }
-
-  private static AbiReader words(RpcResponse response) throws EndpointFaultException {
-    return response.abi("the StakeRegistry's return data");
+        seconds,
+        node.awakeAt(),
+        node.bondedAt(),
+        link.isListed(),
+        owner.in(responses.get(3)),
+        link.stake());
   }
 }

@@ -1,6 +1,5 @@
 package dev.mallard.chain.evm.internal.registry;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.id;
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.unsigned;
@@ -12,7 +11,9 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.LieReport;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.evm.RegistryReader;
-import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.read.ChainClock;
 import dev.mallard.chain.evm.internal.read.HeadReader;
 import dev.mallard.chain.evm.internal.read.OutboxLogs;
@@ -65,8 +66,6 @@ public final class RegistryReport implements LieReport {
 
   /** The assumed upper bound on the clock skew between chains and nodes. */
   private static final long SKEW_SECONDS = 60;
-
-  private static final String RESPONSE_DESCRIPTION = "the contract's return data";
 
   private final HeadReader heads;
   private final AccumulatorHistory history;
@@ -186,20 +185,23 @@ public final class RegistryReport implements LieReport {
   }
 
   private ChainState readState(RpcEndpoint endpoint, BlockRef at) throws EndpointFaultException {
-    BridgeAddress outbox = history.outbox();
-    BridgeAddress registry = calls.registry();
+    OutboxReader outbox = new OutboxReader(history.outbox());
+    StakeRegistryReader registry = new StakeRegistryReader(calls.registry());
+    View<BridgeAddress> inbox = outbox.inboxAt(id(destination));
+    View<BridgeAddress> owner = registry.ownerOf(signer);
+    View<BigInteger> bondFreeAt = registry.bondFreeAt(signer);
     List<RpcResponse> responses =
         endpoint.send(
             List.of(
-                RpcCall.view(outbox, BridgeAbi.stream(destination), at),
-                RpcCall.view(outbox, OUTBOX.inboxAt(id(destination)), at),
-                RpcCall.view(registry, REGISTRY.ownerOf(signer.toHex()), at),
-                RpcCall.view(registry, REGISTRY.bondFreeAt(signer.toHex()), at)));
+                outbox.stream(id(destination)).at(at),
+                inbox.at(at),
+                owner.at(at),
+                bondFreeAt.at(at)));
     return new ChainState(
-        OutboxLogs.parseState(responses.getFirst(), outbox).count(),
-        responses.get(1).abi(RESPONSE_DESCRIPTION).address(0),
-        responses.get(2).abi(RESPONSE_DESCRIPTION).address(0),
-        responses.get(3).abi(RESPONSE_DESCRIPTION).unsigned(0, 256));
+        OutboxLogs.parseState(responses.getFirst(), outbox.contract()).count(),
+        inbox.in(responses.get(1)),
+        owner.in(responses.get(2)),
+        bondFreeAt.in(responses.get(3)));
   }
 
   private SlashingCondition evaluate(SignedStatement statement, long sent, BlockHead finalized)

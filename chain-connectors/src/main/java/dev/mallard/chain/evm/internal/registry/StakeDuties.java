@@ -6,22 +6,23 @@ import static dev.mallard.chain.evm.internal.abi.BridgeAbi.REGISTRY;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.QbftHeader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.contracts.StakingReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
-import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.abi.datatypes.Address;
 
 /**
  * Keeps a StakeRegistry's records in step with the chain's stake module, if it has one. Once a
@@ -48,7 +49,6 @@ final class StakeDuties {
   private static final int SLICE_SIZE = 16;
 
   private static final int SLICE_COUNT = 44;
-  private static final int WORD_BYTES = 32;
 
   /** The number of checks in a row with a failed proof after which the node logs a warning. */
   private static final int FAILED_PROOFS_TO_WARN = 5;
@@ -167,28 +167,15 @@ final class StakeDuties {
       throws EndpointFaultException {
     QbftReader chain = new QbftReader(endpoint::send);
     Set<BridgeAddress> listed = chain.newestHeader().map(QbftHeader::validators).orElse(Set.of());
-    if (listed.isEmpty()
-        || optionalNumber(endpoint, module, HEADER_STAKE.recordedBlock()).isEmpty()) {
+    StakingReader adapter = new StakingReader(module);
+    if (listed.isEmpty() || optionalNumber(endpoint, adapter.number("recordedBlock")).isEmpty()) {
       return List.of();
     }
     Optional<Set<BridgeAddress>> recorded =
-        optionalView(endpoint, module, HEADER_STAKE.getValidators())
-            .flatMap(StakeDuties::addresses)
+        optionalView(endpoint, adapter.qbftValidators())
+            .map(Set::copyOf)
             .filter(validators -> !validators.equals(listed));
     return recorded.isEmpty() ? List.of() : chain.proof(recorded.get().size());
-  }
-
-  /** Decodes an array of addresses, and returns empty if the data is something else. */
-  private static Optional<Set<BridgeAddress>> addresses(byte[] data) {
-    try {
-      Set<BridgeAddress> addresses = new HashSet<>();
-      for (AbiReader element : new AbiReader(data).array(0)) {
-        addresses.add(element.address(0));
-      }
-      return Optional.of(addresses);
-    } catch (EndpointFaultException malformed) {
-      return Optional.empty();
-    }
   }
 
   /** Returns whether a heartbeat would now record notably more stake for this node's validator. */
@@ -201,50 +188,46 @@ final class StakeDuties {
       return false;
     }
     BigInteger notable = own.stake().add(own.stake().divide(CHANGE_PARTS));
-    return pool.read(
-            "this validator's stake",
-            endpoint ->
-                optionalNumber(endpoint, known.module(), HEADER_STAKE.stakeOf(own.owner().toHex())))
+    View<Optional<BigInteger>> current =
+        new StakingReader(known.module()).number("stakeOf", new Address(own.owner().toHex()));
+    return pool.read("this validator's stake", endpoint -> optionalNumber(endpoint, current))
         .filter(stake -> stake.compareTo(notable) > 0)
         .isPresent();
   }
 
   private Settings readSettings(RpcEndpoint endpoint) throws EndpointFaultException {
+    StakeRegistryReader registry = new StakeRegistryReader(calls.registry());
     return new Settings(
-        view(endpoint, calls.registry(), REGISTRY.stakeModule()).address(0),
-        view(endpoint, calls.registry(), REGISTRY.epochSecondsMin()).number(0));
+        registry.stakeModule().from(endpoint, "latest"),
+        AbiReader.toLong(registry.epochSecondsMin().from(endpoint, "latest")));
   }
 
   private static String noteLosses(long slice) {
     return REGISTRY.noteLosses(BigInteger.valueOf(slice * SLICE_SIZE)).encodeFunctionCall();
   }
 
-  private static AbiReader view(
-      RpcEndpoint endpoint, BridgeAddress contract, RemoteFunctionCall<?> call)
-      throws EndpointFaultException {
-    return endpoint.send(RpcCall.view(contract, call, "latest")).abi("a view's return data");
-  }
-
   /** Calls a module's view, and returns empty unless it returns one number. */
   private static Optional<BigInteger> optionalNumber(
-      RpcEndpoint endpoint, BridgeAddress module, RemoteFunctionCall<?> call)
-      throws EndpointFaultException {
-    return optionalView(endpoint, module, call)
-        .filter(word -> word.length == WORD_BYTES)
-        .map(word -> new BigInteger(1, word));
+      RpcEndpoint endpoint, View<Optional<BigInteger>> view) throws EndpointFaultException {
+    return optionalView(endpoint, view).flatMap(number -> number);
   }
 
   /**
-   * Calls a module's view, and returns empty if its execution fails. A stake module may lack the
-   * view or revert, which is no fault of the endpoint.
+   * Calls a module's view, and returns empty if its execution fails or its result is malformed. A
+   * stake module may lack the view, revert or return any data, which is no fault of the endpoint.
    */
-  private static Optional<byte[]> optionalView(
-      RpcEndpoint endpoint, BridgeAddress module, RemoteFunctionCall<?> call)
+  private static <T> Optional<T> optionalView(RpcEndpoint endpoint, View<T> view)
       throws EndpointFaultException {
-    RpcResponse response = endpoint.send(RpcCall.view(module, call, "latest"));
-    return response instanceof RpcResponse.Failure failure
-            && (failure.isRevert() || ContractErrors.isExecutionFailure(failure.message()))
-        ? Optional.empty()
-        : Optional.of(response.object("a view's return data").asData());
+    RpcResponse response = endpoint.send(view.at("latest"));
+    if (response instanceof RpcResponse.Failure failure
+        && (failure.isRevert() || ContractErrors.isExecutionFailure(failure.message()))) {
+      return Optional.empty();
+    }
+    AbiReader result = response.abi("a view's return data");
+    try {
+      return Optional.of(view.decoder().from(result));
+    } catch (EndpointFaultException malformed) {
+      return Optional.empty();
+    }
   }
 }

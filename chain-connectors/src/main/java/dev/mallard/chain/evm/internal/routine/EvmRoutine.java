@@ -1,7 +1,5 @@
 package dev.mallard.chain.evm.internal.routine;
 
-import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
-
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainHeads;
 import dev.mallard.chain.ChainUnavailableException;
@@ -10,10 +8,11 @@ import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.RoutineWork;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.StateGas;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.chain.evm.internal.probe.EvmTrial;
 import dev.mallard.chain.evm.internal.read.ContractsVersionQuery;
-import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.tx.RoutineSender;
 import dev.mallard.chain.internal.KnownPayouts;
@@ -155,10 +154,8 @@ public final class EvmRoutine implements RoutineWork {
               .has(ContractsFeature.NOTICE);
     }
     if (bridge.isEmpty() && !isUnnamed) {
-      RpcCall call = RpcCall.view(outbox, OUTBOX.bridge(), at);
-      BridgeAddress named =
-          pool.confirmed(
-              "the TokenBridge's address", rpc -> rpc.send(call).abi("an address").address(0));
+      View<BridgeAddress> view = new OutboxReader(outbox).bridge();
+      BridgeAddress named = pool.confirmed("the TokenBridge's address", rpc -> view.from(rpc, at));
       bridge =
           Optional.of(named)
               .filter(address -> !address.equals(BridgeAddress.ZERO))

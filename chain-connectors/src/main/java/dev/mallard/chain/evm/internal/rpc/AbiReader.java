@@ -46,6 +46,15 @@ public final class AbiReader {
     return numberAt(positionOf(word), bits);
   }
 
+  /** Narrows a decoded number, which must be below 2^63. */
+  public static long toLong(BigInteger number) throws EndpointFaultException {
+    if (number.bitLength() >= Long.SIZE) {
+      throw new EndpointFaultException(
+          "malformed response: ABI data has a number of more than 63 bits");
+    }
+    return number.longValue();
+  }
+
   /** Returns the length of the whole data in bytes. */
   public int size() {
     return bytes.length;
@@ -65,9 +74,14 @@ public final class AbiReader {
     return unsigned(word, 1).signum() != 0;
   }
 
+  /** Returns a reader of the dynamic tuple whose offset is in the given word. */
+  public AbiReader tuple(int word) throws EndpointFaultException {
+    return new AbiReader(bytes, resolveOffset(word));
+  }
+
   /** Returns the dynamic byte array whose offset is in the given word. */
   public byte[] dynamicBytes(int word) throws EndpointFaultException {
-    return new AbiReader(bytes, resolveOffset(word)).asBytes();
+    return tuple(word).asBytes();
   }
 
   /** Returns the dynamic byte array whose length is word 0. */
@@ -112,7 +126,7 @@ public final class AbiReader {
   /** Returns one element of {@link #tuples}, whose index must be below {@link #length}. */
   public AbiReader element(int word, int index) throws EndpointFaultException {
     AbiReader offsets = new AbiReader(bytes, resolveOffset(word) + WORD_BYTES);
-    return new AbiReader(bytes, offsets.resolveOffset(index));
+    return offsets.tuple(index);
   }
 
   private int positionOf(int word) {

@@ -1,11 +1,9 @@
 package dev.mallard.chain.evm.internal.rpc;
 
-import dev.mallard.chain.BlockRef;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.Map;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * One JSON-RPC call.
@@ -47,16 +45,6 @@ public record RpcCall(String method, List<Object> params) {
    */
   public static RpcCall nonce(BridgeAddress account, String block) {
     return new RpcCall("eth_getTransactionCount", List.of(account.toHex(), block));
-  }
-
-  /** Returns a view call at a block, given as a tag or a hex number. */
-  public static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, String block) {
-    return call(contract, call.encodeFunctionCall(), block);
-  }
-
-  /** Returns a view call at a block that is identified by its hash. */
-  public static RpcCall view(BridgeAddress contract, RemoteFunctionCall<?> call, BlockRef block) {
-    return call(contract, call.encodeFunctionCall(), atBlockHash(block.hash()));
   }
 
   /**

@@ -10,11 +10,13 @@ import dev.mallard.chain.evm.internal.contracts.InboxEventDecoder;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
 import dev.mallard.chain.evm.internal.contracts.SentLog;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.nio.ByteBuffer;
@@ -51,7 +53,11 @@ public final class AbiFuzzer {
     for (PayoutEvent.Kind kind : PayoutEvent.Kind.values()) {
       all.add(data -> PayoutEvent.decode(log(kind.topic(), data), List.of()));
     }
-    all.add(data -> RegistryTableResponse.decode(new AbiReader(data)));
+    all.add(data ->
+        new StakeRegistryReader(BridgeAddress.ZERO)
+            .registry(new RsmId(1), new Epoch(1))
+            .decoder()
+            .from(new AbiReader(data)));
     all.add(data -> readArray(new AbiReader(data), 0, word -> word.address(0)));
     all.add(data -> readArray(new AbiReader(data), 1, word -> word.unsigned(0, 96)));
     for (Hash32 event : InboxEventDecoder.EVENTS) {

@@ -1,0 +1,225 @@
+package dev.mallard.chain.evm.internal.contracts;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.OUTBOX;
+
+import dev.mallard.chain.BundleLimits;
+import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.abi.BridgeAbi;
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.chain.evm.internal.rpc.RpcPool.Decoder;
+import dev.mallard.chain.model.StreamState;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+
+/**
+ * The views and events of an Outbox. Times are in seconds. {@link ContractsFeature} tells which
+ * versions have a view, and {@link SentLog} decodes the entries.
+ */
+public record OutboxReader(BridgeAddress contract) implements GuardedReader {
+
+  /** Decodes the result of {@link #stream}, for a caller that has cached the response. */
+  public static final Decoder<StreamState> STREAM =
+      fields -> new StreamState(fields.number(0), fields.hash(1));
+
+  public static final EventType<PriceSet> PRICE_SET =
+      new EventType<>(
+          Outbox.PRICESET_EVENT,
+          log -> new PriceSet(log.data().unsigned(0, 56), log.data().number(1, 32)));
+
+  public static final EventType<ClaimOpened> CLAIM_OPENED =
+      new EventType<>(
+          Outbox.CLAIMOPENED_EVENT,
+          log ->
+              new ClaimOpened(
+                  log.topic(1).unsigned(0, 64), log.topic(2).hash(0), log.data().hash(0)));
+
+  /** Gives the hash of the entry that caused the cancelled payout. */
+  public static final EventType<Hash32> CANCELLATION_DEFERRED =
+      new EventType<>(Outbox.CANCELLATIONDEFERRED_EVENT, log -> log.topic(2).hash(0));
+
+  /** A stream's new price. */
+  public record PriceSet(BigInteger weiPerGas, long messageGas) {}
+
+  /**
+   * A new claim.
+   *
+   * @param cause the hash of the incoming entry that caused it
+   * @param subject the hash or refund ID of the outgoing entry that settles it
+   */
+  public record ClaimOpened(BigInteger chain, Hash32 cause, Hash32 subject) {}
+
+  /** The limits of a stream's bundles, which can change until they are fixed. */
+  public record Limits(BundleLimits bundles, boolean isFixed) {}
+
+  /** The centre of the allowed prices; all values are zero before the first price. */
+  public record PriceCentre(BigInteger setAt, BigInteger weiPerGas, long messageGas) {}
+
+  /** The announced replacement of a validator set; the times are zero without one. */
+  public record Replacement(BigInteger announcedAt, BigInteger readyAt) {}
+
+  /** Returns whether an Outbox's code, given in hex, has the view {@link #version}. */
+  public static boolean hasVersion(String code) {
+    return BridgeAbi.hasFunction(code, OUTBOX.VERSION());
+  }
+
+  /** Returns whether code, given in hex, is that of an Outbox without the view {@link #limits}. */
+  public static boolean lacksLimits(String code) {
+    return BridgeAbi.hasFunction(code, OUTBOX.firstEpoch(BigInteger.ZERO))
+        && !BridgeAbi.hasFunction(code, OUTBOX.limits(BigInteger.ZERO));
+  }
+
+  public View<ContractsVersion> version() {
+    return new View<>(
+        contract,
+        OUTBOX.VERSION(),
+        fields -> new ContractsVersion(fields.number(0, 16), fields.number(1, 16)));
+  }
+
+  /** Reads the id of the Outbox's own chain. */
+  public View<BigInteger> source() {
+    return View.unsigned(contract, OUTBOX.source(), 64);
+  }
+
+  public View<BridgeAddress> inbox() {
+    return View.address(contract, OUTBOX.inbox());
+  }
+
+  public View<BridgeAddress> registry() {
+    return View.address(contract, OUTBOX.registry());
+  }
+
+  public View<BridgeAddress> bridge() {
+    return View.address(contract, OUTBOX.bridge());
+  }
+
+  /** Reads the id of a connected chain. The call reverts after the last one. */
+  public View<BigInteger> destinations(long index) {
+    return View.unsigned(contract, OUTBOX.destinations(BigInteger.valueOf(index)), 64);
+  }
+
+  public View<Long> destinationsMax() {
+    return View.number(contract, OUTBOX.DESTINATIONS_MAX());
+  }
+
+  public View<StreamState> stream(BigInteger destination) {
+    return new View<>(contract, OUTBOX.stream(destination), STREAM);
+  }
+
+  /** Reads the epoch in which a stream begins; zero while it is not open. */
+  public View<BigInteger> firstEpoch(BigInteger destination) {
+    return View.unsigned(contract, OUTBOX.firstEpoch(destination), 64);
+  }
+
+  public View<BridgeAddress> outboxAt(BigInteger destination) {
+    return View.address(contract, OUTBOX.outboxAt(destination));
+  }
+
+  public View<BridgeAddress> inboxAt(BigInteger destination) {
+    return View.address(contract, OUTBOX.inboxAt(destination));
+  }
+
+  public View<Limits> limits(BigInteger destination) {
+    return new View<>(contract, OUTBOX.limits(destination), OutboxReader::limitsIn);
+  }
+
+  /** Reads a message's fee. The call reverts while the backlog is full. */
+  public View<BigInteger> quote(
+      BigInteger destination, long gasLimit, long flags, long payloadBytes) {
+    return View.unsigned(
+        contract,
+        OUTBOX.quote(
+            destination,
+            BigInteger.valueOf(gasLimit),
+            BigInteger.valueOf(flags),
+            BigInteger.valueOf(payloadBytes)),
+        256);
+  }
+
+  /** Reads the fees of the messages whose receipts have not arrived. */
+  public View<BigInteger> feesHeld(BigInteger destination) {
+    return View.unsigned(contract, OUTBOX.feesHeld(destination), 256);
+  }
+
+  public View<PriceCentre> priceBounds(BigInteger destination) {
+    return new View<>(
+        contract,
+        OUTBOX.priceBounds(destination),
+        fields ->
+            new PriceCentre(fields.unsigned(0, 64), fields.unsigned(1, 56), fields.number(2, 32)));
+  }
+
+  public View<BigInteger> priceRangeMovedAt(BigInteger destination) {
+    return View.unsigned(contract, OUTBOX.priceRangeMovedAt(destination), 256);
+  }
+
+  public View<Long> messageGasFor(long signers) {
+    return View.number(contract, OUTBOX.messageGasFor(BigInteger.valueOf(signers)));
+  }
+
+  public View<Long> byteGas() {
+    return View.number(contract, OUTBOX.BYTE_GAS());
+  }
+
+  /** Reads the backlog, in gas, above which fees have a surcharge. */
+  public View<BigInteger> calmGas() {
+    return View.unsigned(contract, OUTBOX.CALM_GAS(), 256);
+  }
+
+  /** Reads when all connected chains had confirmed an epoch; zero until then. */
+  public View<BigInteger> confirmedAt(BigInteger epoch) {
+    return View.unsigned(contract, OUTBOX.confirmedAt(epoch), 256);
+  }
+
+  /** Reads when this chain's validator set expires on the destination; zero if that is unknown. */
+  public View<BigInteger> confirmedSetExpiry(BigInteger destination) {
+    return View.unsigned(contract, OUTBOX.confirmedSetExpiry(destination), 256);
+  }
+
+  public View<Replacement> replacementOf(BigInteger remote) {
+    return new View<>(
+        contract,
+        OUTBOX.replacementOf(remote),
+        fields -> new Replacement(fields.unsigned(0, 256), fields.unsigned(1, 256)));
+  }
+
+  /** Reads whether either chain has announced a replacement of the other's validator set. */
+  public View<Boolean> isUnderNotice(BigInteger remote) {
+    return View.bool(contract, OUTBOX.isUnderNotice(remote));
+  }
+
+  public View<BigInteger> noticeSeconds() {
+    return View.unsigned(contract, OUTBOX.noticeSeconds(), 64);
+  }
+
+  /** Reads how long after its notice a replacement remains possible. */
+  public View<BigInteger> replacementSeconds() {
+    return View.unsigned(contract, OUTBOX.REPLACEMENT_SECONDS(), 64);
+  }
+
+  /** Reads the subject of an open claim; zero if there is none. */
+  public View<Hash32> claims(BigInteger remote, Hash32 cause) {
+    return View.hash(contract, OUTBOX.claims(remote, cause.toBytes()));
+  }
+
+  public View<Boolean> isCancellationDeferred(BigInteger remote, Hash32 cause) {
+    return View.bool(contract, OUTBOX.isCancellationDeferred(remote, cause.toBytes()));
+  }
+
+  private static Limits limitsIn(AbiReader fields) throws EndpointFaultException {
+    long gas = limit(fields.number(0), BundleLimits.V1.gasMax());
+    int entries = (int) limit(fields.number(1), BundleLimits.V1.entriesMax());
+    int payloadBytes = (int) limit(fields.number(2), BundleLimits.V1.payloadBytesMax());
+    return new Limits(new BundleLimits(entries, payloadBytes, gas), fields.bool(3));
+  }
+
+  private static long limit(long value, long max) throws EndpointFaultException {
+    if (value < 1 || value > max) {
+      throw new EndpointFaultException("bundle limit " + value + " is not between 1 and " + max);
+    }
+    return value;
+  }
+}

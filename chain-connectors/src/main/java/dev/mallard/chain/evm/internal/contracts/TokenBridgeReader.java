@@ -1,0 +1,102 @@
+package dev.mallard.chain.evm.internal.contracts;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.BRIDGE;
+
+import dev.mallard.contracts.TokenBridge;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import java.math.BigInteger;
+
+/** The views and events of a TokenBridge. {@link PayoutReader} reads its waiting payouts. */
+public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader {
+
+  /** Gives a token of this chain that was registered for deposits. */
+  public static final EventType<BridgeAddress> HOME_REGISTERED =
+      new EventType<>(TokenBridge.HOMEREGISTERED_EVENT, log -> log.topic(1).address(0));
+
+  public static final EventType<Wrapped> BRIDGED_REGISTERED =
+      new EventType<>(
+          TokenBridge.BRIDGEDREGISTERED_EVENT,
+          log ->
+              new Wrapped(
+                  new Home(log.topic(1).unsigned(0, 64), log.topic(2).address(0)),
+                  log.data().address(0)));
+
+  /** A route's event has the same signature. */
+  public static final EventType<TransferSent> TRANSFER_SENT =
+      new EventType<>(
+          TokenBridge.TRANSFERSENT_EVENT,
+          log ->
+              new TransferSent(
+                  log.topic(2).number(0, 64),
+                  log.topic(3).address(0),
+                  log.data().address(1),
+                  log.data().unsigned(2, 256)));
+
+  /** A token's origin. The administrator can register a wrapped token with an invalid chain id. */
+  public record Home(BigInteger chain, BridgeAddress token) {}
+
+  /** A wrapped token was created at the address {@code token}. */
+  public record Wrapped(Home home, BridgeAddress token) {}
+
+  /** A transfer was sent as the entry with this index. */
+  public record TransferSent(
+      long index, BridgeAddress sender, BridgeAddress recipient, BigInteger amount) {}
+
+  /** A rate limit, whose capacity is zero if none is set. */
+  public record Limit(BigInteger capacity, BigInteger perSecond, BigInteger room) {}
+
+  public View<BigInteger> chain() {
+    return View.unsigned(contract, BRIDGE.chain(), 64);
+  }
+
+  public View<BridgeAddress> outbox() {
+    return View.address(contract, BRIDGE.outbox());
+  }
+
+  public View<BridgeAddress> inbox() {
+    return View.address(contract, BRIDGE.inbox());
+  }
+
+  /** Reads a remote chain's TokenBridge; zero if none is registered. */
+  public View<BridgeAddress> peers(BigInteger remote) {
+    return View.address(contract, BRIDGE.peers(remote));
+  }
+
+  public View<Long> arrivalGas(BigInteger destination) {
+    return View.number(contract, BRIDGE.arrivalGas(destination));
+  }
+
+  /** Reads whether a token of this chain is registered for deposits. */
+  public View<Boolean> isHome(BridgeAddress token) {
+    return View.bool(contract, BRIDGE.isHome(token.toHex()));
+  }
+
+  public View<Home> homeOf(BridgeAddress token) {
+    return new View<>(
+        contract,
+        BRIDGE.homeOf(token.toHex()),
+        fields -> new Home(fields.unsigned(0, 64), fields.address(1)));
+  }
+
+  /** Reads the wrapped token for another chain's token; zero if none is registered. */
+  public View<BridgeAddress> bridged(BigInteger homeChain, BridgeAddress homeToken) {
+    return View.address(contract, BRIDGE.bridged(homeChain, homeToken.toHex()));
+  }
+
+  public View<BigInteger> escrowed(BridgeAddress token, BigInteger remote) {
+    return View.unsigned(contract, BRIDGE.escrowed(token.toHex(), remote), 256);
+  }
+
+  public View<Limit> limitOf(BridgeAddress token, BigInteger remote) {
+    return new View<>(
+        contract,
+        BRIDGE.limitOf(token.toHex(), remote),
+        fields ->
+            new Limit(fields.unsigned(0, 256), fields.unsigned(1, 256), fields.unsigned(2, 256)));
+  }
+
+  public View<Boolean> isSent(BigInteger remote, Hash32 refundId) {
+    return View.bool(contract, BRIDGE.isSent(remote, refundId.toBytes()));
+  }
+}

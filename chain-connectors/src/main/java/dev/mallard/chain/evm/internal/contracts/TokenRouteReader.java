@@ -1,0 +1,153 @@
+package dev.mallard.chain.evm.internal.contracts;
+
+import static dev.mallard.chain.evm.internal.abi.BridgeAbi.ROUTE;
+
+import dev.mallard.chain.evm.internal.rpc.AbiReader;
+import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
+import dev.mallard.contracts.TokenRoute;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import org.web3j.abi.datatypes.Event;
+
+/**
+ * The views and events of a token route's contract. {@link PayoutReader} reads its waiting payouts.
+ */
+public record TokenRouteReader(BridgeAddress contract) {
+
+  public static final EventType<Rejected> TRANSFER_REJECTED =
+      new EventType<>(
+          TokenRoute.TRANSFERREJECTED_EVENT,
+          log ->
+              new Rejected(
+                  log.topic(1).number(0, 64),
+                  log.topic(2).number(0, 64),
+                  log.topic(3).hash(0),
+                  log.data().number(0, 64)));
+
+  /** Gives the amount that was paid into a reserve. */
+  public static final EventType<BigInteger> RESERVE_FUNDED = amount(TokenRoute.RESERVEFUNDED_EVENT);
+
+  /** Gives the amount that was taken over from a predecessor. */
+  public static final EventType<BigInteger> INHERITED = amount(TokenRoute.INHERITED_EVENT);
+
+  /** Gives the amount that was handed to a successor. */
+  public static final EventType<BigInteger> HANDED_OVER = amount(TokenRoute.HANDEDOVER_EVENT);
+
+  /**
+   * An incoming transfer was rejected.
+   *
+   * @param transfer the key of the transfer's record
+   * @param message the index of the entry that reports the rejection
+   */
+  public record Rejected(long source, long index, Hash32 transfer, long message) {}
+
+  /** The link with a remote chain's contract; {@code peer} is zero if there is none. */
+  public record Link(
+      BridgeAddress peer, int decimals, boolean isLocking, boolean isPaused, long arrivalGas) {}
+
+  /** A rate limit, whose capacity is zero if none is set. */
+  public record Limit(BigInteger capacity, BigInteger perSecond, Bucket used, Bucket queued) {}
+
+  /** The level that a limit's bucket had at the time {@code since}, in seconds. */
+  public record Bucket(BigInteger level, BigInteger since) {}
+
+  /** A transfer's record: the number of its state, and the id of its waiting payout. */
+  public record Progress(int state, long payout) {}
+
+  public View<BridgeAddress> issuer() {
+    return View.address(contract, ROUTE.issuer());
+  }
+
+  public View<BridgeAddress> guardian() {
+    return View.address(contract, ROUTE.guardian());
+  }
+
+  public View<BridgeAddress> verifier() {
+    return View.address(contract, ROUTE.verifier());
+  }
+
+  /** A route of release 0.5.0 lacks this view. */
+  public View<BridgeAddress> successor() {
+    return View.address(contract, ROUTE.successor());
+  }
+
+  /** A route of release 0.5.0 lacks this view. */
+  public View<Boolean> awaitsHandOver() {
+    return View.bool(contract, ROUTE.awaitsHandOver());
+  }
+
+  /** Reads the native tokens that a reserve has paid and not taken back. */
+  public View<BigInteger> circulating() {
+    return View.unsigned(contract, ROUTE.circulating(), 256);
+  }
+
+  /** Reads the linked chains, without the ids that no chain can have. */
+  public View<List<RsmId>> linkedChains() {
+    return new View<>(contract, ROUTE.linkedChains(), TokenRouteReader::chains);
+  }
+
+  public View<Link> links(BigInteger remote) {
+    return new View<>(
+        contract,
+        ROUTE.links(remote),
+        fields ->
+            new Link(
+                fields.address(0),
+                (int) fields.number(1, 8),
+                fields.bool(2),
+                fields.bool(3),
+                fields.number(4, 24)));
+  }
+
+  /** Reads the number of a link's stage. A route of release 0.5.0 lacks this view. */
+  public View<Integer> stageOf(BigInteger remote) {
+    return new View<>(contract, ROUTE.stageOf(remote), result -> (int) result.number(0, 8));
+  }
+
+  public View<Limit> limitOf(BigInteger remote) {
+    return new View<>(
+        contract,
+        ROUTE.limitOf(remote),
+        fields ->
+            new Limit(
+                fields.unsigned(0, 128),
+                fields.unsigned(1, 128),
+                bucket(fields, 2),
+                bucket(fields, 4)));
+  }
+
+  /** Reads a transfer's fee. */
+  public View<BigInteger> quote(BigInteger destination) {
+    return View.unsigned(contract, ROUTE.quote(destination), 256);
+  }
+
+  public View<Progress> records(Hash32 transfer) {
+    return new View<>(
+        contract,
+        ROUTE.records(transfer.toBytes()),
+        fields -> new Progress((int) fields.number(0, 8), fields.number(1, 64)));
+  }
+
+  private static EventType<BigInteger> amount(Event event) {
+    return new EventType<>(event, log -> log.data().unsigned(0, 256));
+  }
+
+  private static Bucket bucket(AbiReader fields, int word) throws EndpointFaultException {
+    return new Bucket(fields.unsigned(word, 192), fields.unsigned(word + 1, 64));
+  }
+
+  private static List<RsmId> chains(AbiReader result) throws EndpointFaultException {
+    List<RsmId> chains = new ArrayList<>();
+    for (AbiReader element : result.array(0)) {
+      long id = element.number(0, 64);
+      if (id > 0) {
+        chains.add(new RsmId(id));
+      }
+    }
+    return List.copyOf(chains);
+  }
+}
