@@ -5,6 +5,7 @@ import dev.mallard.node.metrics.MetricSource;
 import dev.mallard.node.metrics.Samples;
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
+import dev.mallard.operations.family.model.Severity;
 import java.util.List;
 
 /**
@@ -18,7 +19,7 @@ record ServicesView(List<NodeService> services) implements MetricSource {
         .map(check ->
             HealthCode.SERVICE
                 .named(check.component())
-                .result(check.ok(), check.detail(), check.remedy(), false))
+                .result(check.ok() ? Severity.OK : Severity.ERROR, check.detail(), check.remedy()))
         .toList();
   }
 

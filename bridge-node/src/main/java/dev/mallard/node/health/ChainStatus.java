@@ -13,6 +13,7 @@ import dev.mallard.node.status.HealthId;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.status.Overdue.Cause;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.traits.ChainTraits;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -103,7 +104,11 @@ public final class ChainStatus {
   private final Map<RsmId, Instant> trustedUntil = new ConcurrentHashMap<>();
 
   /** A reason why the node cannot keep up with its chain, with a remedy for the operator. */
-  record Fault(Cause cause, String detail, String remedy) {}
+  record Fault(Cause cause, Finding finding) {
+    Fault(Cause cause, String detail, String remedy) {
+      this(cause, HealthCode.CHAIN.error(detail, remedy));
+    }
+  }
 
   /**
    * Creates the status of a chain that has not been polled yet.
@@ -415,7 +420,8 @@ public final class ChainStatus {
     if (now == null || fault.isPresent()) {
       HealthCode code =
           now == null && unavailable.last().isEmpty() ? HealthCode.CHAIN_UNSEEN : HealthCode.CHAIN;
-      return code.ofNode().failing(fault.orElseThrow().detail(), fault.orElseThrow().remedy());
+      Finding found = fault.orElseThrow().finding();
+      return code.ofNode().failing(found.detail(), found.remedy());
     }
     String note = isIdle(now) ? "; this chain produces blocks only for transactions" : "";
     long ageSeconds = (nowMillis - seenMillis) / 1000;

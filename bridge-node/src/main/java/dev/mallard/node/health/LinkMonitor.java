@@ -165,8 +165,7 @@ final class LinkMonitor {
             .or(() ->
                 pruning
                     .check(now)
-                    .map(check ->
-                        new ChainStatus.Fault(Overdue.Cause.RPC, check.detail(), check.remedy())));
+                    .map(check -> new ChainStatus.Fault(Overdue.Cause.RPC, check.finding())));
     Optional<Health> wrongClock =
         chainStatus.clockHealth(replica.source().stream().destination(), clock);
     return overdue

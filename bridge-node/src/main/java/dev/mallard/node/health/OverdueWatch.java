@@ -1,9 +1,11 @@
 package dev.mallard.node.health;
 
 import dev.mallard.chain.SendingProblem;
+import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.node.status.Overdue;
 import dev.mallard.node.status.Overdue.Cause;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.RsmId;
@@ -58,7 +60,12 @@ final class OverdueWatch {
    * The explanation of why a message is overdue. The components mean the same as in {@link
    * Overdue}.
    */
-  private record Reason(Cause cause, RsmId chain, String detail, String remedy) {}
+  private record Reason(Cause cause, RsmId chain, Finding finding) {
+    /** Creates a reason that no health check reports. */
+    Reason(Cause cause, RsmId chain, String detail, String remedy) {
+      this(cause, chain, HealthCode.OVERDUE.warning(detail, remedy));
+    }
+  }
 
   OverdueWatch(ChainStatus chain, RemoteExecution execution) {
     this.chain = chain;
@@ -143,8 +150,7 @@ final class OverdueWatch {
   }
 
   private static Overdue overdue(StreamId stream, long waitedMillis, Reason reason) {
-    return new Overdue(
-        stream, waitedMillis, reason.cause(), reason.chain(), reason.detail(), reason.remedy());
+    return new Overdue(stream, waitedMillis, reason.cause(), reason.chain(), reason.finding());
   }
 
   /**
@@ -159,11 +165,8 @@ final class OverdueWatch {
     }
     return findings
         .reading()
-        .map(fault -> new Reason(fault.cause(), local, fault.detail(), fault.remedy()))
-        .or(() ->
-            findings
-                .clock()
-                .map(check -> new Reason(Cause.CLOCK, local, check.detail(), check.remedy())));
+        .map(fault -> new Reason(fault.cause(), local, fault.finding()))
+        .or(() -> findings.clock().map(check -> new Reason(Cause.CLOCK, local, check.finding())));
   }
 
   private static Reason incoming(DestinationStatus stream, Findings findings) {

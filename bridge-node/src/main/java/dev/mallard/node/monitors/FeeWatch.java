@@ -1,6 +1,7 @@
 package dev.mallard.node.monitors;
 
 import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.HealthId;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.operations.family.model.guide.FeeReport;
 import dev.mallard.picsou.internal.limit.ReadLimit;
@@ -72,11 +73,9 @@ public final class FeeWatch {
     List<Health> checks = new ArrayList<>();
     for (int i = 0; i < feeds.size(); i++) {
       State state = states.get(i);
-      boolean isLoss = state.report().isLoss();
-      checks.add(
-          HealthCode.FEES
-              .of(streams.get(i))
-              .result(true, state.report().text() + state.failure(), isLoss ? REMEDY : "", isLoss));
+      HealthId check = HealthCode.FEES.of(streams.get(i));
+      String detail = state.report().text() + state.failure();
+      checks.add(state.report().isLoss() ? check.notice(detail, REMEDY) : check.passing(detail));
     }
     return checks;
   }

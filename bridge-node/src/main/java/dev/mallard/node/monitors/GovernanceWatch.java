@@ -4,6 +4,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.node.status.GovernanceStatus;
 import dev.mallard.node.status.HealthCode;
+import dev.mallard.node.status.HealthId;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.picsou.internal.limit.ReadLimit;
@@ -124,9 +125,8 @@ public final class GovernanceWatch {
       parts.add(status.failure());
     }
     String quiet = status.isCurrent() ? "nothing is pending" : "not read yet";
-    return HealthCode.GOVERNANCE
-        .of(status.chain())
-        .result(true, parts.isEmpty() ? quiet : String.join(" | ", parts), "", !parts.isEmpty());
+    HealthId check = HealthCode.GOVERNANCE.of(status.chain());
+    return parts.isEmpty() ? check.passing(quiet) : check.notice(String.join(" | ", parts), "");
   }
 
   /**

@@ -1,15 +1,15 @@
 package dev.mallard.node.status;
 
+import dev.mallard.operations.family.model.FindingCode;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
  * The stable codes of health checks. They are released in JSON, and described in
  * docs/reference/CODES.md.
  */
-public enum HealthCode {
+public enum HealthCode implements FindingCode {
   STARTING("start"),
   START_NOT_DEPLOYED("start"),
   START_NO_EPOCH("start"),
@@ -58,11 +58,6 @@ public enum HealthCode {
 
   HealthCode(String component) {
     this.component = component;
-  }
-
-  /** Returns the code as JSON has it, such as {@code stream-halted}. */
-  public String id() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Returns the check of the node as a whole. */

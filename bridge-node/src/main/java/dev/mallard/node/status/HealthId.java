@@ -11,32 +11,27 @@ import java.util.Optional;
 public record HealthId(
     HealthCode code, String component, Optional<RsmId> chain, Optional<StreamId> stream) {
   public Health passing(String detail) {
-    return result(true, detail, "", false);
+    return result(Severity.OK, detail, "");
   }
 
   public Health failing(String detail, String remedy) {
-    return result(false, detail, remedy, false);
+    return result(Severity.ERROR, detail, remedy);
   }
 
   /** Returns a result that passes, but needs an operator's attention. */
   public Health notice(String detail, String remedy) {
-    return result(true, detail, remedy, true);
+    return result(Severity.WARNING, detail, remedy);
   }
 
   /** Returns a result that passes whatever the finding is, as a notice unless the finding is OK. */
   public Health advising(Finding found) {
-    return result(true, found.detail(), found.remedy(), found.severity() != Severity.OK);
+    Severity severity = found.severity() == Severity.OK ? Severity.OK : Severity.WARNING;
+    return result(severity, found.detail(), found.remedy());
   }
 
-  /** Returns a result with the fields that {@link Health} describes. */
-  public Health result(boolean ok, String detail, String remedy, boolean isNotice) {
+  public Health result(Severity severity, String detail, String remedy) {
     return new Health(
-        component,
-        ok,
-        detail,
-        remedy,
-        isNotice,
-        code.id(),
+        new Finding(code, severity, component, detail, remedy),
         chain.map(RsmId::value),
         stream.map(StreamId::toString));
   }

@@ -1,10 +1,14 @@
 package dev.mallard.node.status;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainHealth;
 import dev.mallard.chain.Funds;
 import dev.mallard.operations.family.chain.ChainNames;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.picsou.internal.replica.destination.DestinationStatus;
 import dev.mallard.picsou.internal.replica.source.SourceStatus;
 import dev.mallard.stake.BridgeAddress;
@@ -77,34 +81,75 @@ public record NodeStatus(
       Optional<Funds> funds) {}
 
   /**
-   * The result of one health check.
+   * The result of one health check, with the chain or stream that it concerns.
    *
-   * @param component the checked component, such as {@code chain}, {@code peers}, {@code store} or
-   *     {@code stream 1-2}
-   * @param detail the finding, with the relevant values
-   * @param remedy what an operator can do; empty for a passing check unless {@code isNotice} is set
-   * @param isNotice whether the check passes but still needs an operator's attention
-   * @param code the id of a {@link HealthCode}. In another node's status it may be unknown
-   * @param chain the chain that {@code component} names, if any
-   * @param stream the stream that {@code component} names, if any
+   * @param finding has the id of a {@link HealthCode}, which may be unknown in another node's
+   *     status. Its name is the checked component, such as {@code store} or {@code stream 1-2}
+   * @param chain the chain that the component names, if any
+   * @param stream the stream that the component names, if any
    */
-  public record Health(
-      String component,
-      boolean ok,
-      String detail,
-      String remedy,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNotice,
-      String code,
-      Optional<Long> chain,
-      Optional<String> stream) {
+  public record Health(Finding finding, Optional<Long> chain, Optional<String> stream) {
+    /** A health check in the REST API, which nodes and commands of other releases read too. */
+    record Json(
+        String component,
+        boolean ok,
+        String detail,
+        String remedy,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isNotice,
+        String code,
+        Optional<Long> chain,
+        Optional<String> stream) {}
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Health of(Json row) {
+      Severity passed = row.isNotice() ? Severity.WARNING : Severity.OK;
+      Severity severity = row.ok() ? passed : Severity.ERROR;
+      String name = row.component();
+      return new Health(
+          new Finding(row.code(), severity, name, row.detail(), row.remedy(), name),
+          row.chain(),
+          row.stream());
+    }
+
+    @JsonValue
+    Json toJson() {
+      return new Json(component(), ok(), detail(), remedy(), isNotice(), code(), chain, stream);
+    }
+
+    /** Returns whether the check passes. The node is ready while all of its checks do. */
+    public boolean ok() {
+      return !finding.fails();
+    }
+
+    /** Returns whether the check passes, but needs an operator's attention. */
+    public boolean isNotice() {
+      return finding.severity() == Severity.WARNING;
+    }
+
+    public String code() {
+      return finding.code();
+    }
+
+    public String component() {
+      return finding.name();
+    }
+
+    public String detail() {
+      return finding.detail();
+    }
+
+    public String remedy() {
+      return finding.remedy();
+    }
+
     /** Returns whether the check has one of the codes. */
     public boolean is(HealthCode... codes) {
-      return Arrays.stream(codes).map(HealthCode::id).anyMatch(code::equals);
+      return Arrays.stream(codes).anyMatch(finding::is);
     }
 
     /** Returns the check's name for people, with the name of its chain if that is known. */
     public String title() {
-      return chain.map(id -> ChainNames.withName(component, id)).orElse(component);
+      return chain.map(id -> ChainNames.withName(component(), id)).orElse(component());
     }
   }
 }

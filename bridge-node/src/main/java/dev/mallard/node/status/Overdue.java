@@ -2,6 +2,7 @@ package dev.mallard.node.status;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 
@@ -11,11 +12,11 @@ import dev.mallard.stake.StreamId;
  *
  * @param waitedMillis a lower bound on how long that message has waited
  * @param chain the chain that the message waits for
- * @param detail what this node observes; may quote RPC URLs and errors, so it is for operators only
- * @param remedy what an operator can do
+ * @param reason what this node observes, such as a failed health check. It may quote RPC URLs and
+ *     errors, so it is for operators only
  */
 public record Overdue(
-    StreamId stream, long waitedMillis, Cause cause, RsmId chain, String detail, String remedy) {
+    StreamId stream, long waitedMillis, Cause cause, RsmId chain, Finding reason) {
 
   /** The cause of a delay, as far as a node can observe it. */
   public enum Cause {
@@ -47,7 +48,7 @@ public record Overdue(
   }
 
   public Overdue withWait(long millis) {
-    return new Overdue(stream, millis, cause, chain, detail, remedy);
+    return new Overdue(stream, millis, cause, chain, reason);
   }
 
   /** Describes the cause without addresses or quoted errors, so that any client may read it. */
@@ -63,6 +64,6 @@ public record Overdue(
     String text = "a message has waited for " + waitedMillis / 1000 + " s: " + summary();
     return HealthCode.OVERDUE
         .of(stream)
-        .notice(detail.isEmpty() ? text : text + ": " + detail, remedy);
+        .notice(reason.detail().isEmpty() ? text : text + ": " + reason.detail(), reason.remedy());
   }
 }

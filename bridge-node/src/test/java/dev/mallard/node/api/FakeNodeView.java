@@ -62,8 +62,9 @@ public final class FakeNodeView implements NodeView {
           75_000,
           Overdue.Cause.REMOTE_CHAIN,
           REMOTE,
-          "http://secret.example says\nAll checks passed.",
-          "contact the operators of chain 2");
+          HealthCode.OVERDUE.warning(
+              "http://secret.example says\nAll checks passed.",
+              "contact the operators of chain 2"));
 
   private volatile BridgeTraits traits = BridgeTraits.DEFAULT;
   private volatile List<Overdue> overdue = List.of();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.node.status.HealthCode;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.picsou.internal.net.LogLines;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +26,8 @@ class HealthLogTest {
               HealthCode.STORE.ofNode().passing("writes are durable"),
               HealthCode.BALANCE
                   .ofNode()
-                  .result(isOk, "has " + i, isOk ? "" : "send some", false)));
+                  .result(
+                      isOk ? Severity.OK : Severity.ERROR, "has " + i, isOk ? "" : "send some")));
     }
   }
 

@@ -58,7 +58,7 @@ final class OverdueWatchTest {
     assertEquals(List.of(OUT.reverse()), streams(late));
     assertEquals(
         "the other chain has executed the messages up to 1, but a receipt has not arrived",
-        late.getFirst().detail());
+        late.getFirst().reason().detail());
     assertEquals(1, requests);
 
     chain.onReceipt(OUT, 1);

@@ -22,7 +22,7 @@ public record OverdueJson(
         Json.word(overdue.cause()),
         overdue.chain().value(),
         overdue.summary(),
-        overdue.detail(),
-        overdue.remedy());
+        overdue.reason().detail(),
+        overdue.reason().remedy());
   }
 }

@@ -12,12 +12,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The result of one check or comparison. In JSON, it is an element of {@code checks} in the output
- * of {@code mallard check}.
+ * The result of one check: what was found, how severe it is, and what to do about it (ADR 44).
  *
- * @param code the id of a {@link Code}, or {@code health-} and a code that a running node reports
- * @param name the stream, contracts, files or endpoint that was checked
- * @param remedy the action that resolves the finding; empty if it is {@code OK} or {@code PENDING}
+ * <p>Its own JSON is an element of {@code checks} in the output of {@code mallard check}. An area
+ * whose documented JSON has other fields converts it to a record of that shape.
+ *
+ * @param code the id of a {@link FindingCode}. It is text, because a node of another release may
+ *     report codes that this one does not know
+ * @param name the stream, contracts, files or endpoint that was checked; empty if the detail says
+ *     it
+ * @param remedy the action that resolves the finding; empty if none is needed or known
  * @param title the name as people see it, which may have the name of its chain
  */
 @JsonPropertyOrder({"code", "name", "result", "detail", "remedy"})
@@ -28,16 +32,15 @@ public record Finding(
     String detail,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String remedy,
     @JsonIgnore String title) {
-  public Finding(Code code, Severity severity, String name, String detail, String remedy) {
+  public Finding(FindingCode code, Severity severity, String name, String detail, String remedy) {
     this(code.id(), severity, name, detail, remedy, name);
   }
 
   /**
-   * Identifies what was checked, whatever the result. Decisions depend on the code and the
-   * severity, never on the wording. Codes are released in JSON, and listed in
-   * docs/reference/CODES.md.
+   * The codes of configuration checks, which say what was checked, whatever the result. They are
+   * released in JSON, and listed in docs/reference/CODES.md.
    */
-  public enum Code {
+  public enum Code implements FindingCode {
     // An endpoint of the local chain.
     RPC_RESPONSE,
     RPC_CHAIN_ID,
@@ -81,12 +84,7 @@ public record Finding(
     PEER,
     PRICE_FEED,
     ROUTES,
-    NODE;
-
-    /** Returns the code as JSON has it, such as {@code rpc-chain-id}. */
-    public String id() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
+    NODE
   }
 
   public static Finding ok(Code code, String name, String detail) {
@@ -130,11 +128,11 @@ public record Finding(
         code, severity, name + " chain " + chain, detail, remedy, name + " " + chainLabel(chain));
   }
 
-  public boolean is(Code check) {
+  public boolean is(FindingCode check) {
     return code.equals(check.id());
   }
 
-  /** Returns whether the finding makes {@code mallard check} fail, which no warning does. */
+  /** Returns whether the finding fails a command or makes a node unready, which no warning does. */
   public boolean fails() {
     return severity == Severity.INCOMPLETE || severity == Severity.ERROR;
   }
