@@ -7,7 +7,6 @@ import dev.mallard.chain.ledger.LedgerDesk;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +23,11 @@ public final class EtcdMembers {
   private static final Logger LOG = LoggerFactory.getLogger(EtcdMembers.class);
   private static final int MEMBERS_MAX = 100;
 
-  /** The newest block format version that this node can read. */
-  private static final String FORMAT = "2";
-
-  /** The announcement of a node that also tells a promotion which bundles it holds. */
-  private static final String REPORTING = FORMAT + " reports";
+  /**
+   * Announces that this node reads block format 2, and tells a promotion which bundles it holds.
+   * The {@code mirror promote} of release 0.5.0 ignores the reports of a node with any other text.
+   */
+  private static final String FORMAT = "2 reports";
 
   private final EtcdClient member;
   private final Key prefix;
@@ -47,18 +46,10 @@ public final class EtcdMembers {
    * any registration of the same bridge key for another member.
    */
   public void register(BridgeAddress key, Endpoint endpoint) throws IOException {
-    register(key, endpoint, false);
-  }
-
-  /** Registers this node, and announces whether it tells a promotion which bundles it holds. */
-  public void register(BridgeAddress key, Endpoint endpoint, boolean isReporting)
-      throws IOException {
     ledgerClient.hasEpoch(); // This call throws if the cluster has another chain id.
     Key own = ownKey();
     Transaction writes =
-        new Transaction()
-            .put(own, key.toHex() + "@" + endpoint)
-            .put(formatKeyOf(own), isReporting ? REPORTING : FORMAT);
+        new Transaction().put(own, key.toHex() + "@" + endpoint).put(formatKeyOf(own), FORMAT);
     for (KeyValue node : nodes().found().values()) {
       if (!node.key().equals(own) && node.text().startsWith(key.toHex())) {
         unregister(node.key(), writes);
@@ -131,25 +122,15 @@ public final class EtcdMembers {
     }
   }
 
-  /** A registered node, and whether it tells a promotion which bundles it holds. */
-  public record Node(BridgeAddress key, String endpoint, boolean isReporting) {}
+  /** A registered node. */
+  public record Node(BridgeAddress key, String endpoint) {}
 
   /** Returns the registered nodes, whether or not they run. */
   public List<Node> registered() throws IOException {
-    List<Node> all = new ArrayList<>();
-    for (Key key : nodes().found().keySet()) {
-      EtcdClient.Reading read = member.read(key, formatKeyOf(key));
-      boolean isReporting =
-          read.get(formatKeyOf(key))
-              .filter(format ->
-                  format.revision() == read.revisionOf(key) && format.text().equals(REPORTING))
-              .isPresent();
-      read.get(key)
-          .map(node -> node.text().split("@", 2))
-          .ifPresent(
-              parts -> all.add(new Node(BridgeAddress.fromHex(parts[0]), parts[1], isReporting)));
-    }
-    return all;
+    return nodes().found().values().stream()
+        .map(node -> node.text().split("@", 2))
+        .map(parts -> new Node(BridgeAddress.fromHex(parts[0]), parts[1]))
+        .toList();
   }
 
   private Transaction unregister(Key node, Transaction writes) {

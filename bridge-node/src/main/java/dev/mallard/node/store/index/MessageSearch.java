@@ -506,7 +506,7 @@ final class MessageSearch {
     if (sent.isEmpty() || transaction.isEmpty()) {
       return List.of();
     }
-    // Nodes of 0.3.0 omit the delayed refund of a claim, and peers accept only equal reports.
+    // Nodes of 0.5.0 omit the delayed refund of a claim, and peers accept only equal reports.
     boolean isExecuted =
         receipt.flatMap(block -> block.outcome(index)).equals(Optional.of(Outcome.EXECUTED));
     Optional<TransferDelay> refund = delay.filter(_ -> !isExecuted);

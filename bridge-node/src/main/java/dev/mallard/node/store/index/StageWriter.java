@@ -218,8 +218,8 @@ final class StageWriter implements IndexBatch.Participant {
     }
     putSingle(stream, isFinal ? StageTable.FINAL_DELAY : StageTable.DELAY, note);
     // The read of the latest blocks may have missed this change, or have seen an abandoned fork,
-    // but it may also be ahead. After a rollback, release 0.3.0 shows that record however old it
-    // is.
+    // but it may also be ahead. An outdated record is overwritten, because it would be shown until
+    // its block's height is finalized, and the records of releases up to 0.3.0 name no block.
     if (isFinal
         && find(stream, StageTable.DELAY, index)
             .flatMap(StageRange::delay)

@@ -124,7 +124,7 @@ public final class Clerk implements AutoCloseable {
       }
     }
     if (!isRegistered || (isPollRound && !members.isRegistered(key))) {
-      members.register(key, endpoint, streams.isPresent());
+      members.register(key, endpoint);
       isRegistered = true;
     }
     rounds++;

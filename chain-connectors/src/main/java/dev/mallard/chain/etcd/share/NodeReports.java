@@ -16,16 +16,16 @@ import org.apache.tuweni.bytes.Bytes;
  *
  * @param objection why a promotion now could lose a change that can still be applied
  * @param isPrimaryConnected whether any node has a connection to a node of the primary
- * @param hasOlderNodes whether a node runs a release that writes no reports
  */
-record NodeReports(Optional<String> objection, boolean isPrimaryConnected, boolean hasOlderNodes) {
+record NodeReports(Optional<String> objection, boolean isPrimaryConnected) {
   static Key key(Sharing copy, BridgeAddress node) {
     return copy.key("reports/" + node.toHex());
   }
 
   /**
    * Reads the reports that were made at or after a revision. If every node's bundles end where the
-   * ledger's do, none has the next bundle, and so no later one can be applied either.
+   * ledger's do, none has the next bundle, and so no later one can be applied either. A registered
+   * node without such a report may hold any bundle.
    */
   static NodeReports read(Sharing copy, long revisionMin) throws IOException {
     long applied = copy.desk().link(copy.other()).accepted().bundles();
@@ -33,14 +33,11 @@ record NodeReports(Optional<String> objection, boolean isPrimaryConnected, boole
     List<String> silent = new ArrayList<>();
     boolean isConnected = false;
     boolean isAnnounced = false;
-    boolean hasOlderNodes = false;
     for (EtcdMembers.Node node : new EtcdMembers(copy.ledger(), copy.desk()).registered()) {
       Bytes stored =
           copy.etcd().get(key(copy, node.key())).map(KeyValue::value).orElse(Bytes.EMPTY);
       SharingProto.NodeReport report = Protos.parse(SharingProto.NodeReport.parser(), stored);
-      if (!node.isReporting()) {
-        hasOlderNodes = true;
-      } else if (report.getRevision() < revisionMin || report.getHeld() < applied) {
+      if (report.getRevision() < revisionMin || report.getHeld() < applied) {
         silent.add(node.endpoint());
       } else if (report.getHeld() > applied) {
         holding.add(node.endpoint());
@@ -69,11 +66,7 @@ record NodeReports(Optional<String> objection, boolean isPrimaryConnected, boole
       objection =
           Optional.of(
               "the nodes of chain " + copy.other() + " hold changes that have not arrived: wait");
-    } else if (hasOlderNodes && copy.capacity().isNearlyFull()) {
-      objection =
-          Optional.of(
-              "the copy is nearly full, so its nodes may hold unapplied changes: raise etcd's --quota-backend-bytes");
     }
-    return new NodeReports(objection, isConnected, hasOlderNodes);
+    return new NodeReports(objection, isConnected);
   }
 }

@@ -33,7 +33,7 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
   private enum Response {
     /** It is silent, or no longer mirrors. */
     NONE,
-    /** It sends messages, but no answer, as releases before 0.3.0 do. */
+    /** It sends messages, but no answer, for example because the probe does not reach it. */
     HEARTBEAT,
     /** It has answered, and the copy has reached the revision in the answer. */
     CONFIRMATION
@@ -65,7 +65,7 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
   /** Throws if changes have arrived between two states. */
   void requireNoChanges(Sharing.State idle, Sharing.State now) throws IOException {
     if (now.applied().total() != idle.applied().total()) {
-      throw stillArriving();
+      throw refusal("changes from chain " + copy.other() + " are still arriving: stop its writers");
     }
   }
 
@@ -98,9 +98,6 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
         NodeReports reports = NodeReports.read(copy, reportsFrom);
         boolean hasHeartbeat = state.appliedRevision() > probe;
         if (reports.objection().isEmpty() && (isLate || !reports.isPrimaryConnected())) {
-          if (reports.hasOlderNodes() && !hasHeartbeat) {
-            warnings.accept("nodes before release 0.3.0 do not report the changes that they hold");
-          }
           return hasHeartbeat ? Response.HEARTBEAT : Response.NONE;
         }
         if (isLate && (!hasHeartbeat || hasPassed(timeout.plus(GRACE), begin))) {
@@ -145,18 +142,11 @@ record QuietCheck(Sharing copy, Duration timeout, Consumer<String> warnings) {
       throw refusal(
           "no node of the copy is running, and the nodes may hold unapplied changes: start them");
     }
-    // Activity need not mean changes. The probe finds out, if every node reports what it holds.
-    if (NodeReports.read(copy, 0).hasOlderNodes()) {
-      throw stillArriving();
-    }
+    // Activity need not mean changes, so the timeout is no refusal. The probe decides.
   }
 
   private static boolean hasPassed(Duration time, long beginNanos) {
     return System.nanoTime() - beginNanos >= time.toNanos();
-  }
-
-  private IOException stillArriving() {
-    return refusal("changes from chain " + copy.other() + " are still arriving: stop its writers");
   }
 
   private static IOException refusal(String reason) {

@@ -44,8 +44,7 @@ final class QuietCheckTest extends TwoClusters {
   void startMirror() throws IOException {
     start("a/", "b/");
     two.put("mallard/clerk", "a node");
-    new EtcdMembers(two.sharing.ledger(), two.ledgerClient)
-        .register(NODE, new Endpoint("host", 1), true);
+    new EtcdMembers(two.sharing.ledger(), two.ledgerClient).register(NODE, new Endpoint("host", 1));
     reporter = new NodeReporter(two.sharing, NODE);
     warnings.clear();
   }
@@ -147,7 +146,15 @@ final class QuietCheckTest extends TwoClusters {
         "an earlier report does not count");
   }
 
-  /** Release 0.2.0 sends heartbeats but no answer. One may be in flight at the timeout. */
+  /** Nodes register in etcd themselves, so no handshake keeps out one of an unsupported release. */
+  @Test
+  void aNodeThatNeverReportsPreventsThePromotion() throws IOException {
+    two.downgrade();
+    long probe = two.etcd.commit(new Transaction().put(two.sharing.probeKey(), "")).orElseThrow();
+    assertTrue(NodeReports.read(two.sharing, probe).objection().isPresent());
+  }
+
+  /** A primary that gets no probe still sends heartbeats. One may be in flight at the timeout. */
   @Test
   void heartbeatsNeitherConfirmNorPreventThePromotion() throws Exception {
     Duration inFlight = Duration.ofSeconds(4);

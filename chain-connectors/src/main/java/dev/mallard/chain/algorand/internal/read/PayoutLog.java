@@ -67,7 +67,7 @@ public record PayoutLog(Hash32 transaction, long application, Bytes log, boolean
   private List<InboxEvent> translate(TokenEvent event, BlockHead block) {
     long index = event.index();
     return switch (event) {
-      // A release can log an unfunded refund's delay again. Nodes of 0.3.0 ignore that log, and
+      // A release can log an unfunded refund's delay again. Nodes of 0.5.0 ignore that log, and
       // peers accept only equal reports.
       case TokenEvent.Delayed delayed when !isRelease ->
           List.of(
