@@ -3,6 +3,7 @@ package dev.mallard.node.link;
 import dev.mallard.chain.EntryFact;
 import dev.mallard.chain.EntryFact.Refund;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.UnixTime;
 import dev.mallard.node.store.index.MessageIndex;
 import dev.mallard.node.store.index.MessageOutcome;
 import dev.mallard.node.store.index.MessageRecord;
@@ -40,9 +41,6 @@ public final class RemoteStatusQuery implements StatusPort {
    * because delayed requests may arrive together.
    */
   static final int RESPONSES_PER_SECOND_MAX = 2 * StatusRequests.REQUESTS_PER_SECOND_MAX;
-
-  /** The end of the year 9999, in Unix seconds. */
-  private static final long SECONDS_MAX = 253_402_300_799L;
 
   /**
    * The stages of a message that the source chain's nodes report, in the order in which a status
@@ -339,7 +337,7 @@ public final class RemoteStatusQuery implements StatusPort {
   private static boolean hasValidTimes(EntryFact fact) {
     long seconds =
         fact.delay().map(delay -> TimeUnit.MILLISECONDS.toSeconds(delay.untilMillis())).orElse(0L);
-    return Math.max(fact.seconds(), seconds) <= SECONDS_MAX;
+    return Math.max(fact.seconds(), seconds) <= UnixTime.SECONDS_MAX;
   }
 
   // --- Incoming requests ---

@@ -1,5 +1,6 @@
 package dev.mallard.node.monitors;
 
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.internal.Backoff;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,11 +28,6 @@ public final class MonitorScheduler implements AutoCloseable {
   private final List<Loop> loops = new CopyOnWriteArrayList<>();
   private volatile boolean isClosed;
 
-  /** One poll of a monitor. It may block. */
-  public interface Poll<T> {
-    T run() throws IOException;
-  }
-
   /** A poll that gets the delay before it, and returns the delay after it. */
   private interface Step {
     Duration run(Duration lastDelay) throws IOException;
@@ -55,7 +51,7 @@ public final class MonitorScheduler implements AutoCloseable {
    *
    * @param retry the delay after a failed poll
    */
-  public void start(String name, Duration retry, Poll<Duration> poll) {
+  public void start(String name, Duration retry, ReadLimit.Read<Duration> poll) {
     startLoop(name, _ -> poll.run(), _ -> retry);
   }
 
@@ -63,7 +59,7 @@ public final class MonitorScheduler implements AutoCloseable {
    * Starts a monitor whose poll returns whether it has found a change. The delay is short after the
    * start, a change or a wake-up. Every other poll doubles it, also a failed one.
    */
-  public void startWithBackoff(String name, Poll<Boolean> poll) {
+  public void startWithBackoff(String name, ReadLimit.Read<Boolean> poll) {
     startLoop(name, last -> poll.run() ? BACKOFF_MIN : backOff(last), MonitorScheduler::backOff);
   }
 

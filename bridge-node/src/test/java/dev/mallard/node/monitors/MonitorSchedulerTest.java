@@ -9,6 +9,7 @@ import dev.mallard.picsou.internal.kv.Family;
 import dev.mallard.picsou.internal.kv.RecordBatch;
 import dev.mallard.picsou.internal.kv.StoreDatabase;
 import dev.mallard.picsou.internal.kv.StoreLimits;
+import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.picsou.internal.net.LogLines;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -84,7 +85,7 @@ final class MonitorSchedulerTest {
             Family.DEFAULT, ByteBuffer.allocate(Integer.BYTES).putInt(key).array(), new byte[1]);
       }
       store.write(batch, /* sync= */ false);
-      MonitorScheduler.Poll<Duration> endlessScan =
+      ReadLimit.Read<Duration> endlessScan =
           () -> {
             polls.incrementAndGet();
             while (!scheduler.isClosed()) {

@@ -46,9 +46,6 @@ public record Payout(
     Hash32 cause,
     Optional<Delivery> delivery) {
 
-  /** The last second of the year 9999, which stands for any later release time. */
-  private static final long READY_SECONDS_MAX = 253_402_300_799L;
-
   /**
    * The delivery that caused a route's payout. It only says where to look on the source, and proves
    * nothing.
@@ -73,7 +70,7 @@ public record Payout(
 
   /** Converts a contract's release time, which is zero if no rate limit applied. */
   public static Optional<Instant> readyAtOf(long seconds) {
-    return Optional.of(Math.min(seconds, READY_SECONDS_MAX))
+    return Optional.of(Math.min(seconds, UnixTime.SECONDS_MAX))
         .filter(capped -> capped > 0)
         .map(Instant::ofEpochSecond);
   }

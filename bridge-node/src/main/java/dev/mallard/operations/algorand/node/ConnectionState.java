@@ -1,6 +1,7 @@
 package dev.mallard.operations.algorand.node;
 
 import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.model.UnixTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,12 +14,9 @@ import java.util.Optional;
  */
 record ConnectionState(
     StreamBox outgoing, Instant trustedUntil, Instant blockTime, Instant wallTime) {
-  /** The last second of the year 9999. Later times would overflow in sums and in milliseconds. */
-  private static final long SECONDS_MAX = 253_402_300_799L;
-
   /** Converts an unsigned time from an application. */
   static Instant time(long seconds) {
-    return Instant.ofEpochSecond(seconds < 0 ? SECONDS_MAX : Math.min(seconds, SECONDS_MAX));
+    return Instant.ofEpochSecond(UnixTime.capped(seconds));
   }
 
   /** Returns the end of the current pause, which stops both directions. */

@@ -1,5 +1,6 @@
 package dev.mallard.operations.algorand.replace;
 
+import static dev.mallard.chain.model.UnixTime.capped;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
@@ -24,9 +25,6 @@ public record OutboxNotice(
     RsmId chain, RsmId remote, boolean isAnnounced, long announcedAt, long readyAt, long now) {
   private static final long REPLACEMENT_SECONDS = Duration.ofDays(14).toSeconds();
   private static final long ANNOUNCEMENT_SECONDS_MIN = Duration.ofHours(1).toSeconds();
-
-  /** The end of the year 9999, at which all values from the chain are capped. */
-  private static final long SECONDS_MAX = 253_402_300_799L;
 
   static OutboxNotice read(AlgorandChain local, RsmId remote) throws IOException {
     BridgeReader reader = local.reader();
@@ -55,10 +53,6 @@ public record OutboxNotice(
     Instant ready = Instant.ofEpochSecond(readyAt);
     return ReplacementNotice.announced(
         ready, Optional.of(ready.plusSeconds(REPLACEMENT_SECONDS)), Instant.ofEpochSecond(now));
-  }
-
-  private static long capped(long unsigned) {
-    return unsigned < 0 ? SECONDS_MAX : Math.min(unsigned, SECONDS_MAX);
   }
 
   boolean isLapsed() {

@@ -1,5 +1,6 @@
 package dev.mallard.operations.evm.client;
 
+import dev.mallard.chain.model.UnixTime;
 import dev.mallard.operations.family.model.Step;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -11,11 +12,8 @@ import java.time.Instant;
  */
 public final class ChainTime {
 
-  /**
-   * The last second of the year 9999. Timestamps are capped at it, because a forged validator set
-   * may name any expiry.
-   */
-  private static final BigInteger SECONDS_MAX = BigInteger.valueOf(253_402_300_799L);
+  /** Timestamps are capped, because a forged validator set may name any expiry. */
+  private static final BigInteger SECONDS_MAX = BigInteger.valueOf(UnixTime.SECONDS_MAX);
 
   private ChainTime() {}
 
@@ -28,7 +26,7 @@ public final class ChainTime {
 
   /** Returns false for a result of {@link #instant} that was capped, and so means "never". */
   public static boolean isFinite(Instant time) {
-    return time.getEpochSecond() < SECONDS_MAX.longValueExact();
+    return time.getEpochSecond() < UnixTime.SECONDS_MAX;
   }
 
   /** Estimates the timestamp, in seconds, that a block produced now would have. */

@@ -1,13 +1,11 @@
 package dev.mallard.chain.algorand.internal.token;
 
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.model.UnixTime;
 import java.util.concurrent.TimeUnit;
 
 /** Describes the TokenBridge's waiting payouts as the node tracks them. */
 public final class PayoutDelays {
-  /** The last second of the year 9999. Peers refuse later times. */
-  private static final long SECONDS_MAX = 253_402_300_799L;
-
   private PayoutDelays() {}
 
   /** Returns a number that is unique among the payouts of one connection. */
@@ -20,6 +18,6 @@ public final class PayoutDelays {
     return new TransferDelay(
         id(index, isRefund),
         readyAt == 0 ? TransferDelay.State.PAUSE : TransferDelay.State.LIMIT,
-        TimeUnit.SECONDS.toMillis(readyAt < 0 ? SECONDS_MAX : Math.min(readyAt, SECONDS_MAX)));
+        TimeUnit.SECONDS.toMillis(UnixTime.capped(readyAt)));
   }
 }
