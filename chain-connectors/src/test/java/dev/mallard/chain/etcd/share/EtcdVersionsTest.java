@@ -10,7 +10,6 @@ import dev.mallard.chain.etcd.EtcdMember;
 import dev.mallard.chain.etcd.EtcdStatus;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
-import dev.mallard.fixture.Waiter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -20,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -143,22 +140,13 @@ final class EtcdVersionsTest {
   /** Runs a promotion, and relays the primary's changes only after the promotion has fenced it. */
   private static void relayOnceFenced(TwoClusters both, Sharing primary, Promotion promotion)
       throws Exception {
-    FutureTask<RecoveryPoint> running = new FutureTask<>(promotion::run);
-    Thread.ofPlatform().daemon().start(running);
-    Waiter.waitFor(
-        "the promotion",
-        Duration.ofMinutes(2),
+    TwoClusters.runWhile(
+        promotion,
         () -> {
           if (new WriteFence(primary).isRaised()) {
             both.exchange();
           }
-          return running.isDone();
         });
-    if (running.state() == Future.State.FAILED
-        && running.exceptionNow() instanceof IOException refusal) {
-      throw refusal;
-    }
-    running.get();
   }
 
   /** Each member raises its own alarm, and a promotion clears only that of the member it uses. */

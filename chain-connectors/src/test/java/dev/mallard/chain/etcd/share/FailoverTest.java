@@ -12,6 +12,9 @@ import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.KeyValue;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.chain.etcd.share.Clerk.NodeReporter;
+import dev.mallard.chain.spi.IncomingStream;
+import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -67,16 +70,12 @@ final class FailoverTest extends TwoClusters {
   }
 
   @Test
-  void aPromotionDuringAResyncHasTheLastConsistentRevision() throws IOException {
+  void aPromotionDuringAResyncHasTheLastConsistentRevision() throws Exception {
     Map<String, String> before = beginResync();
     RecoveryPoint point = two.status().point();
     relayOneBlock();
     relayOneBlock();
-    two.put("mallard/clerk", "a node");
-    assertEquals(
-        point,
-        promotion(two.sharing, Duration.ofSeconds(Promotion.QUIET_SECONDS), UNFENCED_PRIMARY)
-            .run());
+    assertEquals(point, promoteWithoutThePrimary());
     assertEquals(before, two.keys("b/"));
     assertEquals(0, two.etcd.range(Staging.keys(two.sharing), 1, EtcdClient.NOW).count());
   }
@@ -160,18 +159,19 @@ final class FailoverTest extends TwoClusters {
     while (two.keys("b/").isEmpty()) {
       relayOneBlock();
     }
-    two.put("mallard/clerk", "a node");
-    String refusal =
-        assertThrows(
-                IOException.class,
-                () ->
-                    promotion(
-                            two.sharing,
-                            Duration.ofSeconds(Promotion.QUIET_SECONDS),
-                            UNFENCED_PRIMARY)
-                        .run())
-            .getMessage();
+    String refusal = assertThrows(IOException.class, this::promoteWithoutThePrimary).getMessage();
     assertTrue(refusal.contains("snapshot"), refusal);
+  }
+
+  /** Promotes the copy while its node reports that it holds no changes. */
+  private RecoveryPoint promoteWithoutThePrimary() throws Exception {
+    two.put("mallard/clerk", "a node");
+    long applied = two.ledgerClient.link(two.sharing.other()).accepted().bundles();
+    NodeReporter reporter = new NodeReporter(two.sharing, new RsmId(1_000_002).asAddress());
+    Duration quiet = Duration.ofSeconds(Promotion.QUIET_SECONDS);
+    return runWhile(
+        promotion(two.sharing, quiet, UNFENCED_PRIMARY),
+        () -> reporter.round(_ -> Optional.of(new IncomingStream(applied, applied, false))));
   }
 
   /**

@@ -36,10 +36,6 @@ final class QuietCheckTest extends TwoClusters {
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private NodeReporter reporter;
 
-  private interface Step {
-    void run() throws IOException;
-  }
-
   @BeforeEach
   void startMirror() throws IOException {
     start("a/", "b/");

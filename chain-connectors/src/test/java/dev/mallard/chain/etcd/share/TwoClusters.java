@@ -3,12 +3,15 @@ package dev.mallard.chain.etcd.share;
 import dev.mallard.chain.etcd.EtcdMember;
 import dev.mallard.chain.etcd.Key;
 import dev.mallard.chain.etcd.Transaction;
+import dev.mallard.fixture.Waiter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -57,6 +60,28 @@ abstract class TwoClusters {
   /** Returns a promotion that is not given the primary. */
   static Promotion promotion(Sharing copy, Duration quiet, Promotion.Risk... accepted) {
     return new Promotion(copy, Optional.empty(), Set.of(accepted), quiet, _ -> {});
+  }
+
+  interface Step {
+    void run() throws IOException;
+  }
+
+  /** Runs a promotion, and repeats a step of the nodes until it has ended. */
+  static RecoveryPoint runWhile(Promotion promotion, Step step) throws Exception {
+    FutureTask<RecoveryPoint> running = new FutureTask<>(promotion::run);
+    Thread.ofPlatform().daemon().start(running);
+    Waiter.waitFor(
+        "the promotion",
+        Duration.ofMinutes(2),
+        () -> {
+          step.run();
+          return running.isDone();
+        });
+    if (running.state() == Future.State.FAILED
+        && running.exceptionNow() instanceof IOException refusal) {
+      throw refusal;
+    }
+    return running.get();
   }
 
   static RecoveryPoint promoteAtAnyRisk(Sharing copy) throws IOException {
