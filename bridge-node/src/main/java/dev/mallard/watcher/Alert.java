@@ -1,26 +1,51 @@
 package dev.mallard.watcher;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.mallard.chain.Printable;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.stake.RsmId;
 
 /**
- * A condition that needs a person. Its texts may quote a chain or an RPC, and have no control
- * characters.
+ * A finding of the watcher that needs a person.
  *
+ * @param finding has the id of an {@link AlertKind}. Its detail may quote a chain or an RPC, and
+ *     has no control characters
  * @param chain the id of the chain on which it holds; empty if it concerns a whole connection, or
  *     the watcher
  * @param subject distinguishes the alerts of one kind on one chain
  */
-record Alert(AlertKind kind, String chain, String subject, String detail, String remedy) {
+record Alert(Finding finding, String chain, String subject) {
   /** The subject of the alert that counts the tokens without a balance, if there are too many. */
   static final String FURTHER_TOKENS = "further-tokens";
 
   private static final int DETAIL_CHARS_MAX = 2_000;
 
+  /** An alert in the watcher's stored files and in {@code /v1/watch}. */
+  record Json(AlertKind kind, String chain, String subject, String detail, String remedy) {}
+
   Alert {
     subject = Printable.of(subject);
     // The cut can split a surrogate pair, whose half could not be stored as UTF-8.
-    detail = Printable.cut(Printable.of(detail), DETAIL_CHARS_MAX).replaceAll("\\p{Cs}", "?");
+    finding =
+        finding.withDetail(
+            Printable.cut(Printable.of(finding.detail()), DETAIL_CHARS_MAX)
+                .replaceAll("\\p{Cs}", "?"));
+  }
+
+  Alert(AlertKind kind, String chain, String subject, String detail, String remedy) {
+    this(kind.finding(kind.severity(), detail, remedy), chain, subject);
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static Alert of(Json stored) {
+    return new Alert(
+        stored.kind(), stored.chain(), stored.subject(), stored.detail(), stored.remedy());
+  }
+
+  @JsonValue
+  Json toJson() {
+    return new Json(kind(), chain, subject, detail(), remedy());
   }
 
   static Alert at(AlertKind kind, RsmId chain, String detail, String remedy) {
@@ -31,21 +56,38 @@ record Alert(AlertKind kind, String chain, String subject, String detail, String
     return new Alert(kind, "", "", detail, remedy);
   }
 
+  AlertKind kind() {
+    return AlertKind.of(finding);
+  }
+
+  String detail() {
+    return finding.detail();
+  }
+
+  String remedy() {
+    return finding.remedy();
+  }
+
+  /** Returns whether the alert makes the watcher unready, and is repeated while it lasts. */
+  boolean isCritical() {
+    return finding.fails();
+  }
+
   /**
    * Returns a value that changes when the alert must be announced again: the guardian must hear at
    * once that it can resume, or that there is a further mismatch or unknown balance. It is empty
    * for other alerts.
    */
   String revision() {
-    return kind == AlertKind.PAUSED
-            || kind == AlertKind.MISMATCH
+    return finding.is(AlertKind.PAUSED)
+            || finding.is(AlertKind.MISMATCH)
             || subject.endsWith(FURTHER_TOKENS)
-        ? Integer.toHexString(remedy.hashCode())
+        ? Integer.toHexString(remedy().hashCode())
         : "";
   }
 
   /** Identifies the alert while its texts change. */
   String key() {
-    return kind.label() + "/" + chain + "/" + subject;
+    return finding.code() + "/" + chain + "/" + subject;
   }
 }

@@ -1,52 +1,60 @@
 package dev.mallard.watcher;
 
+import static dev.mallard.operations.family.model.Severity.ERROR;
+import static dev.mallard.operations.family.model.Severity.WARNING;
+
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.FindingCode;
+import dev.mallard.operations.family.model.Severity;
 import java.util.Locale;
 
-/** The kinds of alerts, most urgent first. docs/operate/WATCHER.md describes them. */
-enum AlertKind {
-  FORGERY(true),
-  FORGED_PAYOUTS(true),
-  NOT_PAUSED(true),
-  DEADLINE(true),
-  UNCHECKED(true),
-  PAUSED(true),
-  NO_QUORUM(true),
-  MISMATCH(true),
-  BUNDLE_NUMBER(true),
-  REPLACEMENT(true),
-  EXPIRY(true),
-  GUARDIAN(true),
-  VERIFIER(true),
-  ALLOWANCE(true),
-  STORAGE(true),
-  WEBHOOK(true),
-  UNAUDITED(true),
-  UNCONFIRMED(false),
-  RESERVE(false),
-  UNWATCHED(false),
-  AUDIT_FAILED(false),
-  ENDPOINT(false),
-  NOTICE(false),
-  CHANGE(false);
+/** The codes of alerts, most urgent first. docs/operate/WATCHER.md describes them. */
+enum AlertKind implements FindingCode {
+  FORGERY(ERROR),
+  FORGED_PAYOUTS(ERROR),
+  NOT_PAUSED(ERROR),
+  DEADLINE(ERROR),
+  UNCHECKED(ERROR),
+  PAUSED(ERROR),
+  NO_QUORUM(ERROR),
+  MISMATCH(ERROR),
+  BUNDLE_NUMBER(ERROR),
+  REPLACEMENT(ERROR),
+  EXPIRY(ERROR),
+  GUARDIAN(ERROR),
+  VERIFIER(ERROR),
+  ALLOWANCE(ERROR),
+  STORAGE(ERROR),
+  WEBHOOK(ERROR),
+  UNAUDITED(ERROR),
+  UNCONFIRMED(WARNING),
+  RESERVE(WARNING),
+  UNWATCHED(WARNING),
+  AUDIT_FAILED(WARNING),
+  ENDPOINT(WARNING),
+  NOTICE(WARNING),
+  CHANGE(WARNING);
 
-  private final boolean isCritical;
+  private final Severity severity;
 
-  AlertKind(boolean isCritical) {
-    this.isCritical = isCritical;
+  AlertKind(Severity severity) {
+    this.severity = severity;
   }
 
-  /** Returns whether the alert makes the watcher unready, and is repeated while it lasts. */
-  boolean isCritical() {
-    return isCritical;
+  /** Returns the severity of every alert of this kind. */
+  Severity severity() {
+    return severity;
   }
 
-  String severity() {
-    return isCritical ? "critical" : "warning";
-  }
-
+  /** Unlike other codes, these are released with underscores, as in {@code not_paused}. */
   @JsonValue
-  String label() {
+  @Override
+  public String id() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  static AlertKind of(Finding finding) {
+    return valueOf(finding.code().toUpperCase(Locale.ROOT));
   }
 }

@@ -65,8 +65,7 @@ final class Alerts {
     this.published = store.read(FILE, Saved.class).orElse(new Saved(List.of(), List.of()));
     for (Active stored : published.active()) {
       active.put(stored.alert().key(), stored);
-      LOG.warn(
-          "Before this start: [{}] {}", stored.alert().kind().label(), stored.alert().detail());
+      LOG.warn("Before this start: [{}] {}", stored.alert().kind().id(), stored.alert().detail());
     }
     if (webhook.isPresent()) {
       queue.addAll(published.queue());
@@ -85,11 +84,10 @@ final class Alerts {
           Optional.ofNullable(active.get(alert.key()))
               .filter(old -> old.alert().revision().equals(alert.revision()))
               .map(Active::announcedAt)
-              .filter(
-                  time -> !alert.kind().isCritical() || now.isBefore(time.plus(REPEAT_INTERVAL)));
+              .filter(time -> !alert.isCritical() || now.isBefore(time.plus(REPEAT_INTERVAL)));
       if (announced.isEmpty()) {
-        LOG.atLevel(alert.kind().isCritical() ? Level.ERROR : Level.WARN)
-            .log("[{}] {}. To do: {}", alert.kind().label(), alert.detail(), alert.remedy());
+        LOG.atLevel(alert.isCritical() ? Level.ERROR : Level.WARN)
+            .log("[{}] {}. To do: {}", alert.kind().id(), alert.detail(), alert.remedy());
         enqueue(alert, /* firing= */ true);
       }
       Active previous = active.put(alert.key(), new Active(owner, alert, announced.orElse(now)));
@@ -102,7 +100,7 @@ final class Alerts {
         active.remove(old.alert().key());
         // A change is an event. The end of its alert does not mean that it was undone.
         if (old.alert().kind() != AlertKind.CHANGE) {
-          LOG.info("Resolved: [{}] {}", old.alert().kind().label(), old.alert().detail());
+          LOG.info("Resolved: [{}] {}", old.alert().kind().id(), old.alert().detail());
           enqueue(old.alert(), /* firing= */ false);
         }
       }
@@ -124,7 +122,7 @@ final class Alerts {
     if (queue.size() > QUEUED_MAX) {
       queue.remove(
           queue.stream()
-              .filter(one -> !one.alert().kind().isCritical())
+              .filter(one -> !one.alert().isCritical())
               .findFirst()
               .orElseGet(queue::getFirst));
     }
@@ -135,7 +133,7 @@ final class Alerts {
     Map<String, Notification> oldest = new LinkedHashMap<>();
     queue.forEach(one -> oldest.putIfAbsent(one.alert().key(), one));
     return oldest.values().stream()
-        .sorted(Comparator.comparing(one -> !one.alert().kind().isCritical()))
+        .sorted(Comparator.comparing(one -> !one.alert().isCritical()))
         .toList();
   }
 

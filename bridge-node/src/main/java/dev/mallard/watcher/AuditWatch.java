@@ -228,13 +228,10 @@ final class AuditWatch {
   }
 
   private static Alert routeAlert(RouteVerdict route) {
-    Alert texts = mismatch(route.mismatches());
     return new Alert(
-        texts.kind(),
+        mismatch(route.mismatches()).finding(),
         route.chain().toString(),
-        RouteWatch.subjectOf(route.address()),
-        texts.detail(),
-        texts.remedy());
+        RouteWatch.subjectOf(route.address()));
   }
 
   private List<Alert> agreed(List<List<Alert>> reported) {

@@ -46,23 +46,20 @@ record WatchContext(
 
     private Alert qualify(Alert alert) {
       return new Alert(
-          alert.kind(),
+          alert.finding().withDetail(title + alert.detail()),
           alert.chain(),
-          qualify(alert.subject()),
-          title + alert.detail(),
-          alert.remedy());
+          qualify(alert.subject()));
     }
 
     private Alert unqualify(Alert alert) {
       String rest = alert.subject().substring(name.length());
+      String detail = alert.detail();
       return new Alert(
-          alert.kind(),
+          alert
+              .finding()
+              .withDetail(detail.startsWith(title) ? detail.substring(title.length()) : detail),
           alert.chain(),
-          name.isEmpty() || rest.isEmpty() ? rest : rest.substring(1),
-          alert.detail().startsWith(title)
-              ? alert.detail().substring(title.length())
-              : alert.detail(),
-          alert.remedy());
+          name.isEmpty() || rest.isEmpty() ? rest : rest.substring(1));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.mallard.node.api.http.Problem;
 import dev.mallard.node.api.route.NodeRoutes;
 import dev.mallard.node.metrics.Samples;
 import dev.mallard.picsou.internal.wire.Release;
+import dev.mallard.watcher.webhook.Page;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ record WatchRoutes(Supplier<NetworkWatch.State> network, Alerts alerts) {
     boolean isReady =
         state.isComplete()
             && seen.size() == streams.size()
-            && active.stream().noneMatch(alert -> alert.kind().isCritical());
+            && active.stream().noneMatch(Alert::isCritical);
     List<RouteWatch.Status> routes =
         streams.stream().flatMap(one -> one.routes().stream()).toList();
     return new Status(Release.version(), isReady, state.auditedAt(), seen, routes, active);
@@ -84,9 +85,9 @@ record WatchRoutes(Supplier<NetworkWatch.State> network, Alerts alerts) {
           "Active alerts.",
           status.alerts().stream().filter(alert -> alert.kind() == kind).count(),
           "kind",
-          kind.label(),
+          kind.id(),
           "level",
-          kind.severity());
+          Page.level(kind.severity()));
     }
     for (StreamWatch.Status stream : status.streams()) {
       String[] labels = {"stream", stream.stream()};

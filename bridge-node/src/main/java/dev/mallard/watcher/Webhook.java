@@ -182,34 +182,27 @@ final class Webhook {
     Alert alert = notification.alert();
     return new Page(
         watcher,
-        alert.kind().label(),
+        alert.finding(),
         alert.chain(),
         alert.subject(),
         alert.revision(),
-        alert.kind().severity(),
-        alert.detail(),
-        alert.remedy(),
         notification.firing(),
         notification.time());
   }
 
   private static Body body(Alerts.Notification notification) {
     Alert alert = notification.alert();
+    String level = Page.level(alert.finding().severity());
     String text =
         notification.firing()
-            ? "Mallard "
-                + alert.kind().severity()
-                + ": "
-                + alert.detail()
-                + ". To do: "
-                + alert.remedy()
+            ? "Mallard " + level + ": " + alert.detail() + ". To do: " + alert.remedy()
             : "Mallard resolved: " + alert.detail();
     return new Body(
         notification.id(),
         notification.firing() ? "firing" : "resolved",
         notification.time(),
         alert.kind(),
-        alert.kind().severity(),
+        level,
         alert.chain(),
         alert.key(),
         alert.detail(),

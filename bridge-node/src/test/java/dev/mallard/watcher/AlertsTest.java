@@ -58,6 +58,17 @@ final class AlertsTest extends WatchTestBase {
   }
 
   @Test
+  void anAlertIsStoredAsReleased() {
+    String stored =
+        """
+        {"kind":"not_paused","chain":"2","subject":"s","detail":"d","remedy":"r"}\
+        """;
+    Alert alert = WatchStore.JSON.readValue(stored, Alert.class);
+    assertEquals(AlertKind.NOT_PAUSED.error("d", "r"), alert.finding());
+    assertEquals(stored, WatchStore.JSON.writeValueAsString(alert));
+  }
+
+  @Test
   void aFurtherMismatchIsAnnouncedButAChangedAmountIsNot() {
     alerts.update("test", List.of(AuditWatch.mismatch(List.of("1 is missing"))));
     alerts.update("test", List.of(AuditWatch.mismatch(List.of("2 are missing"))));

@@ -17,6 +17,7 @@ import dev.mallard.picsou.internal.net.LogLines;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watcher.view.WaitingPayout;
+import dev.mallard.watcher.webhook.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -471,7 +472,8 @@ final class StreamWatchTest extends StreamWatchTestBase {
         published.containsAll(
             metrics(Files.readString(Path.of("src/main/package/monitoring/watch-alerts.yml")))));
     for (AlertKind kind : AlertKind.values()) {
-      assertTrue(manual.contains("| `" + kind.label() + "` | " + kind.severity()), kind::label);
+      assertTrue(
+          manual.contains("| `" + kind.id() + "` | " + Page.level(kind.severity())), kind::id);
     }
   }
 

@@ -34,7 +34,7 @@ final class WatchRoutesTest extends WatchTestBase {
     assertFields("Status", WatchRoutes.Status.class);
     assertFields("Stream", StreamWatch.Status.class);
     assertFields("Route", RouteWatch.Status.class);
-    assertFields("Alert", Alert.class);
+    assertFields("Alert", Alert.Json.class);
   }
 
   private void assertFields(String schema, Class<?> type) {

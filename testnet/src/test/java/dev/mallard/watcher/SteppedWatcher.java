@@ -154,7 +154,7 @@ public final class SteppedWatcher implements AutoCloseable {
   public Map<String, String> alerts() {
     return context.alerts().active().stream()
         .collect(
-            Collectors.toMap(alert -> alert.kind().label(), Alert::detail, (a, b) -> a + "\n" + b));
+            Collectors.toMap(alert -> alert.kind().id(), Alert::detail, (a, b) -> a + "\n" + b));
   }
 
   /** Returns the active deadline alerts, each as its chain and its subject. */

@@ -32,15 +32,15 @@ public final class AlertmanagerBody {
           .putObject("labels")
           .put("alertname", "MallardWatch")
           .put("watcher", page.watcher())
-          .put("kind", page.kind())
-          .put("severity", page.severity())
+          .put("kind", page.finding().code())
+          .put("severity", Page.level(page.finding().severity()))
           .put("chain", page.chain())
           .put("subject", page.subject())
           .put("revision", page.revision());
       alert
           .putObject("annotations")
-          .put("summary", ChatText.escape(page.detail()))
-          .put("remedy", ChatText.escape(page.remedy()));
+          .put("summary", ChatText.escape(page.finding().detail()))
+          .put("remedy", ChatText.escape(page.finding().remedy()));
       Instant end = page.isFiring() ? expiry : page.time().minus(CLOCK_MARGIN);
       alert.put("startsAt", (page.time().isBefore(end) ? page.time() : end).toString());
       alert.put("endsAt", end.toString());

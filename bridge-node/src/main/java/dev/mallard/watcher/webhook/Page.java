@@ -1,5 +1,7 @@
 package dev.mallard.watcher.webhook;
 
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import java.time.Instant;
 
 /**
@@ -10,12 +12,14 @@ import java.time.Instant;
  */
 public record Page(
     String watcher,
-    String kind,
+    Finding finding,
     String chain,
     String subject,
     String revision,
-    String severity,
-    String detail,
-    String remedy,
     boolean isFiring,
-    Instant time) {}
+    Instant time) {
+  /** Returns the word for an alert's severity in webhooks and metrics. */
+  public static String level(Severity severity) {
+    return severity == Severity.WARNING ? "warning" : "critical";
+  }
+}

@@ -31,13 +31,13 @@ public final class PagerDutyBody {
           .putObject("payload")
           .put("summary", summary(page))
           .put("source", page.watcher())
-          .put("severity", page.severity())
+          .put("severity", Page.level(page.finding().severity()))
           .put("timestamp", page.time().truncatedTo(ChronoUnit.MILLIS).toString())
-          .put("class", page.kind())
+          .put("class", page.finding().code())
           .putObject("custom_details")
           .put("chain", page.chain())
-          .put("detail", page.detail())
-          .put("remedy", page.remedy());
+          .put("detail", page.finding().detail())
+          .put("remedy", page.finding().remedy());
     }
     return event.toString().getBytes(StandardCharsets.UTF_8);
   }
@@ -47,14 +47,15 @@ public final class PagerDutyBody {
     String identity =
         String.join("\n", page.watcher(), page.chain(), page.subject(), page.revision());
     return "mallard-"
-        + page.kind()
+        + page.finding().code()
         + "-"
         + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String summary(Page page) {
     CharBuffer text =
-        CharBuffer.wrap("Mallard " + page.kind() + ": " + ChatText.escape(page.detail()));
+        CharBuffer.wrap(
+            "Mallard " + page.finding().code() + ": " + ChatText.escape(page.finding().detail()));
     // The encoder stops before the first character that does not fit.
     StandardCharsets.UTF_8.newEncoder().encode(text, ByteBuffer.allocate(SUMMARY_BYTES_MAX), true);
     return text.flip().toString();

@@ -115,6 +115,10 @@ public record Finding(
         .toList();
   }
 
+  public Finding withDetail(String text) {
+    return new Finding(code, severity, name, text, remedy, title);
+  }
+
   public Finding titled(String text) {
     return new Finding(code, severity, name, detail, remedy, text);
   }
