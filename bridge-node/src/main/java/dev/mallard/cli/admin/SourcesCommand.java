@@ -1,7 +1,6 @@
 package dev.mallard.cli.admin;
 
 import dev.mallard.chain.AtomicFile;
-import dev.mallard.cli.audit.CodeTable;
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.ChainSource;
 import dev.mallard.cli.common.Converters;
@@ -16,6 +15,7 @@ import dev.mallard.operations.evm.code.DeployedCode;
 import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.family.model.audit.CodeCheck;
 import dev.mallard.operations.flow.connect.Comparison;
+import dev.mallard.operations.flow.report.CodeTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

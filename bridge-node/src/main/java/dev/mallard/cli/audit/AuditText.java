@@ -14,6 +14,7 @@ import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.flow.audit.ForgeryLoss;
 import dev.mallard.operations.flow.register.TokenSetup;
+import dev.mallard.operations.flow.report.CodeTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;

@@ -7,6 +7,7 @@ import dev.mallard.config.input.Amounts;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.BondPlan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
+import dev.mallard.operations.flow.validator.StakeLimitsText;
 import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigDecimal;

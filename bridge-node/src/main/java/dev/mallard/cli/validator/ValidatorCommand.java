@@ -21,6 +21,7 @@ import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.flow.node.NodeChain;
 import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.validator.StakeLimitsText;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;

@@ -21,6 +21,8 @@ import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.operations.family.model.validator.Earnings;
 import dev.mallard.operations.family.model.validator.EpochFees;
 import dev.mallard.operations.flow.node.NodeChain;
+import dev.mallard.operations.flow.validator.AmountText;
+import dev.mallard.operations.flow.validator.CurrencyJson;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -11,6 +11,8 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.flow.node.NodeChain;
+import dev.mallard.operations.flow.validator.ValidatorJson;
+import dev.mallard.operations.flow.validator.ValidatorText;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.mallard.cli.validator;
+package dev.mallard.operations.flow.validator;
 
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.Currency;
@@ -22,19 +22,19 @@ import java.util.stream.Stream;
  * Formats a chain's current and next validator set, and the resulting advice for one node's
  * operator.
  */
-final class ValidatorText {
+public final class ValidatorText {
   private final EpochOutlook outlook;
   private final Currency currency;
   private final boolean isInWei;
 
-  ValidatorText(EpochOutlook outlook) {
+  public ValidatorText(EpochOutlook outlook) {
     this.outlook = outlook;
     this.currency = outlook.traits().currency();
     this.isInWei = StakeLimitsText.isInWei(outlook);
   }
 
   /** Returns a warning for each known weakness of the contracts' version, and for omissions. */
-  List<String> warnings(ChainDescriptor chain) {
+  public List<String> warnings(ChainDescriptor chain) {
     String prefix =
         "Warning: " + chain.label() + " has contracts version " + outlook.traits().version() + ": ";
     return Stream.concat(
@@ -43,7 +43,7 @@ final class ValidatorText {
         .toList();
   }
 
-  List<String> lines(ChainDescriptor chain) {
+  public List<String> lines(ChainDescriptor chain) {
     List<String> lines = new ArrayList<>();
     if (outlook.epoch() == 0) {
       lines.add(
@@ -197,7 +197,7 @@ final class ValidatorText {
    * @param held the number of bundles that the node holds and its chain has not executed, or empty
    *     if that is unknown; other nodes may need them
    */
-  List<String> advice(BridgeAddress key, OptionalLong held) {
+  public List<String> advice(BridgeAddress key, OptionalLong held) {
     Member own = outlook.member(key).orElseThrow();
     List<String> lines = new ArrayList<>(membershipAdvice(own, held));
     liability(own).ifPresent(lines::add);
@@ -206,7 +206,7 @@ final class ValidatorText {
   }
 
   /** Returns the advice about a replaced key, whose node the operator may no longer have. */
-  List<String> adviceWithoutNode(BridgeAddress key) {
+  public List<String> adviceWithoutNode(BridgeAddress key) {
     Member old = outlook.member(key).orElseThrow();
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -1,4 +1,4 @@
-package dev.mallard.cli.validator;
+package dev.mallard.operations.flow.validator;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The {@code --json} report on a chain's validator set. */
 @JsonPropertyOrder({"chain", "contractsVersion", "epoch", "stake", "hasStakingModule", "started"})
-record ValidatorJson(
+public record ValidatorJson(
     long chain,
     String contractsVersion,
     long epoch,
@@ -49,7 +49,7 @@ record ValidatorJson(
       Optional<Instant> canShortenUnbondingTo,
       Optional<String> owner) {}
 
-  static ValidatorJson of(EpochOutlook outlook) {
+  public static ValidatorJson of(EpochOutlook outlook) {
     Started started =
         new Started(
             outlook.startedAt(),

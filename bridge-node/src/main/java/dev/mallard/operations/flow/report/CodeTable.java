@@ -1,4 +1,4 @@
-package dev.mallard.cli.audit;
+package dev.mallard.operations.flow.report;
 
 import dev.mallard.operations.family.model.audit.CodeCheck;
 import dev.mallard.text.TextTable;

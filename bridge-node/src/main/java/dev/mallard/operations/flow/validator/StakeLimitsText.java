@@ -1,4 +1,4 @@
-package dev.mallard.cli.validator;
+package dev.mallard.operations.flow.validator;
 
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.deploy.RuleText;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * (the stake floor), the cap on newly bonded stake per period, and whether the administrator must
  * admit new validators.
  */
-final class StakeLimitsText {
+public final class StakeLimitsText {
 
   /** Amounts are shown in wei if all stakes and bonds are below this value, as on test chains. */
   private static final BigInteger WEI_DISPLAY_THRESHOLD = BigInteger.TEN.pow(12);
@@ -28,7 +28,7 @@ final class StakeLimitsText {
   private final EpochOutlook outlook;
   private final boolean isInWei;
 
-  StakeLimitsText(EpochOutlook outlook) {
+  public StakeLimitsText(EpochOutlook outlook) {
     this.outlook = outlook;
     this.isInWei = isInWei(outlook);
   }
@@ -99,7 +99,7 @@ final class StakeLimitsText {
    *
    * @throws IOException if the cap prevents the validator from joining now
    */
-  List<String> explain(BondPlan plan, Member member, BigInteger wanted) throws IOException {
+  public List<String> explain(BondPlan plan, Member member, BigInteger wanted) throws IOException {
     String cap = outlook.limits().flatMap(StakeLimits::cap).map(this::cap).orElse("");
     return switch (plan) {
       case BondPlan.Whole _ -> List.of();
@@ -138,7 +138,7 @@ final class StakeLimitsText {
    * Returns a warning if the validator's exit would leave the remaining stake below the minimum
    * total that the StakeRegistry requires to begin a new epoch.
    */
-  Optional<String> exitWarning(Member member) {
+  public Optional<String> exitWarning(Member member) {
     if (outlook.epoch() == 0 || !member.isListed()) {
       return Optional.empty();
     }

@@ -1,0 +1,5 @@
+/** Reads and reports what the read-only commands show about EVM chains. */
+@NullMarked
+package dev.mallard.operations.evm.report;
+
+import org.jspecify.annotations.NullMarked;

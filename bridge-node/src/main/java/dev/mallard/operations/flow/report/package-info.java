@@ -1,0 +1,5 @@
+/** Reads and reports what the read-only commands show about chains of any family. */
+@NullMarked
+package dev.mallard.operations.flow.report;
+
+import org.jspecify.annotations.NullMarked;
