@@ -1,4 +1,4 @@
-/** Formats output for terminals. */
+/** Holds a command's report, and formats output for terminals. */
 @NullMarked
 package dev.mallard.text;
 

@@ -1,12 +1,13 @@
 package dev.mallard.cli.admin;
 
 import dev.mallard.cli.common.BaseCommand;
-import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.operations.family.chain.ChainFileReader;
 import dev.mallard.operations.family.chain.Fingerprint;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +32,7 @@ public final class FingerprintCommand extends BaseCommand {
           ("the RPC URL in " + file + " has a password, path or query, which may be secret.")
               + " Before you publish the file, repeat `mallard deploy`, which moves that URL out. If the URL is public, also give it as --public-rpc");
     }
-    json.printText(fingerprint.toString());
-    json.print(Map.of("sha256", fingerprint.hex()));
-    return ExitCode.OK;
+    return json.render(
+        Report.of(List.of(fingerprint.toString()), Map.of("sha256", fingerprint.hex())));
   }
 }

@@ -8,20 +8,15 @@ import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.HaltReports;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.cli.common.NodeUrlOptions;
+import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
-import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.RouteBounds;
-import dev.mallard.operations.flow.audit.Audit;
-import dev.mallard.operations.flow.audit.SnapshotSeries;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,28 +62,9 @@ public final class AuditCommand extends BaseCommand {
         coinValue == null || coinValue.signum() > 0,
         "--coin-value " + coinValue + " must be greater than 0");
     RouteBounds bounds = routes.bounds();
-    AuditReport report;
-    List<RsmId> chainsWithoutStatus;
+    ConnectionAudit audit;
     try {
-      List<ChainDescriptor> chains = files.descriptors(bridge);
-      List<Acknowledgement> acknowledged = shortfalls.acknowledged(chains);
-      ChainDescriptor first = chains.getFirst();
-      ChainDescriptor second = chains.getLast();
-      StreamId stream = new StreamId(first.id(), second.id());
-      Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
-      HaltReports halts = HaltReports.read(nodes, folder, first, second);
-      report =
-          Audit.run(
-                  new SnapshotSeries(openChains().openUnchecked(first), second.id(), bounds),
-                  new SnapshotSeries(openChains().openUnchecked(second), first.id(), bounds),
-                  Optional.ofNullable(coinValue),
-                  acknowledged)
-              .with(halts.reorgs(), halts.warnings());
-      chainsWithoutStatus =
-          Stream.of(stream, stream.reverse())
-              .filter(direction -> !halts.sources().contains(direction))
-              .map(StreamId::source)
-              .toList();
+      audit = run(bounds);
     } catch (IOException unreadable) {
       err().println("mallard: nothing was audited: " + unreadable.getMessage());
       return ExitCode.UNAVAILABLE;
@@ -99,11 +75,17 @@ public final class AuditCommand extends BaseCommand {
               "mallard: nothing was audited: the bridge's history needs a larger heap, such as MALLARD_JAVA_OPTIONS=-Xmx4g");
       return ExitCode.UNAVAILABLE;
     }
-    AuditText.lines(report, chainsWithoutStatus).forEach(json::printText);
-    json.print(AuditJson.of(report, chainsWithoutStatus));
-    if (!report.mismatches().isEmpty()) {
-      return ExitCode.FAILED;
-    }
-    return report.isOk() ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    return json.render(audit.report());
+  }
+
+  private ConnectionAudit run(RouteBounds bounds) throws IOException {
+    List<ChainDescriptor> chains = files.descriptors(bridge);
+    List<Acknowledgement> acknowledged = shortfalls.acknowledged(chains);
+    Path folder = files.isEmpty() ? bridge.folder() : Path.of("");
+    HaltReports halts = HaltReports.read(nodes, folder, chains.getFirst(), chains.getLast());
+    Deployment first = openChains().openUnchecked(chains.getFirst());
+    Deployment second = openChains().openUnchecked(chains.getLast());
+    return ConnectionAudit.run(
+        first, second, bounds, Optional.ofNullable(coinValue), acknowledged, halts);
   }
 }

@@ -1,24 +1,22 @@
 package dev.mallard.cli.common;
 
 import dev.mallard.node.api.json.Json;
+import dev.mallard.operations.family.model.deploy.Feedback;
+import dev.mallard.text.Report;
 import java.io.PrintWriter;
 import java.io.Writer;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
- * The {@code --json} option of every command that prints a report. A command produces both the text
- * and the JSON form, and this mixin passes one of them to standard output.
+ * The {@code --json} option, and the renderer of every command's {@link Report}. It writes either
+ * the text or the JSON form to standard output, whose {@link PrintableWriter} replaces control
+ * characters.
  *
  * <p>In the JSON form, amounts are decimal strings, and a field without a value is omitted. Jackson
  * writes a record's {@code @JsonUnwrapped} component last, so a report that wants it earlier needs
  * {@code @JsonPropertyOrder}.
  */
-public final class JsonOption {
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec = CommandSpec.create();
-
+public final class JsonOption extends CommandSupport {
   @Option(
       names = "--json",
       description = "Print one JSON document, with amounts in the smallest unit.")
@@ -34,7 +32,7 @@ public final class JsonOption {
    * {@code --json} was given.
    */
   public PrintWriter text() {
-    return isChosen ? new PrintWriter(Writer.nullWriter()) : spec.commandLine().getOut();
+    return isChosen ? new PrintWriter(Writer.nullWriter()) : out();
   }
 
   /** Prints a line of the text report, unless {@code --json} was given. */
@@ -42,12 +40,28 @@ public final class JsonOption {
     text().println(line);
   }
 
+  /** Returns the channels through which a use case prints text and warnings while it works. */
+  public Feedback feedback() {
+    return new Feedback(this::printText, this::warn, this::usageError);
+  }
+
+  /** Prints a report in the chosen form, and returns the command's exit code. */
+  public int render(Report report) {
+    report.lines().forEach(this::printText);
+    print(report.document());
+    return switch (report.verdict()) {
+      case OK -> ExitCode.OK;
+      case FAILED -> ExitCode.FAILED;
+      case UNDECIDED -> ExitCode.UNAVAILABLE;
+    };
+  }
+
   /**
-   * Ends the report. If {@code --json} was given, prints the document in the format of {@link
-   * Json}.
+   * Ends the output of a command that has no {@link Report}. If {@code --json} was given, prints
+   * the document in the format of {@link Json}.
    */
   public void print(Object document) {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     if (isChosen) {
       out.println(AsciiJson.of(Json.writePretty(document)));
     }

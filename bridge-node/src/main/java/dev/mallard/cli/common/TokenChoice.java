@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Resolves the tokens and chains named on the command line. An invalid name is a usage error. */
 public record TokenChoice(CommandSupport command) {
-  public static final String NATIVE = "native";
+  public static final String NATIVE = TokenText.NATIVE;
 
   /**
    * Matches text that looks like an address, even a malformed one, which must not be mistaken for a

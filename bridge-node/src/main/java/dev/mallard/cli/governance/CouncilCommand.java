@@ -3,11 +3,9 @@ package dev.mallard.cli.governance;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.cli.common.BridgeOptions;
 import dev.mallard.cli.common.ChainName;
 import dev.mallard.cli.common.CommandGroup;
-import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.AccountKey;
@@ -15,11 +13,11 @@ import dev.mallard.operations.evm.admin.AdminCalls;
 import dev.mallard.operations.evm.admin.CouncilCall;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.admin.CouncilClient.Proposal;
-import dev.mallard.operations.evm.admin.CouncilClient.Share;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.port.EvmDeployment;
+import dev.mallard.operations.evm.report.CouncilProposals;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.Planner;
@@ -29,11 +27,9 @@ import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.stream.StandingProof;
 import dev.mallard.stake.RsmId;
-import dev.mallard.text.TextTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -133,60 +129,10 @@ public final class CouncilCommand extends CommandGroup {
       throws IOException {
 
     DeployedChain chain = at.open().chain();
-    ChainFile file = chain.file();
-    CouncilClient council = CouncilClient.open(chain);
-    if (id != null) {
-      Proposal proposal = council.proposal(id);
-      Map<String, Share> approvers = council.approvers(id);
-      show(proposal, approvers, json);
-      json.print(CouncilJson.of(file, proposal, approvers));
-      return ExitCode.OK;
-    }
-    List<Proposal> proposals = council.proposals();
-    Optional<String> floodWarning = council.floodWarning();
-    floodWarning.ifPresent(json::printText);
-    if (proposals.isEmpty()) {
-      json.printText("There are no proposals in the council of " + file.label() + ".");
-    } else {
-      TextTable table = new TextTable(List.of("no", "call", "approved", "needed", "state"));
-      for (Proposal proposal : proposals) {
-        table.row(
-            List.of(
-                Long.toString(proposal.id()),
-                proposal.description(),
-                proposal.approved().toString(),
-                proposal.quorum().toString(),
-                state(proposal)));
-      }
-      table.lines().forEach(json::printText);
-    }
-    json.printText("");
-    json.printText("Calls that can be proposed:");
-    ContractsVersion version = chain.version();
-    List<CouncilCall> calls =
-        CouncilCall.all().stream().filter(call -> call.refusal(version, true).isEmpty()).toList();
-    calls.forEach(call -> json.printText("  " + call.usage() + "\n      " + call.meaning()));
-    json.print(CouncilJson.of(file, proposals, floodWarning.isPresent(), calls));
-    return ExitCode.OK;
-  }
-
-  private static void show(Proposal proposal, Map<String, Share> approvers, JsonOption json) {
-    json.printText("Proposal " + proposal.id() + ": " + proposal.description());
-    json.printText("  " + state(proposal));
-    json.printText("  " + proposal.approved() + " approve, " + proposal.quorum() + " are needed:");
-    approvers.forEach((key, percent) -> json.printText("    " + key + "  " + percent));
-  }
-
-  private static String state(Proposal proposal) {
-    if (proposal.isMade()) {
-      return "done";
-    }
-    if (proposal.isOver()) {
-      return "expired";
-    }
-    return proposal.isReady()
-        ? "ready: `mallard council approve " + proposal.id() + "`"
-        : proposal.readyAt().map(ready -> "waits until " + ready).orElse("too few approvals");
+    return json.render(
+        id == null
+            ? CouncilProposals.all(chain, json::printText)
+            : CouncilProposals.one(chain, id));
   }
 
   @Command(
@@ -311,7 +257,12 @@ public final class CouncilCommand extends CommandGroup {
   /** The transaction has succeeded, so a failure to describe it is only a warning. */
   private void printOutcome(Deployment chain, CouncilClient council, long id) {
     try {
-      println("State of proposal " + id + ": " + state(council.proposal(id)) + ".");
+      println(
+          "State of proposal "
+              + id
+              + ": "
+              + CouncilProposals.describeState(council.proposal(id))
+              + ".");
       council
           .executedCall(id)
           .ifPresent(made -> printPauseEnd(chain, made.call(), made.arguments()));

@@ -12,11 +12,9 @@ import dev.mallard.operations.evm.recovery.Divergence;
 import dev.mallard.operations.evm.recovery.FalseCertificates;
 import dev.mallard.operations.evm.recovery.Rewind;
 import dev.mallard.operations.family.model.Plan;
-import dev.mallard.operations.flow.recover.RouteAttention;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +30,6 @@ import picocli.CommandLine.Mixin;
       "deployment. Start with `mallard recover status`; docs/operate/RECOVERY.md has the details."
     })
 public final class RecoverCommand extends CommandGroup {
-
   /** Plans the work of a subcommand for one stream. */
   @FunctionalInterface
   private interface StreamPlanner {
@@ -55,34 +52,16 @@ public final class RecoverCommand extends CommandGroup {
       mixinStandardHelpOptions = true)
   int status(@Mixin StreamOptions streams, @Mixin EvidenceOptions evidence, @Mixin JsonOption json)
       throws IOException {
-    List<StreamStatus> all = new ArrayList<>();
-    List<RouteAttention> tokenRoutes = new ArrayList<>();
+    Optional<Consumer<String>> text =
+        json.isChosen() ? Optional.empty() : Optional.of(json::printText);
+    RecoveryOverview overview = new RecoveryOverview();
     for (Route route : streams.routes()) {
-      Optional<StreamStatus> status = StreamStatus.read(openChains(), route, evidence);
-      status.ifPresent(all::add);
-      if (!json.isChosen()) {
-        status.ifPresent(one -> one.lines().forEach(json::printText));
-      }
-      for (RouteAttention one : status.map(StreamStatus::tokenRoutes).orElse(List.of())) {
-        tokenRoutes.add(one);
-        json.printText("  " + one.text());
-      }
+      StreamStatus.read(openChains(), route, evidence).ifPresent(one -> overview.add(one, text));
     }
-    if (all.isEmpty()) {
+    if (overview.isEmpty()) {
       throw streams.notConnected();
     }
-    boolean isHealthy = all.stream().allMatch(StreamStatus::isHealthy);
-    if (!isHealthy) {
-      json.printText("`mallard recover run --key FILE` takes the steps that a key may take.");
-    }
-    isHealthy &= tokenRoutes.stream().allMatch(RouteAttention::isSafe);
-    json.print(
-        new StreamStatus.Report(
-            isHealthy,
-            all.stream().map(StreamStatus::report).toList(),
-            streams.skipped(),
-            tokenRoutes));
-    return isHealthy ? ExitCode.OK : ExitCode.FAILED;
+    return json.render(overview.report(streams.skipped()));
   }
 
   @Command(

@@ -140,7 +140,7 @@ public final class RecoverRunCommand extends BaseCommand {
     List<RouteAttention> tokenRoutes = round.tokenRoutes();
     tokenRoutes.forEach(route -> tell(route.text()));
     json.print(
-        new StreamStatus.Report(
+        new StreamStatus.Document(
             round.isHealthy() && tokenRoutes.stream().allMatch(RouteAttention::isSafe),
             round.statuses().stream().map(StreamStatus::report).toList(),
             streams.skipped(),

@@ -25,7 +25,7 @@ record StreamStatus(
     Route route, FactsReader reader, RecoveryFacts facts, List<RecoveryStep> steps) {
 
   /** The {@code --json} document of {@code recover status} and {@code recover run}. */
-  record Report(
+  record Document(
       boolean ok,
       List<RecoveryReport> streams,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains,

@@ -2,31 +2,21 @@ package dev.mallard.cli.holder;
 
 import dev.mallard.cli.common.CommandGroup;
 import dev.mallard.cli.common.Converters;
-import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.cli.common.Terminal;
 import dev.mallard.cli.common.TransactionOptions;
-import dev.mallard.config.input.Eip55;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;
 import dev.mallard.keys.StoredKey;
 import dev.mallard.operations.family.Families;
-import dev.mallard.operations.family.Family;
-import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.account.AccountBalance;
-import dev.mallard.operations.family.model.account.NetworkId;
+import dev.mallard.operations.flow.report.KeyReport;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -72,24 +62,6 @@ public final class KeyCommand extends CommandGroup {
     return new CommandLine(this).addSubcommand(new KeySendCommand());
   }
 
-  record Created(
-      Optional<String> address,
-      Map<String, String> accounts,
-      String keystore,
-      Optional<String> passwordFile) {}
-
-  record Shown(
-      Optional<String> address,
-      Map<String, String> accounts,
-      String keystore,
-      List<Balance> balances) {}
-
-  record Balance(
-      Optional<Long> chain,
-      BigInteger balance,
-      Optional<BigInteger> spendable,
-      Optional<String> warning) {}
-
   @Command(
       name = "new",
       description = "Generate a key, and write its keystore.",
@@ -115,33 +87,7 @@ public final class KeyCommand extends CommandGroup {
 
   private int save(StoredKey key, NewKeystore keystore, JsonOption json) throws IOException {
     Optional<Path> password = keystore.write(key, terminal, scryptCost);
-    Map<String, String> accounts = printIdentity(key, keystore.file(), json);
-    password.ifPresent(file -> json.printText("Password  in " + file));
-    json.printText(
-        "Back up the keystore, and its password separately. For gas, fund the account with `mallard key"
-            + " send`.");
-    json.print(
-        new Created(
-            hexAddress(key), accounts, keystore.file().toString(), password.map(Path::toString)));
-    return ExitCode.OK;
-  }
-
-  /** Prints a key's addresses and keystore path, and returns the addresses by family. */
-  private static Map<String, String> printIdentity(AccountKey key, Path keystore, JsonOption json) {
-    Map<String, String> accounts = new LinkedHashMap<>();
-    for (Family family : Families.all()) {
-      family
-          .accountOf(key)
-          .map(AccountAddress::text)
-          .ifPresent(address -> {
-            json.printText(
-                String.format(
-                    Locale.ROOT, "%-9s %s", family.traits().texts().addressLabel(), address));
-            accounts.put(family.traits().name(), address);
-          });
-    }
-    json.printText("Keystore  " + keystore);
-    return accounts;
+    return json.render(KeyReport.begin(key, keystore.file(), json.feedback()).created(password));
   }
 
   @Command(
@@ -174,37 +120,12 @@ public final class KeyCommand extends CommandGroup {
     require(account == null || !chains.isEmpty(), "--account needs a chain: give --chain or --rpc");
     StoredKey stored = TransactionOptions.openKeystore(terminal, keystore, passwordFile);
     AccountKey key = account == null ? stored : Families.rekeyed(account, stored, this::usageError);
-    Map<String, String> accounts = printIdentity(key, keystore, json);
-    List<Balance> balances = new ArrayList<>();
+    KeyReport report = KeyReport.begin(key, keystore, json.feedback());
     try (chains) {
       for (AccountChains.Chain chain : chains.connect()) {
-        NetworkId id = chain.network().id();
-        if (chain.family().accountOf(key).isEmpty()) {
-          warn("this account does not exist on " + id.label());
-          continue;
-        }
-        AccountBalance balance = chain.network().balance(key);
-        balance.signingObstacle().ifPresent(this::warn);
-        Currency currency = chain.currency();
-        json.printText(
-            ("Balance   " + currency.exact(balance.total()))
-                + (" on " + id.label())
-                + balance
-                    .spendable()
-                    .map(part -> "; " + currency.exact(part) + " can be spent")
-                    .orElse(""));
-        balances.add(
-            new Balance(
-                id.chain(), balance.total(), balance.spendable(), balance.signingObstacle()));
+        report.addBalance(chain.family(), chain.network(), chain.currency());
       }
     }
-    json.print(new Shown(hexAddress(key), accounts, keystore.toString(), balances));
-    return ExitCode.OK;
-  }
-
-  private static Optional<String> hexAddress(AccountKey key) {
-    return key instanceof BridgeKey own
-        ? Optional.of(Eip55.checksummed(own.address()))
-        : Optional.empty();
+    return json.render(report.shown());
   }
 }

@@ -35,7 +35,6 @@ import picocli.CommandLine.Option;
       "A node must already run beside each member of both clusters: see mallard ledger init."
     })
 public final class MirrorCommand extends CommandGroup {
-
   @Command(
       name = "start",
       description = {
@@ -219,7 +218,7 @@ public final class MirrorCommand extends CommandGroup {
             "Replicated from chain "
                 + copy.other()
                 + ": "
-                + LedgerStatusCommand.text(point)
+                + LedgerStatus.text(point)
                 + (findings == 0
                     ? "."
                     : "; but " + findings + " keys may differ: `mirror status` names them."),

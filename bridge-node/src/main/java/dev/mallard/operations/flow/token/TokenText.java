@@ -9,6 +9,9 @@ import java.math.BigInteger;
 
 /** Writes tokens in their chain's notation. */
 public final class TokenText {
+  /** The name of a chain's native token, in options and in lists. */
+  public static final String NATIVE = "native";
+
   private TokenText() {}
 
   /** Returns a token's address or ID. On a chain with IDs, the native token's is 0. */

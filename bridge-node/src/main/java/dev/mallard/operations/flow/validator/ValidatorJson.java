@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** The {@code --json} report on a chain's validator set. */
 @JsonPropertyOrder({"chain", "contractsVersion", "epoch", "stake", "hasStakingModule", "started"})
-public record ValidatorJson(
+record ValidatorJson(
     long chain,
     String contractsVersion,
     long epoch,
@@ -49,7 +49,7 @@ public record ValidatorJson(
       Optional<Instant> canShortenUnbondingTo,
       Optional<String> owner) {}
 
-  public static ValidatorJson of(EpochOutlook outlook) {
+  static ValidatorJson of(EpochOutlook outlook) {
     Started started =
         new Started(
             outlook.startedAt(),

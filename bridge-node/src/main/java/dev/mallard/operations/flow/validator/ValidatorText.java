@@ -34,7 +34,7 @@ public final class ValidatorText {
   }
 
   /** Returns a warning for each known weakness of the contracts' version, and for omissions. */
-  public List<String> warnings(ChainDescriptor chain) {
+  List<String> warnings(ChainDescriptor chain) {
     String prefix =
         "Warning: " + chain.label() + " has contracts version " + outlook.traits().version() + ": ";
     return Stream.concat(
@@ -43,7 +43,7 @@ public final class ValidatorText {
         .toList();
   }
 
-  public List<String> lines(ChainDescriptor chain) {
+  List<String> lines(ChainDescriptor chain) {
     List<String> lines = new ArrayList<>();
     if (outlook.epoch() == 0) {
       lines.add(

@@ -1,4 +1,4 @@
-package dev.mallard.cli.route;
+package dev.mallard.operations.evm.report;
 
 import java.util.List;
 import java.util.stream.Stream;
