@@ -1,5 +1,6 @@
 package dev.mallard.cli;
 
+import dev.mallard.cli.common.CommandChains;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.cli.common.TransactionOptions;
@@ -8,9 +9,8 @@ import dev.mallard.cli.signing.ExportOptions;
 import dev.mallard.cli.signing.SignerOptions;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.flow.send.Exported;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
-import dev.mallard.operations.flow.send.Runner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -26,12 +26,12 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Gives each command that has {@link TransactionOptions} its transaction runner. */
+/** Gives each command that has {@link TransactionOptions} its executor. */
 public final class SendingCommand {
   /** The system property that names the state folder, and overrides the environment. */
   public static final String STATE_PROPERTY = "mallard.state";
 
-  /** The options that do not change what is sent. The runner compares the account itself. */
+  /** The options that do not change what is sent. The executor compares the account itself. */
   private static final Set<String> INCIDENTAL =
       Set.of(
           TransactionOptions.Payment.KEY,
@@ -107,13 +107,23 @@ public final class SendingCommand {
             options.get().isDryRun(),
             new User(options.get()),
             options.get().exportRequest());
-    Runner runner =
-        new Runner(stateFolder().resolve("transactions"), invocation, InstantSource.system());
-    Thread report = new Thread(() -> runner.interrupt().forEach(command.getErr()::println));
+    Executor executor =
+        new Executor(stateFolder().resolve("transactions"), invocation, InstantSource.system());
+    Thread report = new Thread(() -> executor.interrupt().forEach(command.getErr()::println));
     Runtime.getRuntime().addShutdownHook(report);
-    try {
-      // The runner sees a success, and closes its record: this account has done all that it can.
-      int code = runner.run(() -> untilExported(command, body));
+    try (executor) {
+      executor.claimKey();
+      options.get().use(executor);
+      CommandChains.open(command, executor.earlierRuns());
+      int code = body.getAsInt();
+      // Even if another account must still act, this one has done all that it can.
+      if (code == ExitCode.OK || options.get().isRefunded()) {
+        executor.markComplete();
+      }
+      Optional<JsonOption> json = mixin(command.getCommandSpec(), JsonOption.class);
+      if (json.isPresent() && executor.exportedFile().isPresent()) {
+        json.get().print(executor.exportedFile().get());
+      }
       return code == ExitCode.OK && options.get().isUnfinished() ? ExitCode.UNFINISHED : code;
     } finally {
       try {
@@ -121,24 +131,6 @@ public final class SendingCommand {
       } catch (IllegalStateException exiting) {
         // The hook is already running.
       }
-    }
-  }
-
-  private static int untilExported(CommandLine command, IntSupplier body) {
-    try {
-      return body.getAsInt();
-    } catch (CommandLine.ExecutionException ended) {
-      if (ended.getCause() instanceof Exported.Complete) {
-        return ExitCode.OK;
-      }
-      if (!(ended.getCause() instanceof Exported exported)) {
-        throw ended;
-      }
-      Optional<JsonOption> json = mixin(command.getCommandSpec(), JsonOption.class);
-      if (json.isPresent()) {
-        json.get().print(exported.report());
-      }
-      return ExitCode.UNFINISHED;
     }
   }
 
@@ -180,7 +172,7 @@ public final class SendingCommand {
 
   private static String normalize(ArgSpec argument, String name, String value) {
     if (name.equals("--rpc")) {
-      return "URL"; // A repeat may ask another node. The runner compares the network itself.
+      return "URL"; // A repeat may ask another node. The executor compares the network itself.
     }
     if (name.equals(ExportOptions.EXPORT)) {
       return "FOLDER";

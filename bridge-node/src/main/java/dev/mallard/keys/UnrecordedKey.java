@@ -3,8 +3,8 @@ package dev.mallard.keys;
 import java.io.IOException;
 
 /**
- * A key whose wallets may send without a record when no transaction runner is bound to the thread.
- * The wallets of all other keys refuse to.
+ * A key whose wallets may send without a record. The wallets of all other keys send only through a
+ * command's executor.
  *
  * <p>It is meant for test networks. Commands never create one, because a repeated command would not
  * find the transaction, and could pay twice.

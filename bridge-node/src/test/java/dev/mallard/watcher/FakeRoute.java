@@ -3,7 +3,7 @@ package dev.mallard.watcher;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
 import dev.mallard.chain.model.Payout;
-import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.route.ReserveTopUp;
 import dev.mallard.operations.family.model.route.RouteCustody;
@@ -59,7 +59,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
   Optional<BridgeAddress> successor = Optional.empty();
 
   /** Runs before a confirmation is sent. */
-  Step.Task beforeSending = () -> {};
+  Plan.Preparation beforeSending = () -> {};
 
   private final InstantSource clock;
   private long causes;
@@ -188,7 +188,7 @@ final class FakeRoute implements RouteView, RouteView.Source, RouteSigner, Liste
   @Override
   public boolean confirm(List<Payout> genuine, int endpoint, CompletionStage<?> stop)
       throws IOException {
-    beforeSending.execute();
+    beforeSending.run();
     if (stop.toCompletableFuture().isDone()) {
       throw new IOException("interrupted");
     }

@@ -8,6 +8,7 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.flow.register.LimitSetup;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -87,7 +88,10 @@ final class AdminChanges {
       plans.add(change.plan());
       canParticipate |= !plans.getLast().descriptions().isEmpty() || change.hasRole();
     }
-    TransactionOptions.Result result = options.execute(plans);
+    Execution result = options.executor().execute(plans);
+    if (result instanceof Execution.Exported) {
+      return ExitCode.of(result);
+    }
     List<Step> steps = new ArrayList<>();
     boolean isComplete = true;
     boolean hasRequired = true;
@@ -122,7 +126,7 @@ final class AdminChanges {
       out.println("This account is neither an administrator nor a validator on a council there.");
     }
     output.print(new Report(hasRequired, isComplete, steps, limits.notes(), warnings));
-    return result != TransactionOptions.Result.REFUSED && (hasRequired || canParticipate)
+    return !(result instanceof Execution.Declined) && (hasRequired || canParticipate)
         ? ExitCode.OK
         : ExitCode.FAILED;
   }

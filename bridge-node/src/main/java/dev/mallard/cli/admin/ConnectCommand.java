@@ -24,6 +24,7 @@ import dev.mallard.operations.flow.connect.LedgerConnection;
 import dev.mallard.operations.flow.connect.WaitProgress;
 import dev.mallard.operations.flow.connect.WaitingConnection;
 import dev.mallard.operations.flow.register.LimitSetup;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -255,7 +256,11 @@ public final class ConnectCommand extends BaseCommand {
     if (end == Dialog.Result.UNFINISHED) {
       options.markUnfinished();
     }
-    return end == Dialog.Result.REFUSED ? ExitCode.FAILED : ExitCode.OK;
+    return switch (end) {
+      case REFUSED -> ExitCode.FAILED;
+      case EXPORTED -> ExitCode.UNFINISHED;
+      case DONE, UNFINISHED, ONLY_SHOWN -> ExitCode.OK;
+    };
   }
 
   /** A dialog on the command's terminal, which follows {@code --yes} and {@code --dry-run}. */
@@ -268,10 +273,14 @@ public final class ConnectCommand extends BaseCommand {
     @Override
     public Dialog.Result execute(List<? extends Plan> plans) throws IOException {
       try {
-        return switch (options.execute(plans)) {
-          case DONE -> Dialog.Result.DONE;
-          case ONLY_SHOWN -> Dialog.Result.ONLY_SHOWN;
-          case REFUSED -> Dialog.Result.REFUSED;
+        return switch (options.executor().execute(plans)) {
+          case Execution.Executed _ -> Dialog.Result.DONE;
+          case Execution.OnlyShown _ -> Dialog.Result.ONLY_SHOWN;
+          case Execution.Declined _ -> Dialog.Result.REFUSED;
+          case Execution.Exported _ -> Dialog.Result.EXPORTED;
+          case Execution.Skipped _, Execution.Completed _ ->
+              throw new IllegalStateException(
+                  "a connection has no optional step, and no last plan");
         };
       } catch (TransactionOptions.NoTerminalException permanent) {
         throw new Refusal(permanent);

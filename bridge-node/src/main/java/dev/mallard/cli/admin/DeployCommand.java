@@ -3,6 +3,7 @@ package dev.mallard.cli.admin;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.Converters;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.ProfileOptions;
 import dev.mallard.cli.common.RpcTokenOption;
 import dev.mallard.cli.common.TransactionOptions;
@@ -20,6 +21,7 @@ import dev.mallard.operations.family.model.deploy.DefaultRules;
 import dev.mallard.operations.family.model.deploy.DeployDraft;
 import dev.mallard.operations.family.model.deploy.DeployRequest;
 import dev.mallard.operations.family.model.deploy.Feedback;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -197,7 +199,10 @@ public final class DeployCommand extends BaseCommand {
       detection.requireSupportedOptions(found.family(), this::usageError);
       requireSameFamily(found.family(), request.existing());
 
-      return deploy(network.planDeployment(request, options::openAccount, feedback), request);
+      return deploy(
+          network.planDeployment(
+              request, options::openAccount, options.executor().earlierRuns(), feedback),
+          request);
     }
   }
 
@@ -232,7 +237,7 @@ public final class DeployCommand extends BaseCommand {
                 + " has changed, so URLs with its earlier fingerprint no longer match it.");
       }
     }
-    TransactionOptions.Result end = options.execute(draft.plan());
+    Execution end = options.executor().execute(draft.plan());
     if (end.isDone()) {
       println(
           "The contracts are on "
@@ -250,7 +255,7 @@ public final class DeployCommand extends BaseCommand {
         publication.describeSharing().forEach(this::println);
       }
     }
-    return end.exitCode();
+    return ExitCode.of(end);
   }
 
   private void requireSameFamily(Family family, Optional<ChainDescriptor> existing)

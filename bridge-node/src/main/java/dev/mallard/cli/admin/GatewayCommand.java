@@ -21,7 +21,7 @@ import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.flow.connect.Comparison;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -135,12 +135,12 @@ public final class GatewayCommand extends CommandGroup {
               println("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
               installed.write(path);
             });
-    TransactionOptions.Result result = options.execute(end.plan(List.of(step)));
+    Execution result = options.executor().execute(end.plan(List.of(step)));
     if (result.isDone()) {
       println(
           "Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
     }
-    return result.exitCode();
+    return ExitCode.of(result);
   }
 
   @Command(
@@ -178,12 +178,12 @@ public final class GatewayCommand extends CommandGroup {
     if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
       throw new IOException(link.detail());
     }
-    TransactionOptions.Result result = options.execute(link.planLinks(ends));
-    if (result == TransactionOptions.Result.ONLY_SHOWN && isSealed) {
+    Execution result = options.executor().execute(link.planLinks(ends));
+    if (result instanceof Execution.OnlyShown && isSealed) {
       println("Once both are linked, --seal gives up this account's administrator role.");
     }
     if (!result.isDone()) {
-      return result.exitCode();
+      return ExitCode.of(result);
     }
     link = GatewayLink.check(one, other);
     println(link.describe());
@@ -210,7 +210,7 @@ public final class GatewayCommand extends CommandGroup {
                     .orElse(" is sealed."));
       }
     }
-    return options.execute(plans).exitCode();
+    return ExitCode.of(options.executor().execute(plans));
   }
 
   @Command(
@@ -238,9 +238,11 @@ public final class GatewayCommand extends CommandGroup {
         credit,
         options,
         (gateway, end) ->
-            Runner.once(
-                gateway.planDeposit(end.wallet(), credit.app, Amounts.toWei(amount)),
-                List.of("deposit")));
+            options
+                .executor()
+                .once(
+                    gateway.planDeposit(end.wallet(), credit.app, Amounts.toWei(amount)),
+                    List.of("deposit")));
   }
 
   @Command(
@@ -257,13 +259,16 @@ public final class GatewayCommand extends CommandGroup {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
     AccountKey key = options.open(credit.bridge.testUserKeystore());
     WritableChain end = open(file, key);
+    if (options.executor().hasEnded()) {
+      return ExitCode.of(options.executor().ending());
+    }
     GatewayContract gateway = GatewayContract.open(end);
-    TransactionOptions.Result result = options.executeLast(change.plan(gateway, end));
+    Execution result = options.executor().executeLast(change.plan(gateway, end));
     if (result.isDone()) {
       BigInteger left = gateway.credit(BridgeAddress.fromHex(end.wallet().address()), credit.app);
       println("The credit is now " + end.currency().balance(left) + ".");
     }
-    return result.exitCode();
+    return ExitCode.of(result);
   }
 
   @Command(
@@ -288,11 +293,14 @@ public final class GatewayCommand extends CommandGroup {
     AccountKey key = options.open(bridge.testUserKeystore());
     for (ChainFile file : files) {
       WritableChain end = open(file, key);
+      if (options.executor().hasEnded()) {
+        return ExitCode.of(options.executor().ending());
+      }
       Plan plan =
           new GatewayMessages(GatewayContract.open(end))
               .planPayment(end.wallet(), id, sent -> println("sent " + sent));
       if (!plan.steps().isEmpty()) {
-        return options.executeLast(plan).exitCode();
+        return ExitCode.of(options.executor().executeLast(plan));
       }
     }
     throw new IOException(
@@ -319,7 +327,7 @@ public final class GatewayCommand extends CommandGroup {
     AccountKey key = options.open(bridge.testUserKeystore());
     WritableChain end = open(file, key);
     GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
-    return options.execute(messages.planRetry(end.wallet(), id)).exitCode();
+    return ExitCode.of(options.executor().execute(messages.planRetry(end.wallet(), id)));
   }
 
   private WritableChain open(ChainFile file, AccountKey key) throws IOException {

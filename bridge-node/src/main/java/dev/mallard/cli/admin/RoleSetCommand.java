@@ -123,7 +123,7 @@ final class RoleSetCommand extends BaseCommand {
             calls,
             warnings,
             "The " + role.title() + scope + " of " + file.label() + " is " + account.text() + ".");
-    return isPartial ? ExitCode.FAILED : code;
+    return isPartial && code != ExitCode.UNFINISHED ? ExitCode.FAILED : code;
   }
 
   /** An interrupted hand-over to another account leaves contracts that the signer cannot change. */

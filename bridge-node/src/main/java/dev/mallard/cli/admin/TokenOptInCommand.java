@@ -5,6 +5,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.BridgeOptions;
 import dev.mallard.cli.common.ChainName;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.TokenChoice;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.AccountKey;
@@ -14,6 +15,7 @@ import dev.mallard.operations.family.Family;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.operations.flow.token.TokenCatalog;
 import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
@@ -65,8 +67,7 @@ final class TokenOptInCommand extends BaseCommand {
         TokenText.label(deployment, asset)
             + " needs no opt-in; name another chain's native token by its symbol");
     AccountKey key = options.openAccount(bridge.testUserKeystore());
-    TransactionOptions.Result result =
-        options.execute(deployment.as(key).tokenBridge().optIn(asset));
+    Execution result = options.executor().execute(deployment.as(key).tokenBridge().optIn(asset));
     return result.isDone()
         ? done(
             "Account "
@@ -74,7 +75,7 @@ final class TokenOptInCommand extends BaseCommand {
                 + " has opted in to "
                 + TokenText.label(deployment, asset)
                 + ".")
-        : result.exitCode();
+        : ExitCode.of(result);
   }
 
   private ChainDescriptor chain(List<ChainDescriptor> chains) throws IOException {

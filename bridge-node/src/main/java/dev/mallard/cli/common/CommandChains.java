@@ -2,6 +2,7 @@ package dev.mallard.cli.common;
 
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,12 @@ public final class CommandChains {
   private static final Map<CommandLine, Chains> RUNNING = new ConcurrentHashMap<>();
 
   private CommandChains() {}
+
+  /** Gives a command that sends its chains, before it runs. */
+  public static void open(CommandLine command, EarlierRuns earlier) {
+    close(command);
+    RUNNING.put(command, new Chains(Access.COMMAND, earlier));
+  }
 
   static Chains of(CommandLine command) {
     return RUNNING.computeIfAbsent(command, _ -> new Chains(Access.COMMAND));

@@ -1,5 +1,7 @@
 package dev.mallard.cli.common;
 
+import dev.mallard.operations.flow.send.Execution;
+
 /** The exit codes of the {@code mallard} process. Codes 69, 70, 75 and 78 follow sysexits.h. */
 public final class ExitCode {
   /** The command succeeded. */
@@ -24,4 +26,13 @@ public final class ExitCode {
   public static final int CONFIG = 78;
 
   private ExitCode() {}
+
+  /** Returns the code of a command that ends with this execution of its plans. */
+  public static int of(Execution end) {
+    return switch (end) {
+      case Execution.Executed _, Execution.OnlyShown _, Execution.Completed _ -> OK;
+      case Execution.Declined _, Execution.Skipped _ -> FAILED;
+      case Execution.Exported _ -> UNFINISHED;
+    };
+  }
 }

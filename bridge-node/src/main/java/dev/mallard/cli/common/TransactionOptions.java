@@ -1,8 +1,5 @@
 package dev.mallard.cli.common;
 
-import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
-
-import dev.mallard.chain.Printable;
 import dev.mallard.cli.signing.ExportOptions;
 import dev.mallard.cli.signing.SignerOptions;
 import dev.mallard.keys.AccountKey;
@@ -14,20 +11,18 @@ import dev.mallard.keys.StoredKey;
 import dev.mallard.keys.WalletAccount;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.chain.Currency;
-import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.account.AccountAddress;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.ExportRequest;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,8 +31,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options and logic shared by commands that send transactions: selects the paying account, and
- * shows the planned transactions and their cost before sending them.
+ * The options of commands that send transactions. They select the paying account, and say whether
+ * its plans are confirmed, only shown, or exported.
  */
 public final class TransactionOptions extends CommandSupport {
   private final Terminal terminal = Terminal.ofProcess();
@@ -51,7 +46,9 @@ public final class TransactionOptions extends CommandSupport {
   @Option(names = "--dry-run", description = "Only show the planned transactions and their cost.")
   private boolean dryRun;
 
+  private @Nullable Executor executor;
   private boolean isUnfinished;
+  private boolean isRefunded;
 
   /** The options that select the account and its signer. */
   public static final List<String> ACCOUNT_NAMES =
@@ -175,22 +172,26 @@ public final class TransactionOptions extends CommandSupport {
   /** Marks a command whose transactions replace the account's pending ones, as a pause must. */
   public interface Urgent {}
 
-  /** The result of executing a transaction plan. */
-  public enum Result {
-    DONE,
-    ONLY_SHOWN,
-    REFUSED;
-
-    public boolean isDone() {
-      return this == DONE;
-    }
-
-    public int exitCode() {
-      return this == REFUSED ? ExitCode.FAILED : ExitCode.OK;
-    }
+  /** Gives the command its executor, before it runs. */
+  public void use(Executor ofCommand) {
+    executor = ofCommand;
   }
 
-  /** Returns whether {@link #execute} writes a file and ends the command, instead of sending. */
+  /** Returns the executor of the running command, which follows these options. */
+  public Executor executor() {
+    return Objects.requireNonNull(executor);
+  }
+
+  /** Notes whether the command's payment goes back to its payer, so that a repeat is a new one. */
+  public void setRefunded(boolean goesBack) {
+    isRefunded = goesBack;
+  }
+
+  public boolean isRefunded() {
+    return isRefunded;
+  }
+
+  /** Returns whether the executor writes unsigned transactions to a file, instead of sending. */
   public boolean isExporting() {
     return isGiven(ExportOptions.EXPORT);
   }
@@ -295,52 +296,6 @@ public final class TransactionOptions extends CommandSupport {
     return command().getParseResult().matchedOptionValue("--json", false) ? err() : out();
   }
 
-  /**
-   * Executes the whole work of a command that would refuse or redo it when repeated. With {@code
-   * --export}, the repeat that finds it executed ends as soon as it opens the account on that
-   * chain. Its last step must send one transaction.
-   */
-  public Result executeLast(Plan plan) throws IOException {
-    Runner.current().orElseThrow().markLastPlan();
-    return execute(plan);
-  }
-
-  public Result execute(Plan plan) throws IOException {
-    return execute(List.of(plan));
-  }
-
-  /**
-   * Prints the plans' transactions that have not been made yet, with their cost, and sends them
-   * unless this is a dry run. If a signer was named without {@code --yes}, asks for confirmation
-   * first.
-   */
-  public Result execute(List<? extends Plan> plans) throws IOException {
-    PrintWriter out = progressWriter();
-    Runner runner = Runner.current().orElseThrow();
-    runner.prepare(List.copyOf(plans));
-    List<Plan> open = new ArrayList<>();
-    for (Plan plan : plans) {
-      Plan remaining = plan.remaining();
-      if (!remaining.descriptions().isEmpty()) {
-        open.add(remaining);
-        show(remaining, out);
-      }
-    }
-    if (open.isEmpty()) {
-      return Result.DONE;
-    }
-    runner.announceBlockers(open);
-    if (dryRun) {
-      return Result.ONLY_SHOWN;
-    }
-    if (!confirms("Continue?")) {
-      out.println("Cancelled: this plan was not sent.");
-      return Result.REFUSED;
-    }
-    runner.execute(open, progress(out));
-    return Result.DONE;
-  }
-
   /** Returns a consumer that prints each progress line immediately, indented. */
   public static Consumer<String> progress(PrintWriter out) {
     return line -> out.println("  " + line);
@@ -364,37 +319,6 @@ public final class TransactionOptions extends CommandSupport {
   public boolean confirmsAll(String question) throws IOException {
     yes = confirms(question);
     return yes;
-  }
-
-  /** Prints a plan, and fails if its payer cannot afford it. */
-  static void show(Plan plan, PrintWriter out) throws IOException {
-    Plan.Estimate estimate = plan.estimate();
-    Currency currency = estimate.currency();
-    boolean sends = estimate.sent().signum() > 0;
-    String sent = currency.exact(estimate.sent());
-    String fees = currency.estimate(estimate.fees());
-    String costs =
-        estimate.mayIncludeDeposits()
-            ? "network fees and any deposits (minimum balances)"
-            : "network costs";
-    String balance = currency.balance(estimate.balance());
-    out.println("On " + chainLabel(estimate.chain()) + ", account " + estimate.payer() + " will");
-    plan.descriptions().forEach(step -> out.println("  - " + step));
-    String paid = sends ? sent : "no network costs";
-    String needed = "the " + sent + " that it sends";
-    if (estimate.fees().signum() != 0) {
-      paid = (sends ? sent + ", plus " : "") + fees + " in " + costs;
-      needed = fees + " for " + costs + (sends ? ", plus " + needed : "");
-    }
-    out.println("  It pays " + paid + "; it has " + balance + ".");
-    plan.permanentEffects()
-        .forEach(effect -> out.println("  Permanent: " + Printable.of(effect) + "."));
-    if (estimate.balance().compareTo(estimate.cost()) < 0) {
-      throw new IOException(
-          ("account " + estimate.payer() + " on " + chainLabel(estimate.chain()))
-              + (" has " + balance + " and needs " + needed)
-              + ": fund it with `mallard key send`");
-    }
   }
 
   /** Signals that a plan needs a confirmation, and that there is no terminal to ask on. */

@@ -6,6 +6,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.cli.common.BridgeOptions;
 import dev.mallard.cli.common.ChainName;
 import dev.mallard.cli.common.CommandGroup;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.AccountKey;
@@ -26,6 +27,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.stream.StandingProof;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -191,8 +193,11 @@ public final class CouncilCommand extends CommandGroup {
       throws IOException {
     List<String> what = withChainId(words, at);
     if (options.isExporting()) {
-      // This ends the command if its call has executed, which the checks of a new call may refuse.
+      // This finds an exported call that has executed, which the checks of a new call may refuse.
       var _ = openChains().open(at.descriptor()).as(options.openAccount());
+      if (options.executor().hasEnded()) {
+        return ExitCode.of(options.executor().ending());
+      }
     }
     if (what.getFirst().equalsIgnoreCase(CouncilCall.CANCEL)) {
       return cancelPayout(what, at, guards, options);
@@ -231,11 +236,11 @@ public final class CouncilCommand extends CommandGroup {
 
   private int execute(Plan plan, Deployment chain, List<String> what, TransactionOptions options)
       throws IOException {
-    TransactionOptions.Result end = options.executeLast(plan);
+    Execution end = options.executor().executeLast(plan);
     if (end.isDone()) {
       printPauseEnd(chain, named(what), arguments(what));
     }
-    return end.exitCode();
+    return ExitCode.of(end);
   }
 
   /** Prints the new end of a pause, if the executed call has prolonged one. */
@@ -296,7 +301,7 @@ public final class CouncilCommand extends CommandGroup {
     AccountKey key = options.openAccount();
     var _ = Families.of(file).requireAccountOf(key);
     TokenPlanner bridge = openChains().open(file).as(key).tokenBridge();
-    return options.executeLast(bridge.cancelPayout(what.getLast())).exitCode();
+    return ExitCode.of(options.executor().executeLast(bridge.cancelPayout(what.getLast())));
   }
 
   private static RsmId remoteId(String remote, ChainDescriptor file) throws IOException {
@@ -333,7 +338,7 @@ public final class CouncilCommand extends CommandGroup {
                 .replaceSet(openChains(), source, proofs, guards.accepts(Warning.STREAM_UNCHECKED));
           }
         };
-    return options.executeLast(plan).exitCode();
+    return ExitCode.of(options.executor().executeLast(plan));
   }
 
   private CouncilCall named(List<String> what) {
@@ -460,12 +465,15 @@ public final class CouncilCommand extends CommandGroup {
     EvmDeployment deployment = at.open();
     CouncilClient council = CouncilClient.open(deployment.chain());
     Wallet wallet = deployment.as(options.open()).chain().wallet();
+    if (options.executor().hasEnded()) {
+      return ExitCode.of(options.executor().ending());
+    }
     Plan plan = action.plan(deployment, council, wallet);
-    TransactionOptions.Result end = options.executeLast(plan);
+    Execution end = options.executor().executeLast(plan);
     if (end.isDone()) {
       proposal.ifPresent(id -> printOutcome(deployment, council, id));
       println("Follow the proposal with `mallard council show`.");
     }
-    return end.exitCode();
+    return ExitCode.of(end);
   }
 }

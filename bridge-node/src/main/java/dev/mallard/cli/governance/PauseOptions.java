@@ -17,8 +17,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.pause.NotGuardianException;
 import dev.mallard.operations.family.model.pause.Part;
-import dev.mallard.operations.flow.send.Exported;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -114,21 +113,22 @@ final class PauseOptions extends CommandSupport {
     }
     List<ChainDescriptor> selected = withChosenSwitches(files);
     AccountKey key = options.openAccount();
-    int success = ExitCode.OK;
+
     for (ChainDescriptor file : selected) {
       try {
         apply(pauses, openChains().open(file).as(key));
-      } catch (Exported waiting) {
-        isAnyGuarded = true;
-        success = ExitCode.UNFINISHED;
+
       } catch (IOException failure) {
         fail(file.label() + ": " + failure.getMessage());
       }
     }
     // A file has ended this account's pauses, so only those of other guardians are left.
-    isAnyGuarded |= !pauses && Runner.current().orElseThrow().hasExecutedExport();
+    isAnyGuarded |= !pauses && options.executor().hasExecutedExport();
     boolean lacksRole = hasOtherGuardian && (at != null || !isAnyGuarded);
-    return hasFailed || lacksRole ? ExitCode.FAILED : success;
+    if (hasFailed || lacksRole) {
+      return ExitCode.FAILED;
+    }
+    return options.executor().exportedFile().isPresent() ? ExitCode.UNFINISHED : ExitCode.OK;
   }
 
   /** Leaves out the chains on which a change would affect more contracts than the user named. */
@@ -194,8 +194,8 @@ final class PauseOptions extends CommandSupport {
           "A pause ends within 7 days. The next must wait nine times its length, and at least 9"
               + " hours.");
     }
-    TransactionOptions.Result result = options.execute(plan);
-    hasFailed |= result == TransactionOptions.Result.REFUSED;
+    Execution result = options.executor().execute(plan);
+    hasFailed |= result instanceof Execution.Declined;
     if (result.isDone()) {
       for (PauseSwitch element : plans.keySet()) {
         println(element.state());

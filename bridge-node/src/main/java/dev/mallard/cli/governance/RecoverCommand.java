@@ -12,6 +12,7 @@ import dev.mallard.operations.evm.recovery.Divergence;
 import dev.mallard.operations.evm.recovery.FalseCertificates;
 import dev.mallard.operations.evm.recovery.Rewind;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.Execution;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -126,7 +127,11 @@ public final class RecoverCommand extends CommandGroup {
         if (plan.steps().isEmpty()) {
           println(route.name() + ": " + ifEmpty);
         } else {
-          isRefused |= options.execute(plan) == TransactionOptions.Result.REFUSED;
+          Execution end = options.executor().execute(plan);
+          if (end instanceof Execution.Exported) {
+            return ExitCode.of(end);
+          }
+          isRefused |= end instanceof Execution.Declined;
         }
       }
     }

@@ -81,8 +81,11 @@ public final class RecoverRunCommand extends BaseCommand {
     if (waits) {
       return protect(routes, permissions);
     }
-    RecoveryRound round = new RecoveryRound(openChains(), options, permissions);
+    RecoveryRound round = new RecoveryRound(openChains(), options.executor(), options, permissions);
     round.run(routes);
+    if (round.hasExported()) {
+      return ExitCode.UNFINISHED;
+    }
     requireStream(round);
     round.notes().forEach(this::tell);
     round.statuses().forEach(status -> status.lines().forEach(this::tell));

@@ -22,7 +22,8 @@ import dev.mallard.operations.flow.recover.RecoveryText;
 import dev.mallard.operations.flow.recover.RouteAttention;
 import dev.mallard.operations.flow.recover.Runbook;
 import dev.mallard.operations.flow.recover.StepText;
-import dev.mallard.operations.flow.send.Exported;
+import dev.mallard.operations.flow.send.Execution;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ final class RecoveryRound {
   private static final int CANCELLATIONS_PER_PLAN = 10;
 
   private final Chains chains;
+  private final Executor executor;
   private final TransactionOptions options;
   private final Permissions permissions;
   private final List<StreamStatus> statuses = new ArrayList<>();
@@ -94,7 +96,9 @@ final class RecoveryRound {
     }
   }
 
-  RecoveryRound(Chains chains, TransactionOptions options, Permissions permissions) {
+  RecoveryRound(
+      Chains chains, Executor executor, TransactionOptions options, Permissions permissions) {
+    this.executor = executor;
     this.chains = chains;
     this.options = options;
     this.permissions = permissions;
@@ -136,6 +140,11 @@ final class RecoveryRound {
     return hasUnfinishedPlan;
   }
 
+  /** Returns whether a step waits in a file, which has ended the round. */
+  boolean hasExported() {
+    return executor.exportedFile().isPresent();
+  }
+
   void run(List<Route> routes) {
     if (options.isExporting()) {
       routes.forEach(this::skipStepsOfAnyAccount);
@@ -146,6 +155,9 @@ final class RecoveryRound {
       Optional<StreamStatus> status = read(route);
       for (int pass = 0; pass < PASSES_MAX && status.filter(this::takeSteps).isPresent(); pass++) {
         status = read(route);
+      }
+      if (hasExported()) {
+        return;
       }
       status.ifPresent(statuses::add);
     }
@@ -212,7 +224,7 @@ final class RecoveryRound {
       StepPlanner _ = planner(file);
     } catch (IOException | RuntimeException failure) {
       // Reading the chain or planning a step reports the failure, if it matters.
-      passOnExport(failure);
+
     }
   }
 
@@ -235,7 +247,7 @@ final class RecoveryRound {
   /** Prolongs a chain's pause for a remote chain, if one is running, without any comparison. */
   void takePrecautions(ChainFile file, RsmId remote) {
     try {
-      for (int pass = 0; pass < PASSES_MAX; pass++) {
+      for (int pass = 0; pass < PASSES_MAX && !hasExported(); pass++) {
         RecoverySide side = SideReader.read(EvmDeployment.in(chains, file).chain(), remote);
         List<RecoveryStep> steps = Runbook.precautions(side);
         noteMissingRole(steps, file);
@@ -319,6 +331,9 @@ final class RecoveryRound {
       if (!batch.isEmpty() && (!hasMore || batch.size() == CANCELLATIONS_PER_PLAN)) {
         hasSent |= execute(step, batch.stream().reduce(Plan::and).orElseThrow());
         batch.clear();
+        if (hasExported()) {
+          return false;
+        }
         if (hasSent && step.action() == Action.REANCHOR) {
           break; // The remaining steps were for the forgers' validator set.
         }
@@ -357,8 +372,8 @@ final class RecoveryRound {
 
   private boolean execute(RecoveryStep step, Plan plan) {
     try {
-      TransactionOptions.Result result = options.execute(plan);
-      if (result == TransactionOptions.Result.REFUSED) {
+      Execution result = executor.execute(plan);
+      if (result instanceof Execution.Declined) {
         hasFailed = true;
         skipped.add(Kind.of(step));
       }
@@ -382,19 +397,9 @@ final class RecoveryRound {
     options.warn(name(step) + " was left out: " + reason);
   }
 
-  /** An export ends the command with an unchecked exception, which is no failure. */
-  private static void passOnExport(Exception end) {
-    if (end instanceof Exported exported) {
-      throw exported;
-    }
-    if (end instanceof Exported.Complete complete) {
-      throw complete;
-    }
-  }
-
   /** The cause may be unchecked, because decoders report a malformed response that way. */
   private void fail(String problem, Exception cause) {
-    passOnExport(cause);
+
     hasFailed = true;
     options.warn(problem + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
   }

@@ -9,7 +9,7 @@ import dev.mallard.operations.family.model.recover.RecoveryStep;
 import dev.mallard.operations.flow.recover.RecoveryText;
 import dev.mallard.operations.flow.recover.Runbook;
 import dev.mallard.operations.flow.recover.StepText;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Executor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,6 @@ final class UnattendedRecovery {
 
   private static final TimeLimit PRECAUTION = new TimeLimit(Duration.ofHours(1));
 
-  private final Runner runner = Runner.current().orElseThrow();
   private final TransactionOptions options;
   private final RecoveryRound.Permissions permissions;
   private final Duration interval;
@@ -75,15 +74,21 @@ final class UnattendedRecovery {
   /** Opens the chains again for each round, because nonces, fees and endpoints change in weeks. */
   private Optional<RecoveryRound> attempt(TimeLimit limit, Consumer<RecoveryRound> work)
       throws InterruptedException {
-    try (Chains chains = new Chains(Access.COMMAND)) {
-      RecoveryRound round = new RecoveryRound(chains, options, permissions);
-      int _ =
-          limit.call(() ->
-              runner.runRound(() -> {
-                work.accept(round);
-                return round.hasUnfinishedPlan() ? 1 : 0;
-              }));
-      return Optional.of(round);
+    Executor executor = options.executor().newRound();
+    try (Chains chains = new Chains(Access.COMMAND, executor.earlierRuns())) {
+      RecoveryRound round = new RecoveryRound(chains, executor, options, permissions);
+      return Optional.of(
+          limit.call(() -> {
+            // The round's own thread closes it, because an abandoned round may still be sending.
+            try (executor) {
+              work.accept(round);
+              if (!round.hasUnfinishedPlan()) {
+                executor.markComplete();
+              }
+            }
+            return round;
+          }));
+
     } catch (IOException failure) {
       options.warn("a check of the recovery was abandoned: " + failure.getMessage());
       return Optional.empty();

@@ -13,7 +13,6 @@ import dev.mallard.operations.family.model.message.Arrival;
 import dev.mallard.operations.family.model.message.Lookup;
 import dev.mallard.operations.family.model.transfer.PayoutStatus;
 import dev.mallard.operations.flow.route.RoutedTransfer;
-import dev.mallard.operations.flow.send.Runner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -22,6 +21,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Waits for transfers to be executed on the destination, with one timeout for all of them, and
@@ -31,6 +31,10 @@ final class ArrivalWait {
   private final Chains opened;
   private final int timeoutSeconds;
   private final AcceptOption accepted;
+
+  /** Learns whether the awaited transfer goes back to its sender. */
+  private final Consumer<Boolean> setRefunded;
+
   private final PrintWriter out;
   private final TimedWait waiting;
 
@@ -62,7 +66,13 @@ final class ArrivalWait {
     }
   }
 
-  ArrivalWait(Chains opened, int timeoutSeconds, AcceptOption accepted, PrintWriter out) {
+  ArrivalWait(
+      Chains opened,
+      int timeoutSeconds,
+      AcceptOption accepted,
+      PrintWriter out,
+      Consumer<Boolean> setRefunded) {
+    this.setRefunded = setRefunded;
     this.accepted = accepted;
     this.opened = opened;
     this.timeoutSeconds = timeoutSeconds;
@@ -89,7 +99,7 @@ final class ArrivalWait {
    */
   Result await(List<ChainDescriptor> chains, MessageId id, boolean isRouted) {
     // A refunded purchase of gas says nothing about the transfer that follows it.
-    Runner.setRefunded(false);
+    setRefunded.accept(false);
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
     String status;
     boolean isErrorPrinted = false;
@@ -169,12 +179,12 @@ final class ArrivalWait {
     boolean isUnpaid = payout.map(one -> one.state() == PayoutStatus.State.CANCELLED).orElse(true);
     if (isRouted && isUnpaid && hasRoutedRefund(chains, id)) {
       out.println("  the recipient was not paid, and the transfer has been refunded");
-      Runner.setRefunded(true);
+      setRefunded.accept(true);
       return new Result(payout.isPresent() ? State.CANCELLED : State.FAILED, transaction);
     }
     State state = printStatus(arrival, payout, destination, id, isRouted);
     TransferReport.printLink(destination, transaction, out);
-    Runner.setRefunded(state == State.FAILED && !isRouted); // Other refunds need a claim.
+    setRefunded.accept(state == State.FAILED && !isRouted); // Other refunds need a claim.
     return new Result(state, transaction);
   }
 

@@ -6,10 +6,10 @@ import dev.mallard.cli.common.BridgeOptions;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.claim.Claimable;
 import dev.mallard.operations.flow.claim.ClaimChains;
 import dev.mallard.operations.flow.claim.Claimables;
+import dev.mallard.operations.flow.send.Execution;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -104,32 +104,44 @@ public final class ClaimCommand extends BaseCommand {
           options.markUnfinished();
         }
         case Claimable.Preparation first -> {
-          TransactionOptions.Result end = execute(first.step());
+          Optional<Execution> end = execute(first.step());
           int next =
-              end.isDone() ? collect(List.of(first.outcome().read()), named) : end.exitCode();
+              end.filter(Execution::isDone).isPresent()
+                  ? collect(List.of(first.outcome().read()), named)
+                  : exitCode(end);
           code = Math.max(code, next);
         }
-        case Claimable.Due due -> code = Math.max(code, execute(due).exitCode());
+        case Claimable.Due due -> code = Math.max(code, exitCode(execute(due)));
+      }
+      if (options.executor().exportedFile().isPresent()) {
+        return ExitCode.UNFINISHED;
       }
     }
     return code;
   }
 
-  /** Reports a failure that does not block the account, and returns {@code REFUSED} for it. */
-  private TransactionOptions.Result execute(Claimable.Due due) throws IOException {
+  /** A step that needs unusually much gas is left for the user to name, and is no failure. */
+  private static int exitCode(Optional<Execution> end) {
+    return end.map(one -> one instanceof Execution.Skipped ? ExitCode.OK : ExitCode.of(one))
+        .orElse(ExitCode.FAILED);
+  }
+
+  /** Reports a failure that does not block the account, and returns empty for it. */
+  private Optional<Execution> execute(Claimable.Due due) throws IOException {
     try {
-      TransactionOptions.Result end = options.execute(due.plan());
-      due.nextSteps().get().forEach(this::println);
-      return end;
-    } catch (Step.SkippedException skip) {
-      warn(String.valueOf(skip.getMessage()));
-      return TransactionOptions.Result.ONLY_SHOWN;
+      Execution end = options.executor().execute(due.plan());
+      switch (end) {
+        case Execution.Skipped(String reason) -> warn(reason);
+        case Execution.Exported _ -> {}
+        default -> due.nextSteps().get().forEach(this::println);
+      }
+      return Optional.of(end);
     } catch (IOException failure) {
       if (due.plan().blocksPayer(failure)) {
         throw failure;
       }
       err().println("mallard: " + failure.getMessage());
-      return TransactionOptions.Result.REFUSED;
+      return Optional.empty();
     }
   }
 }

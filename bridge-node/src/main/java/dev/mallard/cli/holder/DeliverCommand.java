@@ -13,6 +13,7 @@ import dev.mallard.operations.family.InboxPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.deliver.SelfDelivery;
+import dev.mallard.operations.flow.send.Execution;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -64,9 +65,9 @@ public final class DeliverCommand extends BaseCommand {
       if (nodes.isEmpty()) {
         throw new IOException("name a node of either chain with --node URL");
       }
-      TransactionOptions.Result end = options.execute(planner.deliver(delivery));
+      Execution end = options.executor().execute(planner.deliver(delivery));
       if (!end.isDone()) {
-        return end.exitCode();
+        return ExitCode.of(end);
       }
     }
     delivery.leftPending().forEach(this::warn);

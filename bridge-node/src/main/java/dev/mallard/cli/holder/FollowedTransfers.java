@@ -3,10 +3,10 @@ package dev.mallard.cli.holder;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.History;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.message.Lookup;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.AccountHistory;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.TransactionRecord;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -41,8 +41,8 @@ record FollowedTransfers(
 
   /** Returns the transfer that an earlier run of this payment has sent. */
   static Optional<FollowedTransfers> ofEarlierRun(
-      Chains chains, ChainDescriptor source, Plan.Payer payer) throws IOException {
-    Optional<TransactionRecord> sent = Runner.executed(payer, Runner.TRANSFER);
+      Chains chains, ChainDescriptor source, AccountHistory payer) throws IOException {
+    Optional<TransactionRecord> sent = payer.executed(Executor.TRANSFER);
     if (sent.isEmpty()) {
       return Optional.empty();
     }
@@ -64,14 +64,8 @@ record FollowedTransfers(
     return Optional.of(found);
   }
 
-  /** Finds a reference, or the transaction with which a command has replaced it. */
-  static FollowedTransfers find(Chains chains, List<ChainDescriptor> sources, String reference)
-      throws IOException {
-    return find(chains, sources, Runner.current().orElseThrow().versions(reference));
-  }
-
   /** Asks each chain in turn. It reports that none has a reference only if all could be read. */
-  private static FollowedTransfers find(
+  static FollowedTransfers find(
       Chains chains, List<ChainDescriptor> sources, List<String> references) throws IOException {
     List<IOException> failures = new ArrayList<>();
     Set<String> advice = new LinkedHashSet<>();

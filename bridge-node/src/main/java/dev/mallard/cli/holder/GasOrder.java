@@ -10,7 +10,7 @@ import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.transfer.ContractCall;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.flow.guide.GasQuote;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.AccountHistory;
 import dev.mallard.operations.flow.send.TransactionRecord;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -28,19 +28,20 @@ record GasOrder(Optional<BigInteger> amount) {
   private static final String LABEL = "gas";
 
   /** Returns the messages that an earlier run of this payment has bought, if it has. */
-  static Optional<List<SentTransfer>> ofEarlierRun(Deployment source, Plan.Payer payer)
+  static Optional<List<SentTransfer>> ofEarlierRun(Deployment source, AccountHistory payer)
       throws IOException {
-    Optional<TransactionRecord> bought = Runner.executed(payer, LABEL);
+    Optional<TransactionRecord> bought = payer.executed(LABEL);
     return bought.isEmpty()
         ? Optional.empty()
         : Optional.of(source.history().gasPurchases(bought.get().id()));
   }
 
   /** Returns the plan of a purchase, which a repeat of the payment does not make again. */
-  static Plan plan(Planner planner, ContractCall purchase, Consumer<SentTransfer> onBought)
+  static Plan plan(
+      Planner planner, AccountHistory payer, ContractCall purchase, Consumer<SentTransfer> onBought)
       throws IOException {
     Plan plan = planner.tokenBridge().buyGas(purchase, onBought);
-    return Runner.once(plan, List.of(LABEL));
+    return payer.once(plan, List.of(LABEL));
   }
 
   /** Asks the pools for the named amount. */

@@ -2,6 +2,7 @@ package dev.mallard.cli.holder;
 
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.Converters;
+import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.AccountKey;
@@ -11,7 +12,9 @@ import dev.mallard.operations.family.Network;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.account.NetworkId;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.AccountHistory;
+import dev.mallard.operations.flow.send.Execution;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.TransactionRecord;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -74,6 +77,7 @@ final class KeySendCommand extends BaseCommand {
     require(!chains.isEmpty(), "name the chain with --chain or --rpc");
     require(Set.copyOf(recipients).size() == recipients.size(), "an address is named twice");
     AccountKey key = options.openAccount();
+    Executor executor = options.executor();
     try (AccountChains named = chains) {
       Set<String> networks = new HashSet<>();
       List<Plan> plans = new ArrayList<>();
@@ -84,11 +88,22 @@ final class KeySendCommand extends BaseCommand {
         if (!networks.add(id.key())) {
           throw new IOException(id.label() + " is named twice");
         }
-        plans.add(plan(chain.network(), key, units));
+        Plan.Payer payer =
+            chain
+                .network()
+                .planPayments(key, executor.earlierRuns(), List.of(), units, (_, _) -> {})
+                .payer();
+        AccountHistory history = executor.history(payer);
+        if (executor.hasEnded()) {
+          return ExitCode.of(executor.ending());
+        }
+        plans.add(plan(chain.network(), key, history, units));
       }
-      TransactionOptions.Result end = options.execute(plans);
-      json.print(new Report(family.requireAccountOf(key).text(), transfers));
-      return end.exitCode();
+      Execution end = executor.execute(plans);
+      if (!(end instanceof Execution.Exported)) {
+        json.print(new Report(family.requireAccountOf(key).text(), transfers));
+      }
+      return ExitCode.of(end);
     }
   }
 
@@ -96,14 +111,15 @@ final class KeySendCommand extends BaseCommand {
    * Plans the payments on one chain, and adds them to the report. The plan fills in each
    * transaction id once the payment is confirmed.
    */
-  private Plan plan(Network network, AccountKey key, BigInteger units) throws IOException {
+  private Plan plan(Network network, AccountKey key, AccountHistory history, BigInteger units)
+      throws IOException {
     List<String> addresses = recipients.stream().map(AccountAddress::text).toList();
     Optional<Long> chain = network.id().chain();
     int first = transfers.size();
-    Plan.Payer payer = network.planPayments(key, List.of(), units, (_, _) -> {}).payer();
+
     List<String> unpaid = new ArrayList<>();
     for (String to : addresses) {
-      Optional<String> earlier = Runner.executed(payer, to).map(TransactionRecord::id);
+      Optional<String> earlier = history.executed(to).map(TransactionRecord::id);
       transfers.add(new Transfer(chain, to, units, earlier));
       if (earlier.isEmpty()) {
         unpaid.add(to);
@@ -112,12 +128,13 @@ final class KeySendCommand extends BaseCommand {
     Plan plan =
         network.planPayments(
             key,
+            options.executor().earlierRuns(),
             unpaid,
             units,
             (to, id) ->
                 transfers.set(
                     first + addresses.indexOf(to),
                     new Transfer(chain, to, units, Optional.of(id))));
-    return Runner.once(plan, unpaid);
+    return history.once(plan, unpaid);
   }
 }

@@ -15,6 +15,7 @@ import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.evm.transfer.BridgeSuccession;
 import dev.mallard.operations.evm.transfer.Migration;
 import dev.mallard.operations.evm.transfer.MigratorContract;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -125,6 +126,9 @@ public final class MigrateCommand extends BaseCommand {
             EvmDeployment.in(openChains(), old.getLast()).as(key).chain(),
             next.getFirst(),
             next.getLast());
+    if (options.executor().hasEnded()) {
+      return ExitCode.of(options.executor().ending());
+    }
     bridges.verify();
     if (withdraw) {
       return withdrawFees(migrator(bridges));
@@ -133,7 +137,7 @@ public final class MigrateCommand extends BaseCommand {
     for (BridgeSuccession direction : List.of(bridges, bridges.reversed())) {
       Optional<FollowedTransfers> earlier =
           FollowedTransfers.ofEarlierRun(
-              openChains(), direction.holder().file(), direction.holder().wallet());
+              openChains(), direction.holder().file(), direction.holder().wallet().history());
       if (earlier.isPresent()) {
         MigratorContract contract = migrator(direction);
         return track(
@@ -202,7 +206,7 @@ public final class MigrateCommand extends BaseCommand {
     if (contract.prepaid().signum() == 0) {
       println("The account has no prepaid fees in this Migrator.");
     }
-    return options.execute(contract.planWithdrawal()).exitCode();
+    return ExitCode.of(options.executor().execute(contract.planWithdrawal()));
   }
 
   private int migrate(BridgeSuccession bridges, BridgeAddress wrapped, BridgeAddress to)
@@ -238,9 +242,9 @@ public final class MigrateCommand extends BaseCommand {
             + (migration.isNative()
                 ? "; the second comes out of the amount."
                 : "; twice the second fee is prepaid."));
-    TransactionOptions.Result result = options.execute(migration.plans());
+    Execution result = options.executor().execute(migration.plans());
     if (!result.isDone()) {
-      return result.exitCode();
+      return ExitCode.of(result);
     }
     return track(bridges, migration.firstLeg(), contract, !migration.isNative());
   }
@@ -260,7 +264,8 @@ public final class MigrateCommand extends BaseCommand {
   }
 
   private boolean hasArrived(MessageId firstLeg, BridgeSuccession bridges) throws IOException {
-    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, accepted, out());
+    ArrivalWait waiting =
+        new ArrivalWait(openChains(), timeoutSeconds, accepted, out(), options::setRefunded);
     ArrivalWait.Result first =
         waiting.await(List.of(bridges.holder().file(), bridges.origin().file()), firstLeg);
     if (!first.hasArrived()) {

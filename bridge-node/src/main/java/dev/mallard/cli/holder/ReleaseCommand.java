@@ -16,12 +16,12 @@ import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
-import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.flow.claim.ClaimChains;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -132,6 +132,12 @@ public final class ReleaseCommand extends BaseCommand {
     ClaimChains chains = new ClaimChains(openChains(), bridge.findDescriptors(), key);
     for (ChainDescriptor file : files) {
       process(chains, file);
+      if (options.executor().hasEnded()) {
+        return ExitCode.of(options.executor().ending());
+      }
+      if (options.executor().exportedFile().isPresent()) {
+        return ExitCode.UNFINISHED;
+      }
     }
     if (!isAnyFound && errors.isEmpty()) {
       json.printText(
@@ -157,6 +163,9 @@ public final class ReleaseCommand extends BaseCommand {
       Deployment chain = chains.get(file.id());
       Optional<Planner> payer =
           isListing ? Optional.empty() : Optional.of(chains.planner(file.id()));
+      if (options.executor().hasEnded()) {
+        return;
+      }
       List<Payout> payouts = find(chains, chain);
       isAnyFound |= !payouts.isEmpty();
       if (payer.isEmpty()) {
@@ -173,8 +182,7 @@ public final class ReleaseCommand extends BaseCommand {
       } else {
         release(chains, payer.get(), payouts);
       }
-    } catch (Step.SkippedException skip) {
-      warn(String.valueOf(skip.getMessage()));
+
     } catch (IOException failure) {
       if (text != null) {
         throw failure;
@@ -294,9 +302,14 @@ public final class ReleaseCommand extends BaseCommand {
           text == null
               ? payer.tokenBridge().releaseUnselected(ready)
               : payer.tokenBridge().release(ready, alternateRecipient);
-      TransactionOptions.Result end =
-          text == null || isRefused ? options.execute(plan) : options.executeLast(plan);
-      isRefused |= end == TransactionOptions.Result.REFUSED;
+      Execution end =
+          text == null || isRefused
+              ? options.executor().execute(plan)
+              : options.executor().executeLast(plan);
+      isRefused |= end instanceof Execution.Declined;
+      if (end instanceof Execution.Skipped(String reason)) {
+        warn(reason);
+      }
     }
   }
 

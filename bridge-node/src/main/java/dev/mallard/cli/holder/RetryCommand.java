@@ -5,10 +5,14 @@ import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.BridgeOptions;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.TransactionOptions;
+import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.flow.claim.ClaimChains;
 import dev.mallard.operations.flow.claim.MessageRetry;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,13 +45,20 @@ public final class RetryCommand extends BaseCommand {
   @Override
   public Integer call() throws IOException {
     MessageId id = messageId(text);
-    ClaimChains chains =
-        new ClaimChains(
-            openChains(),
-            bridge.ends(id),
-            Optional.of(options.openAccount(bridge.testUserKeystore())));
-    var doubts = new ForgeryCheck(openChains(), bridge.ends(id)).all();
+    List<ChainDescriptor> ends = bridge.ends(id);
+    AccountKey key = options.openAccount(bridge.testUserKeystore());
+    ClaimChains chains = new ClaimChains(openChains(), ends, Optional.of(key));
+    var doubts = new ForgeryCheck(openChains(), ends).all();
     doubts.forEach(doubt -> warn(doubt.text()));
+    for (ChainDescriptor file : ends) {
+      if (options.isExporting() && Families.of(file).accountOf(key).isPresent()) {
+        // This finds an exported retry that has executed, which the checks of a new one may refuse.
+        var _ = chains.planner(file.id());
+      }
+    }
+    if (options.executor().hasEnded()) {
+      return ExitCode.of(options.executor().ending());
+    }
     MessageRetry retry = new MessageRetry(chains, id);
     Optional<Plan> plan = retry.plan();
     if (plan.isEmpty()) {
@@ -55,6 +66,6 @@ public final class RetryCommand extends BaseCommand {
       println(retry.describeNoRetry());
       return ExitCode.OK;
     }
-    return options.executeLast(plan.get()).exitCode();
+    return ExitCode.of(options.executor().executeLast(plan.get()));
   }
 }

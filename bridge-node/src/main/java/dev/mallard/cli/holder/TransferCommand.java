@@ -25,7 +25,9 @@ import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.operations.family.model.transfer.ContractCall;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.flow.route.RoutePair;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.AccountHistory;
+import dev.mallard.operations.flow.send.Execution;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.token.TokenCatalog;
 import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
@@ -210,6 +212,9 @@ public final class TransferCommand extends BaseCommand {
     } else {
       isSuccess = send(report);
     }
+    if (options.executor().exportedFile().isPresent()) {
+      return ExitCode.UNFINISHED;
+    }
     output.print(report.json());
     return isSuccess ? ExitCode.OK : ExitCode.FAILED;
   }
@@ -223,8 +228,12 @@ public final class TransferCommand extends BaseCommand {
     Optional<GasOrder> order = gasOrder(chains.getLast());
     Deployment source = openChains().open(chains.getFirst());
     Planner planner = source.as(key);
+    AccountHistory history = options.executor().history(planner.payer());
+    if (options.executor().hasEnded()) {
+      return false; // The payment waits in an earlier file.
+    }
     Optional<List<SentTransfer>> bought =
-        order.isEmpty() ? Optional.empty() : GasOrder.ofEarlierRun(source, planner.payer());
+        order.isEmpty() ? Optional.empty() : GasOrder.ofEarlierRun(source, history);
     List<SentTransfer> purchases = new ArrayList<>(bought.orElse(List.of()));
     if (onlyGas != null) {
       if (bought.isPresent()) {
@@ -235,12 +244,12 @@ public final class TransferCommand extends BaseCommand {
           check(source, chains.getLast(), report).runForGas(order.orElseThrow(), receiver);
       return purchase.isPresent()
           && execute(
-              List.of(GasOrder.plan(planner, purchase.get(), purchases::add)),
+              List.of(GasOrder.plan(planner, history, purchase.get(), purchases::add)),
               () -> track(source.file(), purchases, List.of(), chains, report));
     }
     Optional<FollowedTransfers> earlier;
     try {
-      earlier = FollowedTransfers.ofEarlierRun(openChains(), source.file(), planner.payer());
+      earlier = FollowedTransfers.ofEarlierRun(openChains(), source.file(), history);
     } catch (FollowedTransfers.PrunedException sent) {
       warn(String.valueOf(sent.getMessage()));
       return !wait;
@@ -260,24 +269,20 @@ public final class TransferCommand extends BaseCommand {
     }
     List<SentTransfer> sent = new ArrayList<>();
     List<Plan> plans = new ArrayList<>(passed.get().optIn().stream().toList());
-    Plan sending =
-        planner
-            .tokenBridge()
-            .transfer(
-                passed.get().transfer(), TransactionOptions.progress(report.out()), sent::add);
-    Plan once = Runner.once(sending, List.of(Runner.TRANSFER));
+    Plan sending = planner.tokenBridge().transfer(passed.get().transfer(), sent::add);
+    Plan once = history.once(sending, List.of(Executor.TRANSFER));
     // The purchase comes first, so that a run which finds its transfer has nothing left to do.
     Optional<ContractCall> purchase = passed.get().gas();
     plans.add(
         purchase.isEmpty()
             ? once
-            : GasOrder.plan(planner, purchase.get(), purchases::add).and(once));
+            : GasOrder.plan(planner, history, purchase.get(), purchases::add).and(once));
     return execute(plans, () -> track(source.file(), purchases, sent, chains, report));
   }
 
   private boolean execute(List<Plan> plans, Step.Check onSent) throws IOException {
-    TransactionOptions.Result result = options.execute(plans);
-    return result.isDone() ? onSent.holds() : result == TransactionOptions.Result.ONLY_SHOWN;
+    Execution result = options.executor().execute(plans);
+    return result.isDone() ? onSent.holds() : result instanceof Execution.OnlyShown;
   }
 
   private boolean printCalls(AccountAddress address, TransferReport report) throws IOException {
@@ -326,7 +331,9 @@ public final class TransferCommand extends BaseCommand {
         (from == null ? chains : List.of(choice.chain("--from", from, chains)))
             .stream().filter(chain -> Families.of(chain).isTransferReference(reference)).toList();
     require(!sources.isEmpty(), malformed);
-    FollowedTransfers found = FollowedTransfers.find(openChains(), sources, reference);
+    // A command may have replaced the transaction by one with higher fees.
+    FollowedTransfers found =
+        FollowedTransfers.find(openChains(), sources, options.executor().versions(reference));
     Optional<AccountAddress> account = Optional.ofNullable(sender);
     Predicate<SentTransfer> isOwn =
         one -> account.isEmpty() || one.sender().equals(account.get().address());
@@ -383,7 +390,8 @@ public final class TransferCommand extends BaseCommand {
       List<ChainDescriptor> chains,
       TransferReport report)
       throws IOException {
-    ArrivalWait waiting = new ArrivalWait(openChains(), timeoutSeconds, accepted, report.out());
+    ArrivalWait waiting =
+        new ArrivalWait(openChains(), timeoutSeconds, accepted, report.out(), options::setRefunded);
     boolean isSuccess = true;
     for (SentTransfer purchase : purchases) {
       report.bought(source, purchase);

@@ -137,6 +137,9 @@ public final class PriceCommand extends BaseCommand {
     holds.forEach(text::println);
     int exitCode =
         updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
+    if (options.executor().exportedFile().isPresent()) {
+      return exitCode;
+    }
     json.print(PriceJson.of(directions, updater.calls()));
     return exitCode == ExitCode.OK && isHeldTooLow ? ExitCode.FAILED : exitCode;
   }

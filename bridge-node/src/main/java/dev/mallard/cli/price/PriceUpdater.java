@@ -11,7 +11,7 @@ import dev.mallard.operations.family.model.price.PriceCall;
 import dev.mallard.operations.family.model.price.PriceSchedule;
 import dev.mallard.operations.flow.price.PriceChange;
 import dev.mallard.operations.flow.price.StreamPrice;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,7 +78,8 @@ final class PriceUpdater {
   /** Finishes an interrupted run, and returns whether it has taken a step on any of the streams. */
   boolean resume(List<StreamPrice> streams) throws IOException {
     for (StreamPrice stream : streams) {
-      hasEarlierStep |= Runner.executed(stream.source().as(key).payer(), LABEL).isPresent();
+      hasEarlierStep |=
+          options.executor().history(stream.source().as(key).payer()).executed(LABEL).isPresent();
     }
     return hasEarlierStep;
   }
@@ -118,10 +119,12 @@ final class PriceUpdater {
     for (DueStep one : due) {
       refuseCompetingProposal(one);
     }
-    TransactionOptions.Result end = options.execute(blocksOnIdleChains(due));
+    Execution end = options.executor().execute(blocksOnIdleChains(due));
     if (!end.isDone()) {
-      out.println("After that block, the price can be changed.");
-      return end.exitCode();
+      if (!(end instanceof Execution.Exported)) {
+        out.println("After that block, the price can be changed.");
+      }
+      return ExitCode.of(end);
     }
     Map<RsmId, Plan> plans = new LinkedHashMap<>();
     boolean canParticipate = false;
@@ -129,14 +132,17 @@ final class PriceUpdater {
       plan(one).ifPresent(plan -> plans.put(one.source().id(), labelled(plan)));
       canParticipate |= plans.containsKey(one.source().id()) || one.action().hasRole();
     }
-    end = options.execute(List.copyOf(plans.values()));
+    end = options.executor().execute(List.copyOf(plans.values()));
+    if (end instanceof Execution.Exported) {
+      return ExitCode.of(end);
+    }
     for (DueStep one : due) {
       report(one, !end.isDone() && plans.containsKey(one.source().id()));
     }
     if (!canParticipate) {
       out.println("This account is neither an administrator nor a validator on a council there.");
     }
-    return canParticipate ? end.exitCode() : ExitCode.FAILED;
+    return canParticipate ? ExitCode.of(end) : ExitCode.FAILED;
   }
 
   /**
@@ -182,7 +188,7 @@ final class PriceUpdater {
   }
 
   private static Plan labelled(Plan plan) {
-    return plan.with(plan.steps().stream().map(step -> Runner.labelled(LABEL, step)).toList());
+    return plan.with(plan.steps().stream().map(step -> step.labelled(LABEL)).toList());
   }
 
   private void report(DueStep due, boolean isOnlyPlanned) throws IOException {

@@ -5,7 +5,7 @@ import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.operations.family.chain.ChainNames;
 import dev.mallard.operations.family.model.Plan;
-import dev.mallard.operations.flow.send.Exported;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -23,17 +23,15 @@ final class ChainPlans {
    */
   static int execute(TransactionOptions options, List<Plan> plans) throws IOException {
     if (!options.isExporting() || options.isDryRun()) {
-      return options.execute(plans).exitCode();
+      return ExitCode.of(options.executor().execute(plans));
     }
     int code = ExitCode.OK;
     for (Plan plan : plans) {
-      try {
-        if (options.execute(plan) == TransactionOptions.Result.REFUSED) {
-          return ExitCode.FAILED;
-        }
-      } catch (Exported waiting) {
-        code = ExitCode.UNFINISHED;
+      Execution end = options.executor().execute(plan);
+      if (end instanceof Execution.Declined) {
+        return ExitCode.FAILED;
       }
+      code = Math.max(code, ExitCode.of(end));
     }
     return code;
   }

@@ -21,7 +21,8 @@ import dev.mallard.operations.evm.issuer.PoolReport;
 import dev.mallard.operations.family.chain.ListedApplications;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Execution;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -172,8 +173,8 @@ public final class GasPoolCommand extends CommandGroup {
       throws IOException {
     BigInteger wei = units(amount, Amounts.NATIVE_DECIMALS);
     PoolEnd pool = pools.selectProven(at.known(pools));
-    return pay(
-        pools, pool, Runner.once(pool.planFunding(pools.wallet(pool.id()), wei), List.of("fund")));
+    Plan plan = pool.planFunding(pools.wallet(pool.id()), wei);
+    return pay(pools, pool, pools.transactions().executor().once(plan, List.of("fund")));
   }
 
   @Command(
@@ -204,9 +205,13 @@ public final class GasPoolCommand extends CommandGroup {
             : Optional.of(units(amount, Amounts.NATIVE_DECIMALS));
     PoolEnd pool = pools.own(at.known(pools));
     Wallet wallet = pools.wallet(pool.id());
+    Executor executor = pools.transactions().executor();
+    if (executor.hasEnded()) {
+      return ExitCode.of(executor.ending());
+    }
     BigInteger available = pool.available();
     BigInteger wei = asked.orElse(available);
-    if (Runner.executed(wallet, WITHDRAWAL).isEmpty()
+    if (executor.history(wallet).executed(WITHDRAWAL).isEmpty()
         && (wei.signum() == 0 || wei.compareTo(available) > 0)) {
       throw new Refusal(
           "the pool "
@@ -216,16 +221,16 @@ public final class GasPoolCommand extends CommandGroup {
               + " to withdraw");
     }
     Plan plan = pool.planWithdrawal(wallet, recipient == null ? pool.sponsor() : recipient, wei);
-    return pay(pools, pool, Runner.once(plan, List.of(WITHDRAWAL)));
+    return pay(pools, pool, executor.once(plan, List.of(WITHDRAWAL)));
   }
 
   private int pay(PoolOptions pools, PoolEnd pool, Plan plan) throws IOException {
-    TransactionOptions.Result result = pools.transactions().executeLast(plan);
+    Execution result = pools.transactions().executor().executeLast(plan);
     if (result.isDone()) {
       println(
           "The pool now has " + pool.chain().currency().balance(pool.available()) + " available.");
     }
-    return result.exitCode();
+    return ExitCode.of(result);
   }
 
   @Command(

@@ -14,6 +14,7 @@ import dev.mallard.operations.evm.issuer.PerChain;
 import dev.mallard.operations.evm.issuer.PoolEnd;
 import dev.mallard.operations.evm.issuer.PoolSetup;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -106,12 +107,12 @@ final class PoolDeployCommand extends BaseCommand {
 
   private int deploy(PoolSetup setup, PoolSetup.Request request, BridgeAddress account)
       throws IOException {
-    TransactionOptions.Result deployed = options.execute(setup.planDeployments(this::list));
-    if (deployed == TransactionOptions.Result.ONLY_SHOWN) {
+    Execution deployed = options.executor().execute(setup.planDeployments(this::list));
+    if (deployed instanceof Execution.OnlyShown) {
       println("The sponsor then links the pools permanently, and sets their caps, funds and rate.");
     }
     if (!deployed.isDone()) {
-      return deployed.exitCode();
+      return ExitCode.of(deployed);
     }
     SequencedMap<PoolEnd, Plan> plans = setup.planSettings();
     if (!options.isDryRun()) {

@@ -10,7 +10,6 @@ import dev.mallard.operations.evm.issuer.RouteEnd;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -57,10 +56,10 @@ final class RouteCancelCommand extends BaseCommand {
     boolean hasEarlierRun = false;
     for (RouteEnd end : route.ends()) {
       Wallet wallet = route.wallet(end);
-      hasEarlierRun |= Runner.newest(wallet, LABEL).isPresent();
+      hasEarlierRun |= wallet.history().newest(LABEL).isPresent();
       List<Step> steps =
           plan(end, wallet, select(end, transfer)).stream()
-              .map(step -> Runner.labelled(LABEL, step))
+              .map(step -> step.labelled(LABEL))
               .toList();
       if (!steps.isEmpty()) {
         plans.add(wallet.plan(steps));
@@ -116,7 +115,7 @@ final class RouteCancelCommand extends BaseCommand {
   private Step tolerant(Step step) {
     return step.with(
         step.isDone(),
-        step.task()
+        step.work()
             .unlessPreempted(() -> {
               boolean hasEnded = step.isDone().holds();
               if (hasEnded) {

@@ -26,6 +26,7 @@ import dev.mallard.operations.family.model.route.RouteLink;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.family.model.route.RouteRoles;
 import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -179,8 +180,8 @@ final class RouteDeployCommand extends BaseCommand {
   }
 
   private int deploy(RouteSetup setup, BridgeAddress account, boolean onlyPays) throws IOException {
-    TransactionOptions.Result deployed = options.execute(setup.planDeployments(this::list));
-    if (deployed == TransactionOptions.Result.ONLY_SHOWN) {
+    Execution deployed = options.executor().execute(setup.planDeployments(this::list));
+    if (deployed instanceof Execution.OnlyShown) {
       println("The issuer then takes these steps:");
       setup.describeLaterSteps().forEach(step -> println("  - " + step));
       if (!setup.newStreams().isEmpty()) {
@@ -188,7 +189,7 @@ final class RouteDeployCommand extends BaseCommand {
       }
     }
     if (!deployed.isDone()) {
-      return deployed.exitCode();
+      return ExitCode.of(deployed);
     }
     LinkedRoute route = setup.read();
     SequencedMap<RouteEnd, Plan> plans = setup.planRound(route, /* fundsRoles= */ true);

@@ -23,6 +23,7 @@ import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.route.RouteLink;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -174,14 +175,16 @@ final class RouteReplaceCommand extends BaseCommand {
   }
 
   private boolean deploy(RouteSuccession state) throws IOException {
-    TransactionOptions.Result result =
-        options.execute(
-            state.planDeployments((chain, address) -> {
-              created.put(chain, address);
-              updateTarget(chain, listed -> listed.withRoute(address));
-            }));
-    exitCode = result.exitCode();
-    if (result == TransactionOptions.Result.ONLY_SHOWN) {
+    Execution result =
+        options
+            .executor()
+            .execute(
+                state.planDeployments((chain, address) -> {
+                  created.put(chain, address);
+                  updateTarget(chain, listed -> listed.withRoute(address));
+                }));
+    exitCode = ExitCode.of(result);
+    if (result instanceof Execution.OnlyShown) {
       println(
           "The issuer then links these contracts and closes the route. Once no transfer is open, it hands over the tokens and opens the successor.");
     }

@@ -20,7 +20,7 @@ import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.flow.node.NodeChain;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.operations.flow.validator.StakeLimitsText;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
@@ -179,7 +179,8 @@ public final class ValidatorCommand extends CommandGroup {
         Optional.of(authorization),
         oldKey,
         context -> {
-          Plan replacement = context.planner().planKeyRotation(next);
+          Plan replacement =
+              context.planner().planKeyRotation(next, options.executor().earlierRuns());
           if (fund.signum() == 0
               && context.chain().registry().balance(next.evmAddress()).lacksFunds()) {
             throw new IOException(
@@ -189,7 +190,7 @@ public final class ValidatorCommand extends CommandGroup {
           Plan funding =
               context.planner().planFunding(next.evmAddress(), context.toUnits("--fund", fund));
           // The heartbeat spends some of the funds, which a repeat must not top up.
-          return List.of(Runner.once(funding, List.of("fund " + account)), replacement);
+          return List.of(options.executor().once(funding, List.of("fund " + account)), replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
         "If it has a different endpoint: mallard validator join --config NEW/node.toml",
@@ -268,7 +269,7 @@ public final class ValidatorCommand extends CommandGroup {
             .registry(
                 subject, authorization.isPresent() ? authorization.get().read() : Optional.empty());
     ValidatorContext context = new ValidatorContext(command(), node, chain, planner, subject, key);
-    TransactionOptions.Result result = options.execute(change.plans(context));
+    Execution result = options.executor().execute(change.plans(context));
     if (result.isDone()) {
       EpochOutlook outlook = context.outlook();
       context.advice(outlook).forEach(this::println);
@@ -281,7 +282,7 @@ public final class ValidatorCommand extends CommandGroup {
       }
       println(extraLines);
     }
-    return result.exitCode();
+    return ExitCode.of(result);
   }
 
   /** The environment is ignored, because it configures the old node. */

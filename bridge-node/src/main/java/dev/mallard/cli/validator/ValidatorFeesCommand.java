@@ -21,6 +21,7 @@ import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.operations.family.model.validator.Earnings;
 import dev.mallard.operations.family.model.validator.EpochFees;
 import dev.mallard.operations.flow.node.NodeChain;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.operations.flow.validator.AmountText;
 import dev.mallard.operations.flow.validator.CurrencyJson;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
@@ -242,6 +243,9 @@ final class ValidatorFeesCommand extends BaseCommand {
         for (RsmId validatorChain :
             own.isPresent() ? List.of(own.get()) : earners(paying, chains)) {
           isComplete &= showAndClaim(paying, validatorChain, key);
+          if (options.executor().exportedFile().isPresent()) {
+            return ExitCode.UNFINISHED;
+          }
         }
       } catch (IOException failed) {
         isComplete = false;
@@ -360,9 +364,11 @@ final class ValidatorFeesCommand extends BaseCommand {
     if (worthwhile.isEmpty()) {
       return true;
     }
-    TransactionOptions.Result result =
-        options.execute(
-            chain.as(payer.orElseThrow()).outbox().claimFees(validatorChain, key, worthwhile));
+    Execution result =
+        options
+            .executor()
+            .execute(
+                chain.as(payer.orElseThrow()).outbox().claimFees(validatorChain, key, worthwhile));
     if (result.isDone()) {
       accounts.add(accounts.removeLast().withClaimed(due(worthwhile)));
       report(
@@ -372,7 +378,7 @@ final class ValidatorFeesCommand extends BaseCommand {
               + chain.label()
               + ".");
     }
-    return result != TransactionOptions.Result.REFUSED;
+    return !(result instanceof Execution.Declined);
   }
 
   private void note(String line) {

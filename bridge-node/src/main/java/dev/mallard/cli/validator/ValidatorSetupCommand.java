@@ -26,6 +26,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.flow.node.NodeChain;
+import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -118,13 +119,18 @@ final class ValidatorSetupCommand extends BaseCommand {
         ValidatorContext.plannerOf(chain, owner).registry(key.address(), authorization.read());
     ValidatorContext context =
         new ValidatorContext(command(), node, chain, planner, key.address(), key);
-    TransactionOptions.Result result =
-        transactions.execute(join.plan(context, path, this::say).after(() -> save(files, update)));
+    Execution result =
+        transactions
+            .executor()
+            .execute(join.plan(context, path, this::say).after(() -> save(files, update)));
+    if (result instanceof Execution.Exported) {
+      return ExitCode.of(result);
+    }
     if (!result.isDone() || transactions.isDryRun()) {
       say("Nothing was sent, and " + path + " was not written.");
       return finish(
           new Report(
-              result.exitCode() == ExitCode.OK, false, key.address(), path.toString(), checks));
+              ExitCode.of(result) == ExitCode.OK, false, key.address(), path.toString(), checks));
     }
     save(files, update);
     return verify(files, context);

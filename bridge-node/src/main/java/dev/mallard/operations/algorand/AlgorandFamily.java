@@ -41,6 +41,7 @@ import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.traits.BlockRules;
 import dev.mallard.operations.family.model.traits.DeferredExecution;
 import dev.mallard.operations.family.model.traits.FamilyTraits;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
@@ -90,9 +91,10 @@ public final class AlgorandFamily implements Family {
   }
 
   @Override
-  public Deployment open(ChainDescriptor file, Access access) throws IOException {
+  public Deployment open(ChainDescriptor file, Access access, EarlierRuns earlier)
+      throws IOException {
     try {
-      return AlgorandDeployment.open((AlgorandChainFile) file, access);
+      return AlgorandDeployment.open((AlgorandChainFile) file, access, earlier);
     } catch (IOException failed) {
       throw classify(failed);
     }

@@ -36,6 +36,7 @@ import dev.mallard.operations.family.model.traits.BlockRules;
 import dev.mallard.operations.family.model.traits.FamilyTexts;
 import dev.mallard.operations.family.model.traits.FamilyTraits;
 import dev.mallard.operations.family.model.traits.Remedies;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
@@ -88,8 +89,9 @@ public final class EvmFamily implements Family {
   }
 
   @Override
-  public Deployment open(ChainDescriptor file, Access access) throws IOException {
-    return EvmDeployment.open((ChainFile) file, access);
+  public Deployment open(ChainDescriptor file, Access access, EarlierRuns earlier)
+      throws IOException {
+    return EvmDeployment.open((ChainFile) file, access, earlier);
   }
 
   @Override

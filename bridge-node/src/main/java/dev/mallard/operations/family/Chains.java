@@ -1,6 +1,7 @@
 package dev.mallard.operations.family;
 
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,11 +14,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Chains implements AutoCloseable {
   private final Access access;
+  private final EarlierRuns earlier;
   private final Map<ChainDescriptor, Slot> slots = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
 
+  /** Creates chains whose accounts have no records, for code that executes no plan. */
   public Chains(Access access) {
+    this(access, EarlierRuns.NONE);
+  }
+
+  /**
+   * Creates the chains of a run that sends. Opening an account on one resolves the earlier runs.
+   */
+  public Chains(Access access, EarlierRuns earlier) {
     this.access = access;
+    this.earlier = earlier;
   }
 
   /**
@@ -81,7 +92,7 @@ public final class Chains implements AutoCloseable {
     private Deployment attempt(ChainDescriptor file) throws IOException {
       Deployment known = opened;
       if (known == null && !isClosed && !isSlotClosed) {
-        known = Families.of(file).open(file, access);
+        known = Families.of(file).open(file, access, earlier);
         opened = known;
       }
       // A close during the opening has not seen the deployment.

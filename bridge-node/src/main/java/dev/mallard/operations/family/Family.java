@@ -10,6 +10,7 @@ import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.BridgeGuide;
 import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.traits.FamilyTraits;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Registry;
@@ -31,7 +32,12 @@ public interface Family {
   FamilyTraits traits();
 
   /** Opens a chain of this family. Commands call {@link Chains#open} instead. */
-  Deployment open(ChainDescriptor file, Access access) throws IOException;
+  default Deployment open(ChainDescriptor file, Access access) throws IOException {
+    return open(file, access, EarlierRuns.NONE);
+  }
+
+  /** Opens a chain whose {@link Deployment#as} resolves a command's earlier runs. */
+  Deployment open(ChainDescriptor file, Access access, EarlierRuns earlier) throws IOException;
 
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */
   Optional<? extends ChainDescriptor> parse(TomlFields fields);

@@ -8,6 +8,7 @@ import dev.mallard.operations.family.model.deploy.Assessment;
 import dev.mallard.operations.family.model.deploy.DeployDraft;
 import dev.mallard.operations.family.model.deploy.DeployRequest;
 import dev.mallard.operations.family.model.deploy.Feedback;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -36,6 +37,7 @@ public interface Network extends AutoCloseable {
    */
   Plan planPayments(
       AccountKey payer,
+      EarlierRuns earlier,
       List<String> recipients,
       BigInteger amount,
       BiConsumer<String, String> onPaid)
@@ -57,7 +59,10 @@ public interface Network extends AutoCloseable {
    * requested.
    */
   DeployDraft planDeployment(
-      DeployRequest request, ReadLimit.Read<AccountKey> administrator, Feedback feedback)
+      DeployRequest request,
+      ReadLimit.Read<AccountKey> administrator,
+      EarlierRuns earlier,
+      Feedback feedback)
       throws IOException;
 
   @Override

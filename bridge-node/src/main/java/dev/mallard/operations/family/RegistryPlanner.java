@@ -4,6 +4,7 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.BondPlan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -43,7 +44,7 @@ public interface RegistryPlanner {
   Plan planLeave() throws IOException;
 
   /** Plans to move the bond to another key. */
-  Plan planKeyRotation(AccountKey next) throws IOException;
+  Plan planKeyRotation(AccountKey next, EarlierRuns earlier) throws IOException;
 
   /** Plans to pay the bond of a key that has left back to its owner. */
   Plan planWithdrawal() throws IOException;

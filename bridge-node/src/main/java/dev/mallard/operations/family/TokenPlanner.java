@@ -71,11 +71,9 @@ public interface TokenPlanner {
   /**
    * Returns the steps that send a prepared transfer.
    *
-   * @param progress receives, before the transfer is sent, any ticket by which it can be found
    * @param onSent receives the transfer, as the result of its transaction shows it
    */
-  Plan transfer(TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
-      throws IOException;
+  Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException;
 
   /**
    * Returns the step that makes a {@link GasPoolPort#purchase}.

@@ -19,8 +19,8 @@
  *       audit.
  *   <li>{@code Planner}, with one planner for each contract, describes an account's changes as
  *       plans, which a command shows before it runs them.
- *   <li>{@link dev.mallard.operations.flow.send.TransactionPort} builds, signs, sends and finds
- *       transactions for the transaction runner.
+ *   <li>{@link dev.mallard.operations.flow.send.TransactionPort} signs, sends and finds
+ *       transactions for the executor, and {@code Dispatch} builds them.
  * </ul>
  *
  * <p>Shared code never asks which family it has. Where families differ, use the first of these that

@@ -13,8 +13,9 @@ import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.pause.CooldownException;
 import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.flow.send.Execution;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.operations.flow.send.StuckNonceCheck;
 import dev.mallard.operations.flow.send.UrgentQueue;
 import dev.mallard.stake.BridgeAddress;
@@ -64,7 +65,7 @@ public final class ChainKey {
   /** The running attempts to pause a route, oldest first. */
   private final List<Attempt> routePauses = new CopyOnWriteArrayList<>();
 
-  private Optional<Runner> confirming = Optional.empty();
+  private Optional<Executor> confirming = Optional.empty();
   private int pausesInFlight;
   private Instant reservedUntil = Instant.EPOCH;
 
@@ -159,16 +160,14 @@ public final class ChainKey {
       boolean hasPriority)
       throws IOException {
     for (int run = 1; ; run++) {
-      Runner runner =
-          runner(records.resolve("rpc-" + (endpoint + 1)), request, /* isUrgent= */ true);
       UrgentQueue.Ticket ticket = pauses.join(request, endpoint, hasPriority);
+      Path folder = records.resolve("rpc-" + (endpoint + 1));
+      Invocation invocation = invocation(request, /* isUrgent= */ true);
       boolean hasSucceeded = false;
-      try (Chains chains = new Chains(Access.COMMAND)) {
-        runner.run(() -> {
-          Runner.urgentNonces().orElseThrow().share(ticket);
-          // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
-          return sendPause(runner, planning.apply(chains.open(endpoints.get(endpoint)).as(key)));
-        });
+      try (Executor executor = new Executor(folder, invocation, InstantSource.system(), ticket);
+          Chains chains = new Chains(Access.COMMAND, executor.earlierRuns())) {
+        // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
+        sendPause(executor, planning.apply(chains.open(endpoints.get(endpoint)).as(key)));
         hasSucceeded = true;
         return;
       } catch (IOException failure) {
@@ -182,16 +181,15 @@ public final class ChainKey {
   }
 
   /** Sends a pause as {@code mallard pause} does. */
-  private int sendPause(Runner runner, Plan plan) throws IOException {
+  private void sendPause(Executor executor, Plan plan) throws IOException {
     boolean takesNonce = !plan.steps().isEmpty();
     if (beginPause(takesNonce)) {
-      Runner.urgentNonces().orElseThrow().skipGrace();
+      executor.skipGrace();
     }
     boolean isMined = false;
     try {
-      int code = execute(runner, plan);
+      execute(executor, plan);
       isMined = takesNonce;
-      return code;
     } catch (IOException failure) {
       if (plan.blocksPayer(failure)) {
         onPausePending();
@@ -206,7 +204,7 @@ public final class ChainKey {
   private synchronized boolean beginPause(boolean takesNonce) {
     pausesInFlight++;
     if (takesNonce) {
-      confirming.ifPresent(Runner::interrupt);
+      confirming.ifPresent(Executor::interrupt);
     }
     return takesNonce && mayHaveRouteTransaction;
   }
@@ -242,13 +240,13 @@ public final class ChainKey {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     }
-    Runner runner = runner(confirmations, "mallard watch confirm", /* isUrgent= */ false);
-    var _ = stop.thenRun(runner::interrupt);
+    Invocation invocation = invocation("mallard watch confirm", /* isUrgent= */ false);
     boolean isMined = false;
-    try (Chains chains = new Chains(Access.COMMAND)) {
-      if (beginConfirmation(runner)) {
-        runner.run(
-            () -> execute(runner, planning.apply(chains.open(endpoints.get(endpoint)).as(key))));
+    try (Executor executor = new Executor(confirmations, invocation, InstantSource.system());
+        Chains chains = new Chains(Access.COMMAND, executor.earlierRuns())) {
+      var _ = stop.thenRun(executor::interrupt);
+      if (beginConfirmation(executor)) {
+        execute(executor, planning.apply(chains.open(endpoints.get(endpoint)).as(key)));
         isMined = true;
       }
       return isMined;
@@ -258,10 +256,10 @@ public final class ChainKey {
     }
   }
 
-  private synchronized boolean beginConfirmation(Runner runner) {
+  private synchronized boolean beginConfirmation(Executor executor) {
     boolean isFree = pausesInFlight == 0 && InstantSource.system().instant().isAfter(reservedUntil);
     if (isFree) {
-      confirming = Optional.of(runner);
+      confirming = Optional.of(executor);
       mayHaveRouteTransaction = true;
     }
     return isFree;
@@ -272,24 +270,19 @@ public final class ChainKey {
     mayHaveRouteTransaction &= !isMined;
   }
 
-  private static Runner runner(Path records, String request, boolean isUrgent) {
-    Invocation invocation =
-        new Invocation(
-            request,
-            /* isPayment= */ false,
-            isUrgent,
-            Optional.empty(),
-            /* isDryRun= */ false,
-            new Unattended());
-    return new Runner(records, invocation, InstantSource.system());
+  private static Invocation invocation(String request, boolean isUrgent) {
+    return new Invocation(
+        request,
+        /* isPayment= */ false,
+        isUrgent,
+        Optional.empty(),
+        /* isDryRun= */ false,
+        new Unattended());
   }
 
-  private static int execute(Runner runner, Plan plan) throws IOException {
-    List<Plan> plans = List.of(plan);
-    runner.prepare(plans);
-    runner.announceBlockers(plans);
-    runner.execute(plans, new Unattended()::tell);
-    return 0;
+  private static void execute(Executor executor, Plan plan) throws IOException {
+    Execution _ = executor.executeUnattended(List.of(plan));
+    executor.markComplete();
   }
 
   /**

@@ -83,7 +83,7 @@ public record RouteKey(
           Plan plan = planner.confirmPayouts(route, source, genuine);
           ChainKey.requireFunds(plan.payer(), plan.cost() + plan.payer().reserve(reserve()));
           // A later run replaces a guarded step's open transaction, and never sends it again.
-          return plan.guardedBy((_, execution) -> execution.execute());
+          return plan.handled(Plan.Handling.GUARDED);
         });
   }
 

@@ -9,8 +9,10 @@ import dev.mallard.fixture.RawAmounts;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.flow.register.FakePlan;
+import dev.mallard.operations.flow.send.PlanText;
 import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,10 +31,10 @@ final class AmountFormatsTest {
   private static final Currency ETH = Currency.EVM.withSymbol("ETH");
 
   private static Plan shown(String description, Plan.Estimate estimate) {
-    Step.Task never =
-        () -> {
+    Work never =
+        Work.later(() -> {
           throw new AssertionError("the plan must only be shown");
-        };
+        });
     return FakePlan.of(List.of(new Step(description, 0, never)), estimate);
   }
 
@@ -44,7 +46,7 @@ final class AmountFormatsTest {
     StringWriter out = new StringWriter();
     Plan.Estimate estimate =
         new Plan.Estimate("1", "0xa1", wei(sent), wei("0.001231"), wei(balance), ETH);
-    TransactionOptions.show(shown("pay", estimate).permanent("it\nstays"), new PrintWriter(out));
+    PlanText.show(shown("pay", estimate).permanent("it\nstays"), new PrintWriter(out)::println);
     return out.toString().lines().skip(2).toList();
   }
 
@@ -52,7 +54,7 @@ final class AmountFormatsTest {
   void aPlanNamesDeposits() throws IOException {
     StringWriter out = new StringWriter();
     Plan.Estimate estimate = new Plan.Estimate("1", "A", wei("0"), wei("1"), wei("2"), ETH, true);
-    TransactionOptions.show(shown("opt in", estimate), new PrintWriter(out));
+    PlanText.show(shown("opt in", estimate), new PrintWriter(out)::println);
     assertTrue(out.toString().contains("in network fees and any deposits"), out::toString);
   }
 
@@ -70,7 +72,7 @@ final class AmountFormatsTest {
     StringWriter out = new StringWriter();
     Plan plan = shown("pay", new Plan.Estimate("1", "0xa1", wei("0.1"), wei("0"), wei("0"), ETH));
     String error =
-        assertThrows(IOException.class, () -> TransactionOptions.show(plan, new PrintWriter(out)))
+        assertThrows(IOException.class, () -> PlanText.show(plan, new PrintWriter(out)::println))
             .getMessage();
     assertTrue(out.toString().contains("It pays 0.1 ETH; it has 0 ETH."), out::toString);
     assertTrue(error.contains("has 0 ETH and needs the 0.1 ETH that it sends: fund"), error);

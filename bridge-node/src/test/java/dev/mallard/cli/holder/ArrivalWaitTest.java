@@ -56,7 +56,7 @@ final class ArrivalWaitTest {
     try (StubHttpServer source = StubHttpServer.responding(request -> respond(1, request));
         StubHttpServer destination = StubHttpServer.responding(request -> respond(2, request));
         Chains chains = new Chains(Access.COMMAND)) {
-      return new ArrivalWait(chains, seconds, new AcceptOption(), new PrintWriter(out))
+      return new ArrivalWait(chains, seconds, new AcceptOption(), new PrintWriter(out), _ -> {})
           .await(List.of(chain(1, source), chain(2, destination)), ID)
           .state();
     }

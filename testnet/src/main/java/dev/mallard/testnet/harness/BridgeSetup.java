@@ -22,6 +22,7 @@ import dev.mallard.operations.evm.validator.Operator;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.flow.connect.Stages;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
 import dev.mallard.testnet.harness.process.Parallel;
@@ -225,6 +226,6 @@ final class BridgeSetup {
 
   /** Executes the plan's transactions, skipping those whose effect is already on the chain. */
   private static void execute(Plan plan) throws IOException {
-    plan.remaining().execute();
+    Unrecorded.run(plan.remaining());
   }
 }

@@ -15,6 +15,7 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.audit.AuditReport.InFlight;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ReleasedContracts;
@@ -45,7 +46,7 @@ final class AlgorandAuditReleasedTest extends AlgorandAuditTestBase {
             .client()
             .registerWrapped(bridge.admin, duck, new TokenClient.Wrapping("Duck", "DUCK", 8, 10)));
     long asset = tokens.reader.token(duck).orElseThrow().asset();
-    user.execute(bridge.apps, List.of(Transaction.optIn(user.signer(), asset)));
+    Unrecorded.run(user.group(bridge.apps, List.of(Transaction.optIn(user.signer(), asset))));
 
     tokens.sendToAlgorand(1, address, amount(duck, 9), user.address());
     assertAfterPruning(duck, InFlight.TRANSFERS, 9);
@@ -70,12 +71,13 @@ final class AlgorandAuditReleasedTest extends AlgorandAuditTestBase {
   @Test
   void giftsToTheBridgeAndAnOversizedTransferRaiseNoAlarm() throws IOException {
     Address escrow = tokens.reader.client().address();
-    user.execute(
-        bridge.apps,
-        List.of(
-            Transaction.pay(user.signer(), escrow, UNIT),
-            Transaction.transferAsset(
-                user.signer(), tokens.wrappedEther, escrow, BigInteger.valueOf(UNIT))));
+    Unrecorded.run(
+        user.group(
+            bridge.apps,
+            List.of(
+                Transaction.pay(user.signer(), escrow, UNIT),
+                Transaction.transferAsset(
+                    user.signer(), tokens.wrappedEther, escrow, BigInteger.valueOf(UNIT)))));
     assertEquals(amount(ALGO, 301), row(assertSolvent("gifts"), ALGO).origin().balance());
 
     tokens.sendToAlgorand(

@@ -20,6 +20,7 @@ import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.AuditReport.InFlight;
 import dev.mallard.operations.flow.audit.StreamCheck;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.stake.BridgeAddress;
@@ -271,10 +272,10 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     SentSearch search = new SentSearch(chain, ManualTokens.REMOTE);
     SentSearch.Sent sent = search.at(transfer.index()).orElseThrow();
     byte[] before = search.at(transfer.index() - 1).orElseThrow().acc().toBytes();
-    chain.plan(List.of(new EntryProof(chain, sent).step())).execute();
-    chain
-        .transaction(
-            chain.inbox(), chain.inbox().claim(ManualTokens.REMOTE, cause, sent.forInbox(), before))
-        .execute();
+    Unrecorded.run(chain.plan(List.of(new EntryProof(chain, sent).step())));
+    Unrecorded.run(
+        chain.transaction(
+            chain.inbox(),
+            chain.inbox().claim(ManualTokens.REMOTE, cause, sent.forInbox(), before)));
   }
 }

@@ -20,6 +20,7 @@ import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.AuditReport.InFlight;
 import dev.mallard.operations.family.model.audit.AuditReport.Token;
 import dev.mallard.operations.flow.audit.Audit;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
@@ -54,7 +55,8 @@ abstract class AlgorandAuditTestBase extends ManualBridgeTestBase {
     tokens = new ManualTokens(bridge);
     user = tokens.fund(1);
     algod.fund(user.address(), 1_000 * UNIT);
-    user.execute(bridge.apps, List.of(Transaction.optIn(user.signer(), tokens.wrappedEther)));
+    Unrecorded.run(
+        user.group(bridge.apps, List.of(Transaction.optIn(user.signer(), tokens.wrappedEther))));
     proxy = new PruningAlgod(algod.http());
     proxied().write(Files.createDirectory(temp.resolve("proxy")).resolve("algorand.toml"));
     toEvm(ALGO, 300, Fate.ARRIVES);

@@ -9,6 +9,7 @@ import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionId;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
@@ -102,7 +103,9 @@ final class AlgorandMessageCommandsTest extends ManualBridgeTestBase {
     AlgorandWallet holder = tokens.fund(3);
     tokens.limitOnEvm(tokens.wrappedAlgo, true);
     tokens.limitOnAlgorand(ManualTokens.ETHER, true);
-    holder.execute(bridge.apps, List.of(Transaction.optIn(holder.signer(), tokens.wrappedEther)));
+    Unrecorded.run(
+        holder.group(
+            bridge.apps, List.of(Transaction.optIn(holder.signer(), tokens.wrappedEther))));
     MessageId out = tokens.sendToEvm(holder, 0, 5_000_000, Accounts.key(3).address());
     bridge.deliverToEvm();
     cli.run("message " + out).succeeds(out + ": delayed", "mallard release " + out);

@@ -17,6 +17,7 @@ import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.guide.Governance.Kind;
 import dev.mallard.operations.flow.node.WatchedChain;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.WatchedChains;
 import dev.mallard.testnet.harness.WatcherProofs;
@@ -129,7 +130,7 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
   @Test
   void aCouncilReplacesAlgorandsSetButApprovesNoOtherSet() throws IOException {
     WritableChain evm = bridge.evmChain();
-    CouncilClient.handOver(evm).execute();
+    Unrecorded.run(CouncilClient.handOver(evm));
     bridge.advanceTime(Duration.ofDays(32));
     bridge.beginEpochs();
     decide("Outbox.announceReplacement", 1);
@@ -137,7 +138,8 @@ final class AlgorandReplacementTest extends ManualBridgeTestBase {
 
     CouncilCall renew = CouncilCall.named(CouncilCall.RENEW_TABLE).orElseThrow();
     String substituted = renew.encode(List.of("4160"), evm.tableUpdate(BigInteger.TWO));
-    CouncilClient.open(evm).planProposal(bridge.evmChain().wallet(), renew, substituted).execute();
+    Unrecorded.run(
+        CouncilClient.open(evm).planProposal(bridge.evmChain().wallet(), renew, substituted));
     asAdmin(0, "council approve 2 --not");
     asAdmin(1, "council approve 2", "does not belong to chain 4160");
     asAdmin(1, "council propose Inbox.reanchor 4160", "only EVM chains");

@@ -11,6 +11,7 @@ import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.Families;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
@@ -97,10 +98,12 @@ public final class AlgorandStory {
         AlgorandChain.connect((AlgorandChainFile) Families.read(folder.resolve("new/a.toml")));
     AlgorandWallet stayer = chain.wallet(new UnrecordedKey(Accounts.key(10)));
     bridge.advanceTime(Duration.ofDays(8));
-    stayer.execute(
-        chain.apps(),
-        List.of(chain.apps().registry().awake(stayer.signer(), Accounts.key(10).address())));
-    stayer.execute(chain.apps(), chain.apps().registry().endEpoch(stayer.signer(), 1));
+    Unrecorded.run(
+        stayer.group(
+            chain.apps(),
+            List.of(chain.apps().registry().awake(stayer.signer(), Accounts.key(10).address()))));
+    Unrecorded.run(
+        stayer.group(chain.apps(), chain.apps().registry().endEpoch(stayer.signer(), 1)));
     bridge.advanceTime(Duration.ofDays(90));
     commands.run("validator withdraw" + leaver);
   }

@@ -15,6 +15,7 @@ import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.Ed25519Key;
 import dev.mallard.operations.algorand.account.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.process.FreePorts;
@@ -217,9 +218,10 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
     cli.run(IN + options).fails("Algorand");
     cli.run(OUT + options + " --recipient " + EVM_USER).succeeds();
 
-    user.execute(
-        bridge.apps,
-        List.of(Transaction.pay(user.signer(), user.address(), 0).withRekeyTo(account)));
+    Unrecorded.run(
+        user.group(
+            bridge.apps,
+            List.of(Transaction.pay(user.signer(), user.address(), 0).withRekeyTo(account))));
     asUser(2, IN + "--amount 1", "give --recipient");
     asUser(1, OUT + "--amount 1", "was rekeyed");
     String rekeyed = " --account " + user.address();

@@ -20,6 +20,7 @@ import dev.mallard.operations.evm.deploy.RegistryRules;
 import dev.mallard.operations.evm.deploy.Safeguards;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
@@ -232,10 +233,10 @@ final class AnvilSide {
   }
 
   private void send(Contract contract, RemoteFunctionCall<?> call) throws IOException {
-    chain.transaction(contract, call).execute();
+    Unrecorded.run(chain.transaction(contract, call));
   }
 
   private static void execute(Plan plan) throws IOException {
-    plan.remaining().execute();
+    Unrecorded.run(plan.remaining());
   }
 }

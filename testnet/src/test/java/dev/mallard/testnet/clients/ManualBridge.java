@@ -36,6 +36,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.ChainListing;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -152,7 +153,7 @@ final class ManualBridge {
   }
 
   void run(List<Transaction> calls) throws IOException {
-    algorand.wallet(new UnrecordedKey(KEY)).execute(apps, calls);
+    Unrecorded.run(algorand.wallet(new UnrecordedKey(KEY)).group(apps, calls));
   }
 
   void advanceTime(Duration time) throws IOException {
@@ -185,8 +186,8 @@ final class ManualBridge {
     run(List.of(apps.registry().awake(admin, KEY.address())));
     run(apps.registry().endEpoch(admin, 1));
     WritableChain chain = evmChain();
-    chain.transaction(chain.registry(), chain.registry().awake()).execute();
-    chain.transaction(chain.registry(), chain.registry().endEpoch()).execute();
+    Unrecorded.run(chain.transaction(chain.registry(), chain.registry().awake()));
+    Unrecorded.run(chain.transaction(chain.registry(), chain.registry().endEpoch()));
     anvil.localChain().makeFinal();
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
@@ -92,7 +93,7 @@ abstract class ManualHolderTestBase extends ManualBridgeTestBase {
   }
 
   void optIn(AlgorandWallet account, long asset) throws IOException {
-    account.execute(bridge.apps, List.of(Transaction.optIn(account.signer(), asset)));
+    Unrecorded.run(account.group(bridge.apps, List.of(Transaction.optIn(account.signer(), asset))));
   }
 
   BigInteger ether() throws IOException {

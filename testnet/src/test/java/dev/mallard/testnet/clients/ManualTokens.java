@@ -15,6 +15,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
@@ -88,7 +89,8 @@ final class ManualTokens {
             index,
             0,
             0);
-    sender.execute(bridge.apps, reader.client().send(sender.signer(), 1_000_000, transfer));
+    Unrecorded.run(
+        sender.group(bridge.apps, reader.client().send(sender.signer(), 1_000_000, transfer)));
     return new MessageId(new StreamId(ALGORAND, EVM), index);
   }
 
@@ -140,6 +142,6 @@ final class ManualTokens {
   }
 
   void asEvmAdmin(RemoteFunctionCall<?> call) throws IOException {
-    bridge.evmChain().transaction(contract, call).execute();
+    Unrecorded.run(bridge.evmChain().transaction(contract, call));
   }
 }

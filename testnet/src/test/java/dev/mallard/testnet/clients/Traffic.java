@@ -9,6 +9,7 @@ import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.evm.transfer.TokenSender;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.TransferRequest;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.process.Parallel;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class Traffic implements AutoCloseable {
               .withSender(AccountAddress.of(BridgeAddress.fromHex(user.wallet().address())))
               .withRecipient(AccountAddress.of(recipient(index)));
       TokenSender sender = new TokenSender(user);
-      sender.send(user.wallet(), sender.plan(request, to), _ -> {}).execute();
+      Unrecorded.run(sender.send(user.wallet(), sender.plan(request, to), _ -> {}));
     }
   }
 

@@ -61,6 +61,7 @@ import dev.mallard.operations.family.model.validator.EpochFees;
 import dev.mallard.operations.flow.claim.ClaimChains;
 import dev.mallard.operations.flow.claim.Claimables;
 import dev.mallard.operations.flow.claim.MessageRetry;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
@@ -238,7 +239,7 @@ abstract class FamilyConformance {
 
     assertTrue(a.admin().isAdmin());
     assertFalse(other.isAdmin());
-    assertThrows(IOException.class, () -> other.outbox().open(b.chain, PRICE).execute());
+    assertThrows(IOException.class, () -> Unrecorded.run(other.outbox().open(b.chain, PRICE)));
     assertEquals(Optional.empty(), a.chain.outbox().opening(b.id()));
   }
 
@@ -249,7 +250,7 @@ abstract class FamilyConformance {
       Side remote = local.equals(a) ? b : a;
       BridgeAddress peer = remote.chain.tokenBridge().address();
       register(local, remote, firstSet(remote));
-      local.admin().outbox().setFirstPrice(remote.chain, PRICE).remaining().execute();
+      Unrecorded.run(local.admin().outbox().setFirstPrice(remote.chain, PRICE).remaining());
       apply(local, admin -> admin.tokenBridge().bindPeer(remote.id(), peer, 150_000, "bind"));
 
       Opening opening = local.chain.outbox().opening(remote.id()).orElseThrow();
@@ -309,7 +310,7 @@ abstract class FamilyConformance {
   @Test
   @Order(11)
   void aQuotedTransferIsEscrowedAndFoundAgain() throws IOException {
-    b.admin().tokenBridge().optIn(wrapped().address()).remaining().execute();
+    Unrecorded.run(b.admin().tokenBridge().optIn(wrapped().address()).remaining());
 
     SentTransfer sent = send();
     transfer = sent.id();
@@ -349,7 +350,7 @@ abstract class FamilyConformance {
   void aPayoutAboveTheLimitWaits() throws IOException {
     Optional<Change> slots = b.admin().tokenBridge().provideSlots(a.id(), 1);
     if (slots.isPresent()) {
-      slots.get().plan().remaining().execute();
+      Unrecorded.run(slots.get().plan().remaining());
     }
     assertEquals(slots.isPresent(), b.chain.tokenBridge().freeSlots(a.id()).isPresent());
     MessageId delayed = send().id();
@@ -445,7 +446,7 @@ abstract class FamilyConformance {
     List<EpochFees> earned = a.chain.outbox().fees(b.id(), key, 1, 1).epochs();
     assertTrue(earned.getFirst().due().signum() > 0);
 
-    a.admin().registry(key, Optional.empty()).planFunding(key, coin).remaining().execute();
+    Unrecorded.run(a.admin().registry(key, Optional.empty()).planFunding(key, coin).remaining());
     apply(a, admin -> admin.outbox().claimFees(b.id(), key, earned));
 
     EpochFees after = a.chain.outbox().fees(b.id(), key, 1, 1).epochs().getFirst();
@@ -462,10 +463,11 @@ abstract class FamilyConformance {
     Claimables claims = new Claimables(claimChains());
     assertInstanceOf(Claimable.Blocked.class, claims.of(id).getFirst());
 
-    planWithoutSending(b, admin -> admin.tokenBridge().cancelPayout(payout.name())).execute();
+    Unrecorded.run(planWithoutSending(b, admin -> admin.tokenBridge().cancelPayout(payout.name())));
     deliverAll(b, a);
     assertEquals(escrow, a.chain.tokenBridge().escrowed(NATIVE, b.id()));
-    assertInstanceOf(Claimable.Due.class, claims.of(id).getFirst()).plan().remaining().execute();
+    Unrecorded.run(
+        assertInstanceOf(Claimable.Due.class, claims.of(id).getFirst()).plan().remaining());
 
     assertEquals(escrow.subtract(coin), a.chain.tokenBridge().escrowed(NATIVE, b.id()));
     assertEquals(List.of(), claims.of(id));
@@ -475,9 +477,11 @@ abstract class FamilyConformance {
   @Order(20)
   void aReplacementIsAnnouncedAndWithdrawn() throws IOException {
     assertThrows(
-        IOException.class, () -> a.chain.as(b.key).outbox().setAnnounced(b.id(), true).execute());
+        IOException.class,
+        () -> Unrecorded.run(a.chain.as(b.key).outbox().setAnnounced(b.id(), true)));
     for (boolean announces : List.of(true, false)) {
-      planWithoutSending(a, admin -> admin.outbox().setAnnounced(b.id(), announces)).execute();
+      Unrecorded.run(
+          planWithoutSending(a, admin -> admin.outbox().setAnnounced(b.id(), announces)));
       assertEquals(announces, a.chain.inbox().trust(b.id()).isAnnounced());
       assertThrows(
           IOException.class,
@@ -496,14 +500,14 @@ abstract class FamilyConformance {
     SelfDelivery delivery =
         new SelfDelivery(
             last, List.of(new HistoryCertifier(VALIDATOR, from.chain, to.chain.file())));
-    planWithoutSending(to, admin -> admin.inbox().deliver(delivery)).execute();
+    Unrecorded.run(planWithoutSending(to, admin -> admin.inbox().deliver(delivery)));
   }
 
   /** Runs a plan, and checks that planning sends nothing, and that a repeat has nothing to do. */
   private void apply(Side side, Planning planning) throws IOException {
     Plan plan = planWithoutSending(side, planning);
     assertNotEquals(List.of(), plan.descriptions());
-    plan.execute();
+    Unrecorded.run(plan);
     assertEquals(List.of(), planning.plan(side.admin()).remaining().descriptions());
   }
 
@@ -570,8 +574,7 @@ abstract class FamilyConformance {
             .tokenBridge()
             .planTransfer(request, b.chain.file(), outbound.cost().get().price().orElseThrow());
     List<SentTransfer> sent = new ArrayList<>();
-    planWithoutSending(a, admin -> admin.tokenBridge().transfer(plan, _ -> {}, sent::add))
-        .execute();
+    Unrecorded.run(planWithoutSending(a, admin -> admin.tokenBridge().transfer(plan, sent::add)));
     assertEquals(1, sent.size());
     return sent.getFirst();
   }

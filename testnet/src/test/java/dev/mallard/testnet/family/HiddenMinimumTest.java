@@ -15,6 +15,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.testnet.harness.SetupChain;
 import java.io.IOException;
 import java.net.URI;
@@ -40,7 +41,7 @@ final class HiddenMinimumTest {
         ChainClient client = ChainClient.connect(URI.create("http://127.0.0.1:" + proxy.port()))) {
       mallard(chain.deployCommand()).succeeds();
       EvmDeployment view = new EvmDeployment(new DeployedChain(chain.file(), client));
-      Plan plan = Wallet.open(client, 0).plan(List.of(new Step("pay", 1, () -> {})));
+      Plan plan = Wallet.open(client, 0).plan(List.of(new Step("pay", 1, Work.none())));
       assertAll(
           () -> assertTrue(view.inbox().gasCosts().weiPerGas().longValue() >= MINIMUM, "the price"),
           () -> assertTrue(plan.estimate().fees().longValue() >= MINIMUM, "the estimate"));

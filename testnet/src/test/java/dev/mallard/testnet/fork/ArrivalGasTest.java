@@ -15,6 +15,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.admin.FirstEpoch;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.HolderBridge;
@@ -126,7 +127,7 @@ final class ArrivalGasTest {
             new SetupChain(own, GETH, 0, geth.url()));
     for (SetupChain chain : List.of(bridge.a, bridge.b)) {
       chain.deploy(2);
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+      Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
     }
     mallard(bridge.connect()).succeeds();
     return bridge;
@@ -215,7 +216,7 @@ final class ArrivalGasTest {
     mallard(running.line("route status")).omits("mallard route arrival-gas");
 
     SetupChain a = running.a;
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     mallard(running.connect()).isUnfinished("mallard token arrival-gas");
     a.setBalance(a.validator.address().toHex(), Accounts.tokens(1));
     String key = Accounts.keystore(folder, "validator", a.validator);

@@ -32,6 +32,8 @@ import dev.mallard.operations.family.model.transfer.Carrier;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.operations.flow.node.WatchedChain;
+import dev.mallard.operations.flow.send.EarlierRuns;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -292,7 +294,8 @@ final class OutgrownGasTest {
       ChainFile file = listed.file(id);
       // A command's deployment caches nothing.
       WatchedChain chain =
-          new WatchedChain(file.id(), List.of(() -> EvmDeployment.open(file, Access.COMMAND)));
+          new WatchedChain(
+              file.id(), List.of(() -> EvmDeployment.open(file, Access.COMMAND, EarlierRuns.NONE)));
       WATCHED.add(chain);
       chains.put(file.id(), chain);
     }
@@ -348,12 +351,11 @@ final class OutgrownGasTest {
     }
     TokenSender sender = new TokenSender(lock.chain());
     List<SentTransfer> sent = new ArrayList<>();
-    sender
-        .send(
+    Unrecorded.run(
+        sender.send(
             Wallet.open(lock.chain().chain(), 0),
             sender.plan(request, mint.chain().file(), false),
-            sent::add)
-        .execute();
+            sent::add));
     MessageId id = sent.getFirst().id();
     destination.await("the delivery of " + id, () -> outcome(id).isPresent());
     assertEquals(Optional.of(expected), outcome(id), gas + " gas for " + request);

@@ -44,6 +44,7 @@ import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.transfer.Outbound;
 import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.operations.flow.send.StuckNonceCheck;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -223,8 +224,7 @@ final class PlannedGasTest {
           source
               .tokenBridge()
               .planTransfer(request, bridge.b.file(), quote.cost().get().price().orElseThrow());
-      assertCovers(
-          source.as(new UnrecordedKey(holder)).tokenBridge().transfer(transfer, _ -> {}, _ -> {}));
+      assertCovers(source.as(new UnrecordedKey(holder)).tokenBridge().transfer(transfer, _ -> {}));
     }
   }
 
@@ -370,7 +370,7 @@ final class PlannedGasTest {
     Plan plan = whole.remaining();
     long planned = plan.cost();
     long block = chain.client.latestBlock();
-    plan.execute();
+    Unrecorded.run(plan);
     long used = gasUsedAfter(block);
 
     assertTrue(

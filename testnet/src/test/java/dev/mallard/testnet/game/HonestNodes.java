@@ -4,6 +4,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.validator.Registration;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.picsou.internal.c3b.stream.Certificate;
@@ -94,12 +95,12 @@ final class HonestNodes extends FakeBundleNode {
     if (!hasNewValidators) {
       for (Account account : List.of(Account.NEW_VALIDATOR, Account.OTHER_NEW_VALIDATOR)) {
         BridgeKey key = account.key();
-        new Registration(
-                source.file.registry(),
-                Wallet.open(source.client, new UnrecordedKey(key)),
-                key.address())
-            .planJoin(key, new Endpoint("127.0.0.1", 700), NEW_BOND)
-            .execute();
+        Unrecorded.run(
+            new Registration(
+                    source.file.registry(),
+                    Wallet.open(source.client, new UnrecordedKey(key)),
+                    key.address())
+                .planJoin(key, new Endpoint("127.0.0.1", 700), NEW_BOND));
         sourceKeys.add(key);
       }
       hasNewValidators = true;

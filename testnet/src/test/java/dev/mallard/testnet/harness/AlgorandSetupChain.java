@@ -19,6 +19,7 @@ import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.algorand.port.AlgorandDeployment;
 import dev.mallard.operations.family.chain.ChainListing;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -126,6 +127,6 @@ public final class AlgorandSetupChain {
   }
 
   public void send(List<Transaction> calls) throws IOException {
-    admin.execute(chain.apps(), calls);
+    Unrecorded.run(admin.group(chain.apps(), calls));
   }
 }

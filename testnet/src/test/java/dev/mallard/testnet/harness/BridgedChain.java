@@ -10,6 +10,7 @@ import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.validator.Registration;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
@@ -104,10 +105,10 @@ public class BridgedChain extends DevChain {
 
   /** Registers a validator's key with a bond in wei, or raises its bond to that amount. */
   public void join(Wallet owner, BridgeKey key, int port, BigInteger bond) throws IOException {
-    new Registration(addresses.get().registry(), owner, key.address())
-        .planJoin(key, new Endpoint("127.0.0.1", port), bond)
-        .remaining()
-        .execute();
+    Unrecorded.run(
+        new Registration(addresses.get().registry(), owner, key.address())
+            .planJoin(key, new Endpoint("127.0.0.1", port), bond)
+            .remaining());
   }
 
   /** Returns a validator's keystore, if the chain file is in the folder of a local network. */

@@ -28,6 +28,7 @@ import dev.mallard.operations.family.model.connect.Candidates;
 import dev.mallard.operations.flow.connect.FirstEpochs;
 import dev.mallard.operations.flow.connect.MessagePrice;
 import dev.mallard.operations.flow.connect.Stages;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
@@ -202,11 +203,11 @@ final class ChainConnectionTest {
     Wallet admin = Wallet.open(client, 0);
     ChainFile file = ContractDeployment.predictChainFile(client, chain.rpcUrl(), admin, List.of());
     RegistryRules rules = RegistryRules.defaults(BigInteger.ONE);
-    new ContractDeployment(
-            new WritableChain(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
-        .transactionPlan()
-        .remaining()
-        .execute();
+    Unrecorded.run(
+        new ContractDeployment(
+                new WritableChain(file, client, admin), admin.address(), rules, Safeguards.DEFAULT)
+            .transactionPlan()
+            .remaining());
     return new WritableChain(file, client, admin);
   }
 
@@ -221,7 +222,7 @@ final class ChainConnectionTest {
   }
 
   private static void execute(Plan plan) throws IOException {
-    plan.remaining().execute();
+    Unrecorded.run(plan.remaining());
   }
 
   private static String refusalOf(Plan plan) {

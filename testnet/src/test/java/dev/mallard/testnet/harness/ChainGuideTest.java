@@ -25,6 +25,7 @@ import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.operations.flow.guide.TransferQuote;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -199,12 +200,11 @@ final class ChainGuideTest {
       throws IOException {
     TokenSender sender = new TokenSender(new DeployedChain(files.getFirst(), source));
     List<SentTransfer> sent = new ArrayList<>();
-    sender
-        .send(
+    Unrecorded.run(
+        sender.send(
             Wallet.open(source, 1),
             sender.plan(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0), files.getLast()),
-            sent::add)
-        .execute();
+            sent::add));
     SentTransfer transfer = sent.getFirst();
     Hash32 sentIn = Hash32.fromHex(transfer.transaction());
     MessageDetails details = service.details(transfer.id(), sentIn, Optional.empty()).orElseThrow();

@@ -22,6 +22,7 @@ import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.flow.connect.Stages;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -132,7 +133,7 @@ final class ChainLimitsTest {
       List<Step> plan = b.connection(a).steps();
       assertTrue(
           plan.getFirst().description().contains("4587344 gas"), plan.getFirst().description());
-      plan.getFirst().task().execute();
+      Unrecorded.run(plan.getFirst().work());
       assertRefused("not fixed yet", () -> limitsAtNode(b, a));
       assertEquals(plan.size() - 1, b.connection(a).steps().size(), "resumes");
       execute(b.connection(a));

@@ -9,6 +9,7 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.process.FreePorts;
@@ -46,8 +47,8 @@ public final class ValidatorHomes {
           deployment
               .as(new UnrecordedKey(Accounts.key(0)))
               .registry(key.address(), Optional.empty());
-      owner.planJoin(key, endpoint, hundred).remaining().run(_ -> {});
-      owner.planFunding(key.address(), hundred).remaining().run(_ -> {});
+      Unrecorded.run(owner.planJoin(key, endpoint, hundred).remaining());
+      Unrecorded.run(owner.planFunding(key.address(), hundred).remaining());
     }
     return ValidatorNode.readConfig(folder.config(), Map.of());
   }

@@ -22,6 +22,7 @@ import dev.mallard.node.ContractServices;
 import dev.mallard.node.MallardNode;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.guide.Governance.Kind;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -148,7 +149,11 @@ final class AlgorandRestTest {
     Transaction call = apps().outbox().quote(algorand.admin.signer(), message(flags));
     long fee =
         OutboxClient.QUOTE
-            .decodeResult(algorand.admin.execute(apps(), List.of(call)).getFirst().logs())
+            .decodeResult(
+                Unrecorded.send(algorand.admin.group(apps(), List.of(call)))
+                    .transactions()
+                    .getFirst()
+                    .logs())
             .uint64(0);
 
     JsonNode quote =
@@ -243,7 +248,11 @@ final class AlgorandRestTest {
             algorand.admin.signer(),
             CompiledApp.load("Greeter").programs(),
             AbiMethod.of("create(uint64)void").encode(apps().outbox().id()));
-    greeter = algorand.admin.execute(apps(), List.of(creation)).getFirst().applicationId();
+    greeter =
+        Unrecorded.send(algorand.admin.group(apps(), List.of(creation)))
+            .transactions()
+            .getFirst()
+            .applicationId();
     algorand.send(
         AbiMethod.of("set_peer(uint64,byte[20])void")
             .payAndCall(

@@ -24,6 +24,7 @@ import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.algorand.port.AlgorandDeployment;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.TokenBridgePort;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
@@ -140,9 +141,10 @@ final class AlgorandTransferRestTest {
   @Test
   void aDelayedArrivalIsReleasedOrCancelled() throws IOException {
     AlgorandWallet holder = account(3);
-    holder.execute(
-        bridge.algorand.chain.apps(),
-        List.of(Transaction.optIn(holder.signer(), bridge.wrappedAsset(BridgeAddress.ZERO))));
+    Unrecorded.run(
+        holder.group(
+            bridge.algorand.chain.apps(),
+            List.of(Transaction.optIn(holder.signer(), bridge.wrappedAsset(BridgeAddress.ZERO)))));
     limitEther(BigInteger.ONE);
     MessageId released = sendEther(holder);
     MessageId cancelled = sendEther(holder);
@@ -277,9 +279,11 @@ final class AlgorandTransferRestTest {
             0,
             0);
     var result =
-        sender
-            .execute(
-                bridge.algorand.chain.apps(), client.send(sender.signer(), 50_000_000, transfer))
+        Unrecorded.send(
+                sender.group(
+                    bridge.algorand.chain.apps(),
+                    client.send(sender.signer(), 50_000_000, transfer)))
+            .transactions()
             .getLast();
     return new MessageId(
         new StreamId(ALGORAND, EVM), TokenEvent.of(client, result).getFirst().index());

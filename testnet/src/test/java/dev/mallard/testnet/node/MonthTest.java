@@ -15,6 +15,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.evm.price.PriceHistory;
 import dev.mallard.operations.family.model.deploy.DefaultRules;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.ChainNetwork;
@@ -127,7 +128,7 @@ final class MonthTest {
     try (ChainClient client = client(A)) {
       WritableChain chain =
           new WritableChain(ChainFile.read(network.file(A)), client, Wallet.open(client, 0));
-      CouncilClient.handOver(chain).remaining().execute();
+      Unrecorded.run(CouncilClient.handOver(chain).remaining());
     }
     network.holdBaseFee(A, GWEI);
     network.holdBaseFee(B, GWEI);

@@ -15,6 +15,7 @@ import dev.mallard.node.status.HealthCode;
 import dev.mallard.node.status.NodeStatus;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.price.PriceHistory;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
@@ -148,7 +149,7 @@ final class RoutineWorkTest {
 
   private void followGasPrices() throws Exception {
     SetupChain a = bridge.a;
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     Council council = a.deployed().council(a.outbox().admin().send()).orElseThrow();
     Duration delay = CouncilClient.open(a.deployed()).delay();
     BigInteger first = price();

@@ -15,8 +15,9 @@ import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
-import dev.mallard.operations.flow.send.Runner;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -103,31 +104,30 @@ final class AlgorandRunnerTest {
     }
   }
 
-  private void run(long amount, Step.Task check) throws IOException {
-    Step.Task task =
+  private void run(long amount, Plan.Preparation check) throws IOException {
+    Work.Planning group =
         () -> {
-          check.execute();
+          check.run();
           List<Transaction> calls =
               List.of(Transaction.pay(wallet.signer(), wallet.address(), amount));
           var params = wallet.algod().transactionParams().validFor(VALID_ROUNDS);
-          wallet.send(
+          return wallet.simulated(
+              Optional.empty(),
               new GroupPlanner(wallet.algod(), wallet.signer()).build(calls, params).orThrow());
         };
-    Step plain = new Step("bind", 0, task);
+    Step plain = new Step("bind", 0, Work.later(group));
     Step step = command.equals("pause") ? plain : plain.permanent("it stays");
-    List<Plan> plans = List.of(Runner.once(wallet.plan("7", List.of(step)), labels));
+
     Invocation invocation =
         new Invocation(command, false, isUrgent, Optional.empty(), false, new Script());
-    Runner runner =
-        new Runner(
+    try (Executor executor =
+        new Executor(
             folder.resolve("state"),
             invocation,
-            () -> Instant.now().plusSeconds(lost == null ? 0 : 120));
-    runner.run(() -> {
-      runner.prepare(plans);
-      runner.execute(plans, _ -> {});
-      return 0;
-    });
+            () -> Instant.now().plusSeconds(lost == null ? 0 : 120))) {
+      executor.executeUnattended(List.of(executor.once(wallet.plan("7", List.of(step)), labels)));
+      executor.markComplete();
+    }
   }
 
   @Test

@@ -13,11 +13,13 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.port.EvmNetwork;
+import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.operations.flow.send.TransactionPort;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.DevChain;
@@ -46,7 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.web3j.crypto.Hash;
 
-/** Tests the runner with rivals for a nonce, reorgs, pruned history and stuck transactions. */
+/** Tests the executor with rivals for a nonce, reorgs, pruned history and stuck transactions. */
 @Tag("system")
 @Timeout(60)
 final class EvmRunnerTest {
@@ -72,10 +74,12 @@ final class EvmRunnerTest {
     boolean isPayment;
     boolean isDryRun;
     boolean agrees = true;
-    UnaryOperator<Plan> shape = UnaryOperator.identity();
-    Step.Task atStart = () -> {};
-    Step.Task check = () -> {};
-    Step.Task beforeSending = () -> {};
+    IoFunction<Plan, Plan> shape = plan -> plan;
+    Executor executor;
+
+    Plan.Preparation atStart = () -> {};
+    Plan.Preparation check = () -> {};
+    Plan.Preparation beforeSending = () -> {};
 
     Command(String name) {
       this.name = name;
@@ -85,26 +89,16 @@ final class EvmRunnerTest {
       Invocation invocation =
           new Invocation(
               name, isPayment || key.isPresent(), name.equals("pause"), key, isDryRun, this);
-      Runner runner =
-          new Runner(folder.resolve("state"), invocation, () -> Instant.now().plus(elapsed));
-      try (ChainClient client = ChainClient.connect(URI.create(proxy.url()), profile)) {
-        runner.run(() -> {
-          atStart.execute();
-          Wallet wallet = Wallet.open(client, 0);
-          Step.Task task =
-              () -> {
-                check.execute();
-                client.transfer(wallet, to, BigInteger.ONE);
-              };
-          Plan plan = shape.apply(wallet.plan(List.of(new Step(name, 0, task))));
-          runner.prepare(List.of(plan));
-          List<Plan> open = List.of(plan.remaining());
-          runner.announceBlockers(open);
-          if (!isDryRun) {
-            runner.execute(open, this::tell);
-          }
-          return 0;
-        });
+      try (Executor run =
+              new Executor(folder.resolve("state"), invocation, () -> Instant.now().plus(elapsed));
+          ChainClient client = ChainClient.connect(URI.create(proxy.url()), profile)) {
+        executor = run;
+        run.claimKey();
+        atStart.run();
+        Wallet wallet = Wallet.open(client, Accounts.key(0), run.earlierRuns());
+        Work payment = wallet.payment(to, BigInteger.ONE).after(check);
+        run.execute(shape.apply(wallet.plan(List.of(new Step(name, 0, payment)))));
+        run.markComplete();
       }
     }
 
@@ -129,10 +123,10 @@ final class EvmRunnerTest {
     @Override
     public void tell(String line) {
       if (line.contains("sending transaction")) {
-        Step.Task once = beforeSending;
+        Plan.Preparation once = beforeSending;
         beforeSending = () -> {};
         try {
-          once.execute();
+          once.run();
         } catch (IOException failure) {
           throw new UncheckedIOException(failure);
         }
@@ -179,7 +173,7 @@ final class EvmRunnerTest {
   private Command payment(String key) {
     Command command = new Command("pay");
     command.key = Optional.of(key);
-    command.shape = plan -> Runner.once(plan, List.of("payment"));
+    command.shape = plan -> command.executor.once(plan, List.of("payment"));
     return command;
   }
 
@@ -238,7 +232,7 @@ final class EvmRunnerTest {
   void twoKeysNeverShareATransaction(boolean isAboutToSend) throws IOException {
     Command first = payment("a");
     first.kill();
-    Step.Task rival =
+    Plan.Preparation rival =
         () -> {
           payment("b").run();
           anvil.localChain().makeFinal();
@@ -290,13 +284,15 @@ final class EvmRunnerTest {
     activate.shape = plan -> plan.permanent("it stays");
     activate.strand();
     Command other = unrelated("other");
-    other.check =
+    // By now the command has finished every earlier transaction that it may.
+
+    other.beforeSending =
         () -> {
-          Runner.unblock(Wallet.open(chain, 0).port());
           assertPaid(0);
           throw new CancellationException();
         };
     assertThrows(CancellationException.class, other::run);
+    assertTrue(isStalled, "nothing was sent");
   }
 
   @Test
@@ -432,7 +428,10 @@ final class EvmRunnerTest {
     try (EvmNetwork network = new EvmNetwork(URI.create(proxy.url()))) {
       BridgeKey key = Accounts.key(0);
       Command pay = payment("a");
-      pay.atStart = () -> network.planPayments(key, List.of(), BigInteger.ONE, (_, _) -> {});
+      pay.atStart =
+          () ->
+              network.planPayments(
+                  key, pay.executor.earlierRuns(), List.of(), BigInteger.ONE, (_, _) -> {});
       pay.run();
     }
     assertPaid(1);
@@ -477,7 +476,7 @@ final class EvmRunnerTest {
     command.key = Optional.of(name);
     command.shape =
         plan ->
-            Runner.once(
+            command.executor.once(
                 plan.with(List.of(plan.steps().getFirst().paying(identity))), List.of("payment"));
     return command;
   }
@@ -569,7 +568,7 @@ final class EvmRunnerTest {
     approve.isPayment = true;
     Step.Check isDone = () -> chain.balance(PAYEE).signum() > 0;
     approve.shape =
-        plan -> plan.with(List.of(new Step("approve", 0, isDone, plan.steps().getFirst().task())));
+        plan -> plan.with(List.of(new Step("approve", 0, isDone, plan.steps().getFirst().work())));
     approve.strand();
     approve.run();
     assertPaid(1);
@@ -586,7 +585,7 @@ final class EvmRunnerTest {
   @Test
   void aTransactionsAgeDoesNotIncludeTheWaitBeforeIt() throws IOException {
     Command connect = new Command("connect");
-    connect.shape = plan -> Runner.once(plan, List.of("council"));
+    connect.shape = plan -> connect.executor.once(plan, List.of("council"));
     connect.atStart = () -> elapsed = Duration.ofHours(2);
     connect.kill();
     chain.awaitReceipt(sendElsewhere(PAYEE, PLANNED_GAS));

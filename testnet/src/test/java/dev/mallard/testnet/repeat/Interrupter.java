@@ -43,7 +43,7 @@ import picocli.CommandLine;
 public final class Interrupter implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The age at which the runner no longer waits for a pooled transaction. */
+  /** The age at which the executor stops waiting for a pooled transaction. */
   private static final Duration STUCK_AGE = Duration.ofMinutes(1);
 
   /** On a connection that stays open, a longer response would wait for a delayed TCP ACK. */

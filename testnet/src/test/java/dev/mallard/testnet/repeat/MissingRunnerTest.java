@@ -14,8 +14,11 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
@@ -24,15 +27,13 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that only the wallet of an {@link UnrecordedKey} can send without a runner. */
+/** Tests that only the wallet of an {@link UnrecordedKey} can send without a record. */
 @Tag("system")
 @Timeout(60)
 final class MissingRunnerTest {
@@ -71,19 +72,18 @@ final class MissingRunnerTest {
   }
 
   @Test
-  void anEvmWalletRefusesOnAnotherThreadOfItsCommand() throws Exception {
+  void anEvmWalletSendsOnlyThroughItsCommandsExecutor() throws Exception {
     Wallet wallet = startAnvil();
     Invocation invocation =
         new Invocation("pay", false, false, Optional.empty(), false, new Silent());
 
-    new Runner(folder.resolve("state"), invocation, InstantSource.system())
-        .run(() -> {
-          FutureTask<String> payment = new FutureTask<>(() -> pay(wallet));
-          Thread.startVirtualThread(payment);
-          assertRefused(assertThrows(ExecutionException.class, payment::get).getCause());
-          pay(wallet);
-          return 0;
-        });
+    Plan plan = wallet.plan(List.of(new Step("pay", wallet.payment(PAYEE, BigInteger.ONE))));
+
+    try (Executor executor =
+        new Executor(folder.resolve("state"), invocation, InstantSource.system())) {
+      assertRefused(assertThrows(Exception.class, () -> Unrecorded.run(plan)));
+      executor.execute(plan);
+    }
 
     assertEquals(BigInteger.ONE, chain.balance(PAYEE));
   }
@@ -103,10 +103,14 @@ final class MissingRunnerTest {
                   algod.transactionParams())
               .orThrow();
 
-      assertRefused(assertThrows(Exception.class, () -> wallet.send(group)));
+      assertRefused(
+          assertThrows(
+              Exception.class, () -> Unrecorded.send(wallet.simulated(Optional.empty(), group))));
       assertEquals(balance, wallet.spendable());
 
-      AlgorandWallet.of(algod, algod.genesisHash(), new UnrecordedKey(KEY)).send(group);
+      AlgorandWallet unrecorded =
+          AlgorandWallet.of(algod, algod.genesisHash(), new UnrecordedKey(KEY));
+      Unrecorded.send(unrecorded.simulated(Optional.empty(), group));
       assertEquals(balance - group.fee(), wallet.spendable());
     }
   }

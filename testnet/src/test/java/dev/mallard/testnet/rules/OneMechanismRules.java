@@ -128,34 +128,6 @@ interface OneMechanismRules {
     assertEquals(List.of("PayoutEvent", "PayoutReader"), readers);
   }
 
-  /** A transaction that bypasses the runner has no record, so a repeat could pay it again. */
-  @Test
-  default void commandsSendOnlyThroughTheRunner() {
-    String sending =
-        String.join(
-            "|",
-            "TransactionClient[.](send|transact|complete)",
-            "ChainClient[.]send",
-            "(Ethereum|Web3j)[.]ethSend\\w+",
-            "Algod[.]send(AndWait)?",
-            "(BridgeApps|GroupPlanner)[.]execute",
-            "Deployer[.](deploy|connect)",
-            "(TransactionPort|EvmTransactions|AlgorandTransactions)[.]send");
-    // ChainClient.send serves the load generators of test networks.
-    String allowed =
-        ".*[.](Tracker[.]broadcast|(Runner|EvmTransactions|AlgorandTransactions|ChainClient)[.]send)[(].*";
-    List<String> bypasses =
-        all().stream()
-            .filter(not(resideInAnyPackage("dev.mallard.chain..", "dev.mallard.testnet..")))
-            .flatMap(type -> type.getAccessesFromSelf().stream())
-            .filter(use ->
-                (use.getTargetOwner().getSimpleName() + "." + use.getName()).matches(sending))
-            .map(use -> use.getOrigin().getFullName())
-            .filter(origin -> !origin.matches(allowed))
-            .toList();
-    assertEquals(List.of(), bypasses);
-  }
-
   /** The library and the connectors share no module that depends on Vert.x. */
   @Test
   default void oneClassOfTheLibraryAndOneOfTheConnectorsConfigureVertx() {

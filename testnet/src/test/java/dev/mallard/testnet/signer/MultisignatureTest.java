@@ -16,6 +16,7 @@ import dev.mallard.operations.evm.admin.FirstEpoch;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.client.WritableChain;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
@@ -82,9 +83,9 @@ final class MultisignatureTest extends OneChain {
     byMultisig(Story.setup(folder.resolve("b"), 11, "./algorand.toml", "./evm.toml"));
     WritableChain evm =
         new WritableChain(ChainFile.read(folder.resolve("evm.toml")), chain, Wallet.open(chain, 0));
-    FirstEpoch.read(evm, Set.of()).plan().execute();
+    Unrecorded.run(FirstEpoch.read(evm, Set.of()).plan());
     for (var contract : evm.guarded().values()) {
-      evm.transaction(contract, contract.setAdmin(safe.address)).execute();
+      Unrecorded.run(evm.transaction(contract, contract.setAdmin(safe.address)));
     }
 
     // Admitting the candidates is harmless, but the first epoch is permanent.

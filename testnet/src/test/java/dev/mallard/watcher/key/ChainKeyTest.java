@@ -14,6 +14,7 @@ import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.NodelessNetwork;
@@ -101,10 +102,10 @@ final class ChainKeyTest {
   private static Plan failingPause(Planner planner) throws IOException {
     Plan plan = pause(planner, 93);
     Step step = plan.steps().getFirst();
-    Step.Task failure =
-        () -> {
+    Work failure =
+        Work.later(() -> {
           throw new IOException("connection reset");
-        };
+        });
     return plan.with(List.of(step.with(step.isDone(), failure)));
   }
 

@@ -5,12 +5,11 @@ import static dev.mallard.operations.algorand.account.AlgorandAccounts.withinSup
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
+import dev.mallard.operations.algorand.client.AlgorandGroup;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
@@ -26,8 +25,6 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Pays accounts on Algorand. Each payment is signed only once. */
 public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, NetworkId network) {
-  /** How long a payment stays valid. Its outcome is certain afterwards. */
-  private static final int VALID_ROUNDS = 50;
 
   private static final int NOTE_BYTES = 8;
 
@@ -49,13 +46,18 @@ public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, Net
       Transaction payment =
           Transaction.pay(wallet.signer(), recipient, microAlgos)
               .withNote(Bytes.random(NOTE_BYTES));
+      AlgorandGroup group =
+          new AlgorandGroup(
+              wallet,
+              Optional.empty(),
+              new AlgorandGroup.Payment(List.of(payment), Optional.empty()));
       long minimumBalance = steps.isEmpty() ? node.shortfall(wallet.address()) : 0;
       steps.add(
           new Step(
                   "send " + algo(microAlgos) + " to " + to + " on " + network.label(),
                   AlgodEndpoint.cost(List.of(payment), params) - microAlgos + minimumBalance,
                   () -> false,
-                  () -> onPaid.accept(to, send(wallet, payment)))
+                  group.then(paid -> onPaid.accept(to, paid.reference().id().toString())))
               .sending(microAlgos)
               .paying(microAlgos + " " + recipient));
     }
@@ -76,24 +78,6 @@ public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, Net
     if (microAlgos < needed) {
       throw new IOException(
           recipient + " would stay below its minimum balance: send at least " + algo(needed));
-    }
-  }
-
-  private String send(AlgorandWallet wallet, Transaction payment) throws IOException {
-    TransactionParams params = node.params().validFor(VALID_ROUNDS);
-    Ready built =
-        new GroupPlanner(node.algod(), payment.sender()).build(List.of(payment), params).orThrow();
-    String id = built.group().ids().get(built.firstCall()).toString();
-    try {
-      wallet.send(built);
-      return id;
-    } catch (AlgodException unknown) {
-      // Even a transaction that this algod has dropped may be in another node's pool.
-      throw new IOException(
-          ("transaction " + id + " is unconfirmed (" + unknown.getMessage() + ").")
-              + (" It can take effect until round " + params.lastValid())
-              + ": look it up before you repeat this command",
-          unknown);
     }
   }
 

@@ -4,11 +4,13 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.claim.EntryLog;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -31,39 +33,47 @@ record AccumulatorProof(Claimant claimant, EntryLog outgoing, MessageId id) {
             + (groups == 1 ? "" : ", in up to " + groups + " groups"),
         groups * BATCH_MICROALGOS + later * ENTRY_MICROALGOS,
         () -> isRecorded(id.index()),
-        this::prove);
+        Work.later(this::prove));
   }
 
-  private void prove() throws IOException {
-    List<LoggedEntry> entries = outgoing.range(id.index(), lowestRecorded());
+  /** Starts from the lowest recorded batch boundary, or else records the current count first. */
+  private Work prove() throws IOException {
+    long before = count();
+    OptionalLong boundary = firstRecorded(id.index(), before, BATCH_ENTRIES);
+    if (boundary.isPresent()) {
+      return proveBackFrom(boundary.getAsLong());
+    }
+    if (isRecorded(before)) {
+      return proveBackFrom(before);
+    }
+    return Work.inOrder(
+        claimant.group(outbox().noteAcc(claimant.signer(), destination())),
+        Work.later(() -> proveBackFrom(recordedSince(before))));
+  }
+
+  private Work proveBackFrom(long recorded) throws IOException {
+    List<LoggedEntry> entries = outgoing.range(id.index(), recorded);
+    List<Work> batches = new ArrayList<>();
     int to = entries.size() - 1;
     while (to > 0) {
       int from = (to - 1) / BATCH_ENTRIES * BATCH_ENTRIES;
       List<Hash32> hashes =
           entries.subList(from + 1, to + 1).stream().map(LoggedEntry::hash).toList();
-      claimant.execute(
-          outbox()
-              .noteFormerAcc(
-                  claimant.signer(),
-                  destination(),
-                  id.index() + from,
-                  entries.get(from).acc(),
-                  hashes));
+      batches.add(
+          claimant.group(
+              outbox()
+                  .noteFormerAcc(
+                      claimant.signer(),
+                      destination(),
+                      id.index() + from,
+                      entries.get(from).acc(),
+                      hashes)));
       to = from;
     }
+    return new Work.Sequence(batches);
   }
 
-  /** Returns the lowest recorded batch boundary. If there is none, it records the current count. */
-  private long lowestRecorded() throws IOException {
-    long before = count();
-    OptionalLong boundary = firstRecorded(id.index(), before, BATCH_ENTRIES);
-    if (boundary.isPresent()) {
-      return boundary.getAsLong();
-    }
-    if (isRecorded(before)) {
-      return before;
-    }
-    claimant.execute(outbox().noteAcc(claimant.signer(), destination()));
+  private long recordedSince(long before) throws IOException {
     return firstRecorded(before, count(), 1)
         .orElseThrow(() ->
             new IOException(

@@ -13,7 +13,7 @@ import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -60,7 +60,7 @@ public record AlgorandPayouts(Claimant claimant) {
     List<Step> last = new ArrayList<>();
     for (Payout payout : payouts) {
       List<Step> part = isUnfunded(payout) ? last : steps;
-      part.add(step("release", payout, receiver(payout, to), () -> release(payout, to)));
+      part.add(step("release", payout, receiver(payout, to), release(payout, to)));
     }
     steps.addAll(last);
     return claimant.plan(steps);
@@ -84,36 +84,31 @@ public record AlgorandPayouts(Claimant claimant) {
     claimant.chain().requireAdmin(claimant.wallet().address(), bridge.id(), signature);
     Transaction call = bridge.cancel(claimant.signer(), boxName(payout));
     Step step =
-        step(
-            "cancel",
-            payout,
-            receiver(payout, Optional.empty()),
-            () -> claimant.execute(List.of(call)));
-    String effect = "a cancelled payout cannot be released";
-    if (claimant.wallet().isExported()) {
-      // The file of a permanent step cannot be discarded, so an unusable one could outlast the
-      // hold.
-      Runner.tell("Permanent: " + effect + ".");
-      return claimant.plan(List.of(step));
-    }
-    return claimant.plan(List.of(step.permanent(effect)));
+        step("cancel", payout, receiver(payout, Optional.empty()), claimant.group(List.of(call)))
+            .permanent("a cancelled payout cannot be released");
+    // The file of a guarded step cannot be discarded, so an unusable one could outlast the hold.
+    return claimant.plan(List.of(claimant.wallet().isExported() ? step.unguarded() : step));
   }
 
   /** The step is never skipped: a payout that is gone may have been paid as well as cancelled. */
-  private Step step(String verb, Payout payout, Address receiver, Step.Task task) {
+  private Step step(String verb, Payout payout, Address receiver, Work work) {
     String amount = TokenText.amount(claimant.deployment(), payout.token(), payout.amount());
     return new Step(
         verb + " payout " + payout.name() + " to " + receiver + ": " + amount,
         Claimant.CALL_MICROALGOS,
         () -> false,
-        task);
+        work);
   }
 
-  private void release(Payout payout, Optional<String> to) throws IOException {
+  private Work release(Payout payout, Optional<String> to) throws IOException {
     TokenClient bridge = claimant.tokens().client();
-    ExecutedTransaction result =
-        claimant.execute(
-            List.of(bridge.release(claimant.signer(), boxName(payout), receiver(payout, to))));
+    return claimant
+        .group(List.of(bridge.release(claimant.signer(), boxName(payout), receiver(payout, to))))
+        .then(result -> requirePaid(payout, bridge, result.transactions().getLast()));
+  }
+
+  private static void requirePaid(Payout payout, TokenClient bridge, ExecutedTransaction result)
+      throws IOException {
     for (TokenEvent event : TokenEvent.of(bridge, result)) {
       // A refund that had no funds enters the rate limit only now.
       if (event instanceof TokenEvent.Delayed delayed) {

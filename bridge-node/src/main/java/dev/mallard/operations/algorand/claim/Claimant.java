@@ -3,7 +3,6 @@ package dev.mallard.operations.algorand.claim;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
@@ -13,6 +12,7 @@ import dev.mallard.chain.algorand.internal.token.TransferBox;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.algorand.client.AlgorandGroup;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.model.Plan;
@@ -56,9 +56,8 @@ public record Claimant(
     return wallet().plan(chain.id().toString(), steps);
   }
 
-  /** Sends a group, and returns the result of its last call. */
-  ExecutedTransaction execute(List<Transaction> calls) throws IOException {
-    return wallet().execute(chain.apps(), calls).getLast();
+  AlgorandGroup group(List<Transaction> calls) {
+    return wallet().group(chain.apps(), calls);
   }
 
   StreamBox stream(RsmId remote) throws IOException {

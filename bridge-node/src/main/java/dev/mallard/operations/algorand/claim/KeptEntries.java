@@ -14,6 +14,7 @@ import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.Trial;
 import dev.mallard.operations.algorand.message.EventSearch;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.claim.EntryLog;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.operations.family.model.claim.Retry;
@@ -136,11 +137,15 @@ public final class KeptEntries {
             + ", because the reserve was empty",
         count * (Deposits.KEPT_ENTRY + RESTORE_FEE),
         () -> stack().downTo(kept.hash()).isEmpty(),
-        () -> {
-          for (AppEvent.Overflowed next : stack().downTo(kept.hash())) {
-            claimant.execute(chain.apps().outbox().restoreKept(claimant.signer(), next));
-          }
-        });
+        Work.later(() -> restore(kept)));
+  }
+
+  private Work restore(LoggedEntry kept) throws IOException {
+    List<Work> groups = new ArrayList<>();
+    for (AppEvent.Overflowed next : stack().downTo(kept.hash())) {
+      groups.add(claimant.group(chain.apps().outbox().restoreKept(claimant.signer(), next)));
+    }
+    return new Work.Sequence(groups);
   }
 
   /**
@@ -159,15 +164,15 @@ public final class KeptEntries {
         description,
         fee,
         isSettled,
-        () -> {
-          try {
-            onDone.accept(claimant.execute(List.of(call)));
-          } catch (AlgodException.Rejected refused) {
-            if (!isSettled.holds()) {
-              throw refused;
-            }
-          }
-        });
+        claimant
+            .group(List.of(call))
+            .then(result -> onDone.accept(result.transactions().getLast()))
+            .orElse(failure -> {
+              if (!(failure instanceof AlgodException.Rejected) || !isSettled.holds()) {
+                throw failure;
+              }
+              return Work.none();
+            }));
   }
 
   private boolean hasBox(LoggedEntry entry) {

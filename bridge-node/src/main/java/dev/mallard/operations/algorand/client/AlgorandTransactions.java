@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
@@ -35,6 +36,7 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
   private final AlgorandWallet wallet;
   private final Algod algod;
   private List<ExecutedTransaction> results = List.of();
+  private Consumer<String> progress = _ -> {};
 
   /**
    * A built group.
@@ -52,6 +54,15 @@ final class AlgorandTransactions implements TransactionPort<AlgorandTransactions
   @Override
   public boolean maySendUnrecorded() {
     return wallet.maySendUnrecorded();
+  }
+
+  @Override
+  public void reportTo(Consumer<String> lines) {
+    progress = lines;
+  }
+
+  void report(String line) {
+    progress.accept(line);
   }
 
   /** Returns the results of the group that was sent last. */

@@ -3,7 +3,6 @@ package dev.mallard.operations.algorand.client;
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -13,7 +12,6 @@ import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.chain.algorand.internal.tx.KeylessSigner;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;
@@ -24,7 +22,8 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.keys.WalletAccount;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.AccountHistory;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.operations.flow.send.TransactionPort;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -36,9 +35,15 @@ import org.apache.tuweni.bytes.Bytes32;
  * An account that signs only for the network with the given genesis hash.
  *
  * @param maySendUnrecorded whether its key is an {@link UnrecordedKey}
+ * @param history what the command's runs have sent from it, once it is {@linkplain #resolving
+ *     resolved}
  */
 public record AlgorandWallet(
-    Algod algod, Bytes32 genesisHash, Signer signer, boolean maySendUnrecorded) {
+    Algod algod,
+    Bytes32 genesisHash,
+    Signer signer,
+    boolean maySendUnrecorded,
+    AccountHistory history) {
   /** Stands for a key without an Algorand account. It has no role, and its plans fail. */
   private static final Signer NO_ACCOUNT =
       new KeylessSigner(new Address(Sha512t256.hash("no account")));
@@ -46,9 +51,9 @@ public record AlgorandWallet(
   private static final String NO_ACCOUNT_REASON =
       "--account names an EVM account, which cannot sign on Algorand";
 
-  /** Creates a wallet that sends only through a runner. */
+  /** Creates a wallet that must not send without a record. */
   public AlgorandWallet(Algod algod, Bytes32 genesisHash, Signer signer) {
-    this(algod, genesisHash, signer, /* maySendUnrecorded= */ false);
+    this(algod, genesisHash, signer, /* maySendUnrecorded= */ false, AccountHistory.none());
   }
 
   /** Returns a key's address, or fails if it has no Algorand account. */
@@ -62,7 +67,8 @@ public record AlgorandWallet(
 
   /** Returns the account that a key acts as. */
   public static AlgorandWallet of(Algod algod, Bytes32 genesisHash, AccountKey key) {
-    return new AlgorandWallet(algod, genesisHash, signerOf(key), key instanceof UnrecordedKey);
+    return new AlgorandWallet(
+        algod, genesisHash, signerOf(key), key instanceof UnrecordedKey, AccountHistory.none());
   }
 
   /** Returns a key's signer. A secp256k1 key signs through a logic signature ([AVM-1]). */
@@ -81,13 +87,10 @@ public record AlgorandWallet(
     };
   }
 
-  /**
-   * Finishes what an interrupted run of the command has left pending, because plans depend on its
-   * effect, and returns this wallet.
-   */
-  public AlgorandWallet resumed() throws IOException {
-    Runner.resume(new AlgorandTransactions(this));
-    return this;
+  /** Resolves the command's earlier runs, and returns this wallet with their history. */
+  public AlgorandWallet resolving(EarlierRuns earlier) throws IOException {
+    AccountHistory sent = earlier.resolve(new AlgorandTransactions(this));
+    return new AlgorandWallet(algod, genesisHash, signer, maySendUnrecorded, sent);
   }
 
   /** Returns whether this account's transactions are exported unsigned. */
@@ -175,38 +178,14 @@ public record AlgorandWallet(
     }
   }
 
-  /** Sends the calls as one group, waits for their block, and returns one result for each call. */
-  public List<ExecutedTransaction> execute(BridgeApps apps, List<Transaction> calls)
-      throws IOException {
-    TransactionParams params = algod.transactionParams();
-    if (!genesisHash.equals(params.genesisHash())) {
-      throw new AlgodException.Rejected(
-          ("algod at " + algod.name() + " is on another network: its genesis hash is ")
-              + (params.genesisHash().toBase64String() + ", not " + genesisHash.toBase64String()));
-    }
-    try {
-      Ready built = apps.planner(algod, signer).build(calls, params).orThrow();
-      return send(built).subList(built.firstCall(), built.firstCall() + calls.size());
-    } catch (AlgodException.Rejected refused) {
-      throw new AlgodException.Rejected(apps.explain(algod, String.valueOf(refused.getMessage())));
-    }
+  /** Returns a group with calls of the bridge's applications. */
+  public AlgorandGroup group(BridgeApps apps, List<Transaction> calls) {
+    return new AlgorandGroup(this, Optional.of(apps), new AlgorandGroup.Calls(List.copyOf(calls)));
   }
 
-  /** Sends a group through the runner, waits for its block, and returns all its results. */
-  public List<ExecutedTransaction> send(Ready built) throws IOException {
-    return send(built, built.firstCall(), Optional.empty());
-  }
-
-  /**
-   * Like {@link #send(Ready)}, for a group that the user knows by the transaction at the position
-   * {@code main}, or by a transfer's ticket.
-   */
-  public List<ExecutedTransaction> send(Ready built, int main, Optional<String> ticket)
-      throws IOException {
-    AlgorandTransactions port = new AlgorandTransactions(this);
-    String _ =
-        Runner.send(port, () -> new AlgorandTransactions.Unsigned(built.group(), main, ticket));
-    return port.results();
+  /** Returns a group that is sent exactly as it was simulated. */
+  public AlgorandGroup simulated(Optional<BridgeApps> apps, Ready ready) {
+    return new AlgorandGroup(this, apps, new AlgorandGroup.Simulated(ready));
   }
 
   /** Returns why the key cannot sign for the account in the given state, or empty if it can. */

@@ -40,15 +40,19 @@ public record Trial(
         : Optional.empty();
   }
 
-  /** Sends the group, waits for its block, and returns the applications' events. */
-  public List<AppEvent> send() throws IOException {
-    try {
-      return payer.send(plan.orThrow()).stream()
-          .flatMap(sent -> EventDecoder.events(chain.apps(), sent).stream())
-          .toList();
-    } catch (AlgodException.Rejected e) {
-      throw new AlgodException.Rejected(
-          chain.apps().explain(chain.algod(), String.valueOf(e.getMessage())));
+  /** Returns the simulated group, or fails with the reason why the calls fail. */
+  public AlgorandGroup group() throws IOException {
+    Optional<String> refusal = refusal();
+    if (refusal.isPresent()) {
+      throw new AlgodException.Rejected(refusal.get());
     }
+    return payer.simulated(Optional.of(chain.apps()), plan.orThrow());
+  }
+
+  /** Returns the applications' events in the result of {@link #group}. */
+  public List<AppEvent> eventsIn(AlgorandGroup.Result result) {
+    return result.transactions().stream()
+        .flatMap(sent -> EventDecoder.events(chain.apps(), sent).stream())
+        .toList();
   }
 }

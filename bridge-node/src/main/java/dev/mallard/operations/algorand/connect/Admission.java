@@ -12,6 +12,7 @@ import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.connect.Candidates;
 import dev.mallard.operations.family.model.connect.Candidates.Candidate;
 import dev.mallard.operations.flow.register.PermanentEffects;
@@ -128,16 +129,11 @@ public record Admission(AlgorandChain chain) {
             Deposits.table(count),
             this::hasEpoch,
             registry.activate(admin, count, candidates.totalStake().longValueExact()));
-    Step.Task verified =
-        () -> {
-          // A bond can be replaced until it is admitted. After that it can only grow or leave,
-          // which the registry detects from the count and the total stake.
-          candidates.requireUnchanged(admittedStakes());
-          activation.task().execute();
-        };
+    // A bond can be replaced until it is admitted. After that it can only grow or leave, which the
+    // registry detects from the count and the total stake.
+    Work verified = activation.work().after(() -> candidates.requireUnchanged(admittedStakes()));
     steps.add(
-        new Step(activation.description(), activation.cost(), activation.isDone(), verified)
-            .permanent(PermanentEffects.FIRST_EPOCH));
+        activation.with(activation.isDone(), verified).permanent(PermanentEffects.FIRST_EPOCH));
     return steps;
   }
 

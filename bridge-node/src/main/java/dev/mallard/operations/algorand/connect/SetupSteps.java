@@ -14,8 +14,7 @@ public record SetupSteps(AlgorandChain chain, AlgorandWallet wallet) {
 
   /** Returns a step that sends the calls as one group, with a deposit in microALGO. */
   public Step step(String description, long deposit, Step.Check isDone, List<Transaction> calls) {
-    return new Step(
-        description, deposit + GROUP_FEES, isDone, () -> wallet.execute(chain.apps(), calls));
+    return new Step(description, deposit + GROUP_FEES, isDone, wallet.group(chain.apps(), calls));
   }
 
   public Plan plan(List<Step> steps) {

@@ -18,6 +18,7 @@ import dev.mallard.operations.algorand.message.PendingEntries;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.deliver.SelfDelivery;
 import dev.mallard.operations.flow.deliver.BundleFetch;
 import dev.mallard.picsou.internal.bundle.BundleSource;
@@ -99,50 +100,56 @@ public final class AlgorandDelivery {
                 description,
                 cost,
                 () -> accepted.isSettledUpTo(target.index()),
-                this::deliverAll)));
+                Work.later(() -> deliverAfter(0)))));
   }
 
   private static long cost(List<OutboxEntry> entries) {
     return MIN_FEE * entries.stream().mapToLong(Executions::transactionsMax).sum();
   }
 
-  private void deliverAll() throws IOException {
-    // Entries that another account accepts meanwhile are settled from their pages.
-    long tried = 0;
-    while (tried < target.index()) {
-      SourceBox inbox = accepted.inbox();
-      requireOpen(inbox);
-      if (inbox.count() > tried) {
-        for (PageEntries page : pending(inbox)) {
-          settlement.settle(page.entries(), page.hashes());
-        }
-        tried = inbox.count();
-      } else {
-        tried = deliverNext(inbox);
+  /** Plans the next part of the delivery, given the last index that has been tried. */
+  private Work deliverAfter(long tried) throws IOException {
+    if (tried >= target.index()) {
+      if (accepted.due(target.index()) != 0) {
+        throw new IOException(order.describePending(target.index()));
       }
+      return Work.none();
     }
-    if (accepted.due(target.index()) != 0) {
-      throw new IOException(order.describePending(target.index()));
+    SourceBox inbox = accepted.inbox();
+    requireOpen(inbox);
+    if (inbox.count() <= tried) {
+      return deliverNext(inbox);
     }
+    // Entries that another account has accepted meanwhile are settled from their pages.
+    List<Work> parts = new ArrayList<>();
+    for (PageEntries page : pending(inbox)) {
+      parts.add(settlement.settle(page.entries(), page.hashes()));
+    }
+    parts.add(Work.later(() -> deliverAfter(inbox.count())));
+    return new Work.Sequence(parts);
   }
 
-  /** Accepts and settles one delivery, and returns the last index that it has tried. */
-  private long deliverNext(SourceBox inbox) throws IOException {
+  /** Plans to accept and settle one delivery, and then to go on. */
+  private Work deliverNext(SourceBox inbox) throws IOException {
+    Work again = Work.later(() -> deliverAfter(inbox.count()));
     Optional<Acceptance> next = acceptance(inbox);
     if (next.isEmpty()) {
-      return inbox.count();
+      return again;
     }
-    Optional<String> refusal = settlement.send(next.get().trial());
-    if (refusal.isEmpty()) {
-      settlement.settle(next.get().delivery().entries(), Bytes.EMPTY);
-      return next.get().delivery().lastIndex();
-    }
-    if (accepted.inbox().count() > inbox.count()) {
-      return inbox.count();
-    }
-    throw new AlgodException.Rejected(
-        Stream.concat(refusal.stream(), order.leftPending().stream())
-            .collect(Collectors.joining("\n  ")));
+    Delivery delivery = next.get().delivery();
+    return settlement.attempt(
+        next.get().trial(),
+        Work.inOrder(
+            settlement.settle(delivery.entries(), Bytes.EMPTY),
+            Work.later(() -> deliverAfter(delivery.lastIndex()))),
+        refusal -> {
+          if (accepted.inbox().count() > inbox.count()) {
+            return again;
+          }
+          throw new AlgodException.Rejected(
+              Stream.concat(Stream.of(refusal), order.leftPending().stream())
+                  .collect(Collectors.joining("\n  ")));
+        });
   }
 
   /** Returns the next delivery, or empty if another account has delivered since the given state. */

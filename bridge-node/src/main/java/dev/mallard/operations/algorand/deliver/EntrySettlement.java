@@ -15,6 +15,8 @@ import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.algorand.client.Trial;
 import dev.mallard.operations.algorand.message.PendingEntries;
+import dev.mallard.operations.family.model.IoFunction;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.deliver.SelfDelivery;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -47,42 +49,67 @@ final class EntrySettlement {
     this.pending = new PendingEntries(chain, source);
   }
 
-  void settle(List<OutboxEntry> entries, Bytes pageHashes) throws IOException {
-    entries.forEach(entry -> order.onAttempt(entry.index()));
-    for (List<OutboxEntry> group :
-        entries.stream().gather(Gatherers.windowFixed(GROUP_ENTRIES)).toList()) {
-      bisect(group, pageHashes);
-    }
+  /** Returns the work that settles entries. Each group is simulated when its turn comes. */
+  Work settle(List<OutboxEntry> entries, Bytes pageHashes) {
+    return Work.later(() -> {
+      entries.forEach(entry -> order.onAttempt(entry.index()));
+      return new Work.Sequence(
+          entries.stream()
+              .gather(Gatherers.windowFixed(GROUP_ENTRIES))
+              .map(group -> bisect(group, pageHashes))
+              .toList());
+    });
   }
 
-  /** Sends a group, and returns why it was refused. */
-  Optional<String> send(Trial trial) throws IOException {
-    try {
-      for (AppEvent event : trial.send()) {
-        if (event instanceof AppEvent.Sent sent && sent.destination().equals(source)) {
-          order.onReply(sent.entry().index());
-        }
+  /**
+   * Returns a simulated group, with the work that follows its execution.
+   *
+   * @param ifRefused plans what follows instead, given the reason of a refusal
+   */
+  Work attempt(Trial trial, Work next, IoFunction<String, Work> ifRefused) throws IOException {
+    Optional<String> refusal = trial.refusal();
+    if (refusal.isPresent()) {
+      return ifRefused.apply(refusal.get());
+    }
+    return new Work.Attempt(
+        trial.group().then(result -> noteReplies(trial.eventsIn(result))),
+        next,
+        failure -> {
+          if (!(failure instanceof AlgodException.Rejected)) {
+            throw failure;
+          }
+          return ifRefused.apply(String.valueOf(failure.getMessage()));
+        });
+  }
+
+  private void noteReplies(List<AppEvent> events) {
+    for (AppEvent event : events) {
+      if (event instanceof AppEvent.Sent sent && sent.destination().equals(source)) {
+        order.onReply(sent.entry().index());
       }
-      return Optional.empty();
-    } catch (AlgodException.Rejected refused) {
-      return Optional.of(String.valueOf(refused.getMessage()));
     }
   }
 
-  private void bisect(List<OutboxEntry> entries, Bytes pageHashes) throws IOException {
-    Optional<String> failure = execute(entries, pageHashes);
-    if (failure.isPresent() && entries.size() == 1) {
-      giveUp(entries.getFirst(), pageHashes, failure.get());
-    } else if (failure.isPresent()) {
-      bisect(entries.subList(0, entries.size() / 2), pageHashes);
-      bisect(entries.subList(entries.size() / 2, entries.size()), pageHashes);
-    }
+  /**
+   * Executes entries together, or else in halves, down to the single ones that must be given up.
+   */
+  private Work bisect(List<OutboxEntry> entries, Bytes pageHashes) {
+    int half = entries.size() / 2;
+    IoFunction<String, Work> ifRefused =
+        why ->
+            entries.size() == 1
+                ? giveUp(entries.getFirst(), pageHashes, why)
+                : Work.inOrder(
+                    bisect(entries.subList(0, half), pageHashes),
+                    bisect(entries.subList(half, entries.size()), pageHashes));
+    return Work.later(() -> execute(entries, pageHashes, ifRefused));
   }
 
-  /** Returns why the entries were not executed. */
-  private Optional<String> execute(List<OutboxEntry> entries, Bytes pageHashes) throws IOException {
+  private Work execute(
+      List<OutboxEntry> entries, Bytes pageHashes, IoFunction<String, Work> ifRefused)
+      throws IOException {
     if (!entries.stream().allMatch(InboxClient::canShow)) {
-      return Optional.of("its payload is too long for a call");
+      return ifRefused.apply("its payload is too long for a call");
     }
     Trial trial =
         Trial.of(
@@ -99,14 +126,14 @@ final class EntrySettlement {
     long feeMax =
         entries.stream().mapToLong(Executions::transactionsMax).sum() * trial.params().minFee();
     return !isTarget && trial.plan() instanceof Plan.Ready ready && ready.usageFee() > feeMax
-        ? Optional.of("it needs more transactions than its gas limit pays for")
-        : send(trial);
+        ? ifRefused.apply("it needs more transactions than its gas limit pays for")
+        : attempt(trial, Work.none(), ifRefused);
   }
 
-  private void giveUp(OutboxEntry entry, Bytes pageHashes, String failure) throws IOException {
+  private Work giveUp(OutboxEntry entry, Bytes pageHashes, String failure) throws IOException {
     long due = pending.due(entry.index());
     if (due == 0) {
-      return; // Another account has settled it.
+      return Work.none(); // Another account has settled it.
     }
     if (!InboxClient.canShow(entry)) {
       due += chain.reader().globals().settings().windowRounds();
@@ -120,7 +147,7 @@ final class EntrySettlement {
               + "; after round "
               + (inbox.round() + rounds)
               + ", this command gives it up if it still fails");
-      return;
+      return Work.none();
     }
     Trial trial =
         Trial.of(
@@ -131,16 +158,19 @@ final class EntrySettlement {
                     .apps()
                     .inbox()
                     .giveUp(payer.signer(), source, submitter(), entry, pageHashes)));
+    IoFunction<String, Work> leave =
+        why -> {
+          if (pending.due(entry.index()) != 0) {
+            order.leave(entry.index(), why);
+          }
+          return Work.none();
+        };
     // A low balance or a congested pool can refuse an execution, and still allow this smaller
     // group.
-    Optional<String> refusal =
-        payer.spendable() < GroupSender.GROUP_FEE_MAX || trial.params().feePerByte() > 0
-            ? Optional.of(
-                failure + "; giving it up needs 0.3 ALGO to spare, and a pool without congestion")
-            : send(trial);
-    if (refusal.isPresent() && pending.due(entry.index()) != 0) {
-      order.leave(entry.index(), refusal.get());
-    }
+    return payer.spendable() < GroupSender.GROUP_FEE_MAX || trial.params().feePerByte() > 0
+        ? leave.apply(
+            failure + "; giving it up needs 0.3 ALGO to spare, and a pool without congestion")
+        : attempt(trial, Work.none(), leave);
   }
 
   private BridgeAddress submitter() {

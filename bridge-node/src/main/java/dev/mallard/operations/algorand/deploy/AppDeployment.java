@@ -29,7 +29,9 @@ import dev.mallard.operations.family.chain.ChainFileReader;
 import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.guide.OldContracts;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -70,7 +72,8 @@ public final class AppDeployment {
   }
 
   /**
-   * Deploys or resumes without confirmation, and returns the chain file that it has written.
+   * Deploys or resumes a test network without a record, and returns the chain file that it has
+   * written.
    *
    * @param rpc the URL of an algod, with its API token
    */
@@ -86,7 +89,7 @@ public final class AppDeployment {
     } else {
       plan = deployment.plan(deployment.created(), rpc, ChainListing.NONE, List.of());
     }
-    plan.remaining().run(_ -> {});
+    Unrecorded.run(plan.remaining());
     return read(out);
   }
 
@@ -195,7 +198,7 @@ public final class AppDeployment {
                   new AlgorandChainFile(
                           settings.chain(), rpc, node.genesisHash(), apps, round, listing, tokens)
                       .write(path);
-                  link(apps);
+                  return link(apps);
                 }));
     return wallet.plan(settings.chain().toString(), steps);
   }
@@ -248,7 +251,7 @@ public final class AppDeployment {
       throws IOException {
     Step.Check isDone = () -> find.apply(createdSince(before)).isPresent();
     String step = program.name() + settings + before.completed();
-    LeasedSender.Calls calls =
+    LeasedGroup.Calls calls =
         () ->
             List.of(
                 call.apply(
@@ -261,34 +264,35 @@ public final class AppDeployment {
         0,
         isDone,
         () ->
-            new LeasedSender(node, wallet)
+            new LeasedGroup(node, wallet)
                 .complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
   }
 
-  private Step linking(Step.Check isDone, Step.Task task) throws IOException {
+  private Step linking(Step.Check isDone, Work.Planning planning) throws IOException {
     return step(
         "register the other applications with the Outbox",
         linkCalls(PLACEHOLDERS, 0, false),
         node.shortfall(admin.address()),
         isDone,
-        task);
+        planning);
   }
 
-  private void link(BridgeApps apps) throws IOException {
+  private Work link(BridgeApps apps) throws IOException {
     BridgeReader reader = new BridgeReader(node.algod(), apps);
     long tokenBridge =
         created().tokenBridgeOf(apps.outbox().id()).orElseThrow(AppDeployment::lagging);
-    try {
-      new LeasedSender(node, wallet)
-          .complete(
-              "link " + apps.outbox().id(),
-              () -> isLinked(apps),
-              apps.planner(node.algod(), admin),
-              () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()));
-    } catch (AlgodException.Rejected refused) {
-      throw new AlgodException.Rejected(
-          apps.explain(node.algod(), String.valueOf(refused.getMessage())));
-    }
+    return new LeasedGroup(node, wallet)
+        .complete(
+            "link " + apps.outbox().id(),
+            () -> isLinked(apps),
+            apps.planner(node.algod(), admin),
+            () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()))
+        .orElse(failure -> {
+          throw failure instanceof AlgodException.Rejected
+              ? new AlgodException.Rejected(
+                  apps.explain(node.algod(), String.valueOf(failure.getMessage())))
+              : failure;
+        });
   }
 
   /** Any account can initialize the StakeRegistry, and a second initialization fails. */
@@ -311,26 +315,25 @@ public final class AppDeployment {
       List<Transaction> calls,
       long minimumBalance,
       Step.Check isDone,
-      Step.Task task)
+      Work.Planning planning)
       throws IOException {
     long locked = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
     return new Step(
         action + ", which locks " + algo(locked),
         AlgodEndpoint.cost(calls, node.params()) + minimumBalance,
         isDone,
-        () -> {
-          try {
-            task.execute();
-          } catch (AlgodException failed) {
-            throw new IOException(
-                "could not "
-                    + action
-                    + ": "
-                    + failed.getMessage()
-                    + "; repeat the command to resume",
-                failed);
-          }
-        });
+        Work.later(planning)
+            .orElse(failure -> {
+              throw failure instanceof AlgodException
+                  ? new IOException(
+                      "could not "
+                          + action
+                          + ": "
+                          + failure.getMessage()
+                          + "; repeat the command to resume",
+                      failure)
+                  : failure;
+            }));
   }
 
   private static IOException lagging() {
@@ -339,14 +342,14 @@ public final class AppDeployment {
   }
 
   /**
-   * Sends a step's group so that it takes effect once, even if the group of a killed or concurrent
+   * Plans a step's group so that it takes effect once, even if the group of a killed or concurrent
    * run is still in a pool.
    *
    * <p>All groups of a step have the same lease, and expire at the next multiple of 1,000 rounds.
    * Two groups with the same expiry exclude each other by the lease. A group with an earlier expiry
    * is already in a block or has expired when this class checks whether the step is done.
    */
-  record LeasedSender(AlgodEndpoint node, AlgorandWallet admin) {
+  record LeasedGroup(AlgodEndpoint node, AlgorandWallet admin) {
     private static final int ATTEMPTS = 10;
 
     /** Matches the refusals of a group that has a competitor, or has expired. */
@@ -365,39 +368,45 @@ public final class AppDeployment {
     }
 
     /**
-     * Returns when the step is done.
+     * Returns the work after which the step is done.
      *
      * @param step a text that is equal in all runs that take this step, from which the lease is
      *     derived
      */
-    void complete(String step, Step.Check isDone, GroupPlanner planner, Calls calls)
+    Work complete(String step, Step.Check isDone, GroupPlanner planner, Calls calls)
         throws IOException {
-      for (int attempt = 1; ; attempt++) {
-        // The state must be read after the round.
-        TransactionParams params = aligned(node.params());
-        if (isDone.holds()) {
-          return;
-        }
-        List<Transaction> group = new ArrayList<>(calls.build());
-        group.set(0, group.getFirst().withLease(Sha512t256.hash("Mallard deploy " + step)));
-        try {
-          admin.send(planner.build(group, params).orThrow());
-          return;
-        } catch (AlgodException.Rejected refused) {
-          if (isDone.holds()) {
-            return;
-          }
-          if (attempt == ATTEMPTS
-              || !TEMPORARY.matcher(String.valueOf(refused.getMessage())).find()) {
-            throw refused;
-          }
-          node.algod().waitForBlockAfter(params.firstValid());
-        } catch (AlgodException.NotFound lost) {
-          if (attempt == ATTEMPTS) {
-            throw lost;
-          }
-        }
+      return attempt(1, step, isDone, planner, calls);
+    }
+
+    private Work attempt(
+        int attempt, String step, Step.Check isDone, GroupPlanner planner, Calls calls)
+        throws IOException {
+      // The state must be read after the round.
+      TransactionParams params = aligned(node.params());
+      if (isDone.holds()) {
+        return Work.none();
       }
+      List<Transaction> group = new ArrayList<>(calls.build());
+      group.set(0, group.getFirst().withLease(Sha512t256.hash("Mallard deploy " + step)));
+      return Work.later(
+              () -> admin.simulated(Optional.empty(), planner.build(group, params).orThrow()))
+          .orElse(failure -> {
+            boolean isRefused = failure instanceof AlgodException.Rejected;
+            if (isRefused && isDone.holds()) {
+              return Work.none();
+            }
+            boolean isTemporary =
+                isRefused
+                    ? TEMPORARY.matcher(String.valueOf(failure.getMessage())).find()
+                    : failure instanceof AlgodException.NotFound;
+            if (!isTemporary || attempt == ATTEMPTS) {
+              throw failure;
+            }
+            if (isRefused) {
+              node.algod().waitForBlockAfter(params.firstValid());
+            }
+            return attempt(attempt + 1, step, isDone, planner, calls);
+          });
     }
   }
 }

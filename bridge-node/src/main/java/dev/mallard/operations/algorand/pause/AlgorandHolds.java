@@ -9,7 +9,8 @@ import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.family.model.Work;
+import dev.mallard.operations.flow.send.AccountHistory;
 import dev.mallard.operations.flow.send.TransactionRecord;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -46,16 +47,16 @@ public final class AlgorandHolds {
     TokenClient bridge = chain.tokens().client();
 
     chain.requireAdmin(wallet.address(), bridge.id(), "hold_payouts(" + remote + ")");
-    Plan plan = wallet.plan(chain.id().toString(), List.of());
+    AccountHistory history = wallet.history();
     String label = "hold " + remote;
-    if (Runner.newest(plan.payer(), label)
+    if (history
+        .newest(label)
         .filter(earlier -> earlier.status() == TransactionRecord.Status.UNKNOWN)
         .isPresent()) {
       // A hold is an emergency step, and a second one only moves its end.
-      Runner.forget(plan.payer(), label);
+      history.forget(label);
     }
-    Step.Task hold =
-        () -> wallet.execute(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)));
+    Work hold = wallet.group(chain.apps(), List.of(bridge.holdPayouts(wallet.signer(), remote)));
     Step step =
         new Step(
             "hold payouts from "
@@ -65,10 +66,11 @@ public final class AlgorandHolds {
                     ? "for up to 7 days from this file's execution"
                     : length(chain, remote)),
             HOLD_MICROALGOS,
-            () -> Runner.executed(plan.payer(), label).isPresent() && isHeld(chain, remote),
-            // A labelled file cannot be discarded, so an unusable one would delay the hold.
-            wallet.isExported() ? hold : Runner.labelled(label, hold));
-    return plan.with(List.of(step));
+            () -> history.executed(label).isPresent() && isHeld(chain, remote),
+            hold);
+    // A labelled file cannot be discarded, so an unusable one would delay the hold.
+    return wallet.plan(
+        chain.id().toString(), List.of(wallet.isExported() ? step : step.labelled(label)));
   }
 
   private static boolean isHeld(AlgorandChain chain, RsmId remote) throws IOException {

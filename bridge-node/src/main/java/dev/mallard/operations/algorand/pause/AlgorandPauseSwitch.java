@@ -117,16 +117,9 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
   private Step step(AlgorandWallet wallet, String description, Step.Check isDone, Transaction call)
       throws IOException {
     long cost = TRANSACTIONS * chain.algod().transactionParams().minFee();
+    // The state may have changed while the user read the plan.
     return new Step(
-        description,
-        cost,
-        isDone,
-        () -> {
-          // The state may have changed while the user read the plan.
-          if (!isDone.holds()) {
-            wallet.execute(chain.apps(), List.of(call));
-          }
-        });
+        description, cost, isDone, wallet.group(chain.apps(), List.of(call)).unless(isDone));
   }
 
   private SourceBox source() throws IOException {

@@ -30,6 +30,7 @@ import dev.mallard.operations.family.model.connect.Administrator;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.pause.Pause;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -49,17 +50,24 @@ public final class AlgorandDeployment implements Deployment {
   private final AlgorandChainFile file;
   private final Algod algod;
   private final Access access;
+  private final EarlierRuns earlier;
   private final AssetDirectory assets;
   private final AtomicReference<@Nullable ConnectionReader> connections = new AtomicReference<>();
   private volatile @Nullable AlgorandChain verified;
   private volatile @Nullable TokenReader tokens;
 
   public AlgorandDeployment(AlgorandChain connected) {
-    this(connected.file(), connected.algod(), Access.COMMAND);
+    this(connected, EarlierRuns.NONE);
+  }
+
+  private AlgorandDeployment(AlgorandChain connected, EarlierRuns earlier) {
+    this(connected.file(), connected.algod(), Access.COMMAND, earlier);
     this.verified = connected;
   }
 
-  private AlgorandDeployment(AlgorandChainFile file, Algod algod, Access access) {
+  private AlgorandDeployment(
+      AlgorandChainFile file, Algod algod, Access access, EarlierRuns earlier) {
+    this.earlier = earlier;
     this.access = access;
     this.file = file;
     this.algod = algod;
@@ -67,11 +75,13 @@ public final class AlgorandDeployment implements Deployment {
   }
 
   /** Opens a network with the client that suits the access. */
-  public static AlgorandDeployment open(AlgorandChainFile file, Access access) throws IOException {
+  public static AlgorandDeployment open(AlgorandChainFile file, Access access, EarlierRuns earlier)
+      throws IOException {
     return switch (access) {
-      case COMMAND -> new AlgorandDeployment(AlgorandChain.connect(file));
+      case COMMAND -> new AlgorandDeployment(AlgorandChain.connect(file), earlier);
       case THIRD_PARTIES ->
-          new AlgorandDeployment(file, new Algod(file.rpc(), "", THIRD_PARTY_TIMEOUT), access);
+          new AlgorandDeployment(
+              file, new Algod(file.rpc(), "", THIRD_PARTY_TIMEOUT), access, earlier);
     };
   }
 
@@ -154,7 +164,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public Planner as(AccountKey key) throws IOException {
-    return new AlgorandPlanner(this, chain().wallet(key).withAuthorizer().resumed());
+    return new AlgorandPlanner(this, chain().wallet(key).withAuthorizer().resolving(earlier));
   }
 
   @Override

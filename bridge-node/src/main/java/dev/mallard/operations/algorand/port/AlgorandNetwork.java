@@ -17,6 +17,7 @@ import dev.mallard.operations.family.model.deploy.Assessment;
 import dev.mallard.operations.family.model.deploy.DeployDraft;
 import dev.mallard.operations.family.model.deploy.DeployRequest;
 import dev.mallard.operations.family.model.deploy.Feedback;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -67,6 +68,7 @@ public final class AlgorandNetwork implements Network {
   @Override
   public Plan planPayments(
       AccountKey payer,
+      EarlierRuns earlier,
       List<String> recipients,
       BigInteger amount,
       BiConsumer<String, String> onPaid)
@@ -87,7 +89,10 @@ public final class AlgorandNetwork implements Network {
 
   @Override
   public DeployDraft planDeployment(
-      DeployRequest request, ReadLimit.Read<AccountKey> administrator, Feedback feedback)
+      DeployRequest request,
+      ReadLimit.Read<AccountKey> administrator,
+      EarlierRuns earlier,
+      Feedback feedback)
       throws IOException {
     return new AlgorandTarget(node(), request, feedback).draft(administrator);
   }

@@ -25,7 +25,6 @@ import dev.mallard.operations.family.model.price.PriceTerms;
 import dev.mallard.operations.family.model.validator.EpochFees;
 import dev.mallard.operations.flow.connect.MessagePrice;
 import dev.mallard.operations.flow.register.PermanentEffects;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -48,7 +47,9 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
     // The price follows the gas market, but a recorded group can only be sent again unchanged.
     String prefix = "open " + deployment.chain().apps().outbox().id() + " " + remote.id() + " at ";
     BigInteger weiPerGas =
-        Runner.newest(setup.plan(List.of()).payer(), prefix)
+        wallet
+            .history()
+            .newest(prefix)
             .filter(earlier -> earlier.status().isOpen())
             .map(earlier -> new BigInteger(earlier.label().substring(prefix.length())))
             .orElse(wanted);
@@ -85,7 +86,7 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
                 isOpen,
                 deployment.chain().apps().outbox().open(wallet.signer(), route))
             .permanent(PermanentEffects.STREAM);
-    return setup.plan(List.of(Runner.labelled(prefix + weiPerGas, step)));
+    return setup.plan(List.of(step.labelled(prefix + weiPerGas)));
   }
 
   @Override
@@ -128,8 +129,7 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
                 .filter(box -> box.value().price() == price)
                 .isPresent();
     long cost = PRICE_TRANSACTIONS * chain.algod().transactionParams().minFee();
-    Step send =
-        new Step(description, cost, isDone, () -> wallet.execute(chain.apps(), List.of(call)));
+    Step send = new Step(description, cost, isDone, wallet.group(chain.apps(), List.of(call)));
     return new PriceCall(
         new AlgorandChange(chain, chain.file().outbox(), wallet, send, /* needsAdmin= */ true),
         List.of(),

@@ -18,6 +18,7 @@ import dev.mallard.operations.family.TokenPlanner;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.claim.TransferEntry;
 import dev.mallard.operations.family.model.price.ArrivalTarget;
 import dev.mallard.operations.family.model.token.LocalToken;
@@ -29,7 +30,6 @@ import dev.mallard.operations.family.model.transfer.Carrier;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.operations.flow.register.PermanentEffects;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Plural;
@@ -125,11 +125,10 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   public Change setFirstLimit(
       TokenId token, RsmId from, Wrapping form, Change registration, Rate rate, String description)
       throws IOException {
-    Step.Task task =
-        () -> {
-          requireUnit(token, form);
-          wallet.execute(deployment.chain().apps(), limitCalls(token, from, rate));
-        };
+    Work limit =
+        wallet
+            .group(deployment.chain().apps(), limitCalls(token, from, rate))
+            .after(() -> requireUnit(token, form));
     return limitChange(
         token,
         from,
@@ -140,7 +139,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
                 rate.isNone()
                     ? deployment.tokenBridge().wasLimitSet(token, from)
                     : hasLimit(token, from),
-            task));
+            limit));
   }
 
   private boolean hasLimit(TokenId token, RsmId from) throws IOException {
@@ -154,7 +153,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   /** Setting a limit refills its capacity, so a second execution would release more. */
   private Change limitChange(TokenId token, RsmId from, Step step) throws IOException {
     String label = "limit " + token.chain() + " " + token.address().toHex() + " " + from;
-    return byAdmin(Runner.labelled(label, step));
+    return byAdmin(step.labelled(label));
   }
 
   /** A limit is planned before its asset exists, and is wrong for an asset with other decimals. */
@@ -190,13 +189,13 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
                 client().addSlots(wallet.signer(), from, missing))
             .permanent(PermanentEffects.SLOTS);
     // Arrivals use slots, so the number of free ones does not show an earlier payment.
-    Plan plan = wallet.plan(deployment.id().toString(), List.of(payment));
+
     return Optional.of(
         new AlgorandChange(
             deployment.chain(),
             deployment.tokenBridge().address(),
             wallet,
-            Runner.once(plan, List.of("slots " + from)).steps().getFirst(),
+            wallet.history().once(payment, "slots " + from),
             /* needsAdmin= */ false));
   }
 
@@ -211,13 +210,11 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
         client().setLimit(wallet.signer(), origin(token), from, rate.capacity(), rate.perSecond()));
   }
 
-  private Step step(String description, Step.Check isDone, List<Transaction> calls) {
+  private Step step(String description, Step.Check isDone, List<Transaction> calls)
+      throws IOException {
     long deposits = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
     return new Step(
-        description,
-        deposits + GROUP_FEES,
-        isDone,
-        () -> wallet.execute(deployment.chain().apps(), calls));
+        description, deposits + GROUP_FEES, isDone, wallet.group(deployment.chain().apps(), calls));
   }
 
   private Change byAdmin(Step step) throws IOException {
@@ -234,11 +231,8 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   }
 
   @Override
-  public Plan transfer(
-      TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
-      throws IOException {
-    return new AssetSender(deployment.chain(), deployment.tokens(), wallet)
-        .plan(transfer, progress, onSent);
+  public Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException {
+    return new AssetSender(deployment.chain(), deployment.tokens(), wallet).plan(transfer, onSent);
   }
 
   @Override

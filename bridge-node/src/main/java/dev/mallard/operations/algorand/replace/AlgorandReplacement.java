@@ -82,11 +82,7 @@ public record AlgorandReplacement(Deployment local, AlgorandChain chain, Algoran
 
   private Plan plan(String description, long microAlgos, Transaction call) {
     Step step =
-        new Step(
-            description,
-            microAlgos,
-            () -> false,
-            () -> wallet.execute(chain.apps(), List.of(call)));
+        new Step(description, microAlgos, () -> false, wallet.group(chain.apps(), List.of(call)));
     return wallet.plan(chain.id().toString(), List.of(step));
   }
 }

@@ -79,7 +79,7 @@ public record AlgorandRoles(AlgorandChain chain) implements RolePort {
             "make " + to + " the " + role.title() + " of all applications",
             chain.algod().transactionParams().minFee(),
             () -> holder(role, chain.reader().globals()).equals(to),
-            () -> wallet.execute(chain.apps(), List.of(call)));
+            wallet.group(chain.apps(), List.of(call)));
     return new AlgorandChange(
         chain,
         chain.file().outbox(),

@@ -112,12 +112,8 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
             "claim the fees of " + key.toHex() + " for " + payee,
             claimCost(chain).longValue(),
             isPaid,
-            () -> {
-              // Another account may have claimed the fees since the plan was shown.
-              if (!isPaid.holds()) {
-                payer.execute(chain.apps(), List.of(call));
-              }
-            });
+            // Another account may have claimed the fees since the plan was shown.
+            payer.group(chain.apps(), List.of(call)).unless(isPaid));
     return payer.plan(chain.id().toString(), List.of(claim));
   }
 }

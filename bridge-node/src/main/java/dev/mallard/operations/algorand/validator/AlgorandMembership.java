@@ -21,9 +21,10 @@ import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.validator.BondPlan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -71,7 +72,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
   }
 
   @Override
-  public Plan planKeyRotation(AccountKey next) throws IOException {
+  public Plan planKeyRotation(AccountKey next, EarlierRuns earlier) throws IOException {
     throw new IOException(AlgorandTexts.NO_KEY_ROTATION);
   }
 
@@ -175,14 +176,14 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
                 + (missing == 0 ? "" : ", and bond " + algo(missing)),
             missing,
             () -> bond().filter(held -> held.isListed() && held.stake() >= target).isPresent(),
-            () -> {
-              if (requireBond().stake() != before.stake()) {
-                throw new IOException("the bond has changed meanwhile: repeat the command");
-              }
-              send(calls);
-            });
+            affordable(calls)
+                .after(() -> {
+                  if (requireBond().stake() != before.stake()) {
+                    throw new IOException("the bond has changed meanwhile: repeat the command");
+                  }
+                }));
     // The lease changes with the epoch, so it does not exclude every second payment.
-    return missing > 0 ? Runner.labelled("bond " + key.toHex(), step) : step;
+    return missing > 0 ? step.labelled("bond " + key.toHex()) : step;
   }
 
   @Override
@@ -207,25 +208,25 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
                 "send " + algo(missing) + " to " + address + ", which pays for deliveries",
                 missing,
                 () -> chain.algod().account(address).amount() >= target,
-                () -> fund(funded, target, missing)));
+                Work.later(() -> fund(funded, target, missing))));
     // A running node spends the funds, so its balance does not show an earlier payment.
-    return Runner.once(funding, List.of("fund " + address));
+    return owner.history().once(funding, List.of("fund " + address));
   }
 
   /**
    * Tops up an account. An interrupted command's payment may have arrived since planning, or may
    * still be in the pool: the lease allows one payment for each starting balance.
    */
-  private void fund(BridgeAddress funded, long target, long paymentMax) throws IOException {
+  private Work fund(BridgeAddress funded, long target, long paymentMax) throws IOException {
     Address address = BridgeKeyAccount.address(funded);
     long balance = chain.algod().account(address).amount();
-    if (balance < target) {
-      Bytes32 lease =
-          Sha512t256.hash(
-              "MallardFund", Bytes.wrap(funded.toBytes()), Bytes.ofUnsignedLong(balance));
-      long payment = Math.min(paymentMax, target - balance);
-      send(List.of(Transaction.pay(owner.signer(), address, payment).withLease(lease)));
+    if (balance >= target) {
+      return Work.none();
     }
+    Bytes32 lease =
+        Sha512t256.hash("MallardFund", Bytes.wrap(funded.toBytes()), Bytes.ofUnsignedLong(balance));
+    long payment = Math.min(paymentMax, target - balance);
+    return affordable(List.of(Transaction.pay(owner.signer(), address, payment).withLease(lease)));
   }
 
   @Override
@@ -295,39 +296,40 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
   }
 
   private Step step(String description, long payment, Step.Check isDone, List<Transaction> calls) {
-    return resumable(description, payment, isDone, () -> send(calls));
+    return resumable(description, payment, isDone, affordable(calls));
   }
 
   /**
    * Returns a step that also succeeds if an interrupted command's group completes it. The pool
    * refuses this step's own group while it holds that one.
    */
-  private static Step resumable(
-      String description, long payment, Step.Check isDone, Step.Task task) {
-    Step.Task once =
-        () -> {
-          try {
-            task.execute();
-          } catch (IOException failure) {
-            boolean hasCompetitor =
-                POOL_CONFLICT.matcher(String.valueOf(failure.getMessage())).find();
-            TimedWait wait =
-                new TimedWait(
-                    hasCompetitor ? POOL_TIMEOUT : Duration.ZERO, _ -> {}, InstantSource.system());
-            while (!isDone.holds()) {
-              if (!wait.pause(description)) {
-                throw failure;
-              }
+  private static Step resumable(String description, long payment, Step.Check isDone, Work work) {
+    Work once =
+        work.orElse(failure -> {
+          boolean hasCompetitor =
+              POOL_CONFLICT.matcher(String.valueOf(failure.getMessage())).find();
+          TimedWait wait =
+              new TimedWait(
+                  hasCompetitor ? POOL_TIMEOUT : Duration.ZERO, _ -> {}, InstantSource.system());
+          while (!isDone.holds()) {
+            if (!wait.pause(description)) {
+              throw failure;
             }
           }
-        };
+          return Work.none();
+        });
     return new Step(description, FEE, isDone, once).sending(payment);
   }
 
   /**
-   * Sends a group. Each plan's cost is checked alone, so an earlier one may have used the funds.
+   * Returns a group that first checks the balance. Each plan's cost is checked alone, so an earlier
+   * one may have used the funds.
    */
-  private void send(List<Transaction> calls) throws IOException {
+  private Work affordable(List<Transaction> calls) {
+    return owner.group(chain.apps(), calls).after(() -> requireFunds(calls));
+  }
+
+  private void requireFunds(List<Transaction> calls) throws IOException {
     long payment = calls.stream().mapToLong(Transaction::balanceNeeded).sum();
     long spendable = owner.spendable();
     if (spendable <= payment) {
@@ -335,7 +337,6 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
           ("account " + owner.address() + " can spend " + algo(spendable) + " and needs about ")
               + (algo(payment + FEE) + ": send it some, and repeat the command"));
     }
-    owner.execute(chain.apps(), calls);
   }
 
   private Plan plan(Step... steps) {

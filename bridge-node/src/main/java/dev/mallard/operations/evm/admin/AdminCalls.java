@@ -23,6 +23,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.stream.Opening;
 import dev.mallard.operations.family.model.stream.StandingProof;
 import dev.mallard.operations.family.model.token.TokenMetadata;
@@ -31,7 +32,6 @@ import dev.mallard.operations.flow.connect.Comparison;
 import dev.mallard.operations.flow.connect.ReplacementCheck;
 import dev.mallard.operations.flow.connect.SetVerdict;
 import dev.mallard.operations.flow.register.OriginToken;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -458,14 +458,14 @@ public final class AdminCalls {
       throw new IOException(text + " would fail: " + refusal.get());
     }
     String label = "call " + target + " " + data;
-    Step.Task task =
-        Runner.labelled(label, () -> chain.transact(caller, target, BigInteger.ZERO, data))
-            .costing(caller.gas().call(target, BigInteger.ZERO, data));
+    Work send = caller.call(target, BigInteger.ZERO, data).via(chain).endingBatch();
     // An interrupted run's call counts only until the account's next transaction, which may undo
     // it.
     Step.Check isMade =
         () ->
-            Runner.executed(caller, label)
+            caller
+                .history()
+                .executed(label)
                 .filter(made -> made.signed().slot() + 1 == caller.nonce().longValue())
                 .isPresent();
     CallNotes notes =
@@ -473,11 +473,12 @@ public final class AdminCalls {
     return caller.plan(
         List.of(
             new Step(
-                "call " + text + notes.amounts(),
-                CALL_GAS,
-                isMade,
-                task,
-                notes.permanentEffects())));
+                    "call " + text + notes.amounts(),
+                    CALL_GAS,
+                    isMade,
+                    send,
+                    notes.permanentEffects())
+                .labelled(label)));
   }
 
   /** Plans the announcement or the withdrawal of a replacement, which reads no other chain. */

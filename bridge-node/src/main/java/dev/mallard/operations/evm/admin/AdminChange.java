@@ -85,15 +85,13 @@ public final class AdminChange implements Change {
   AdminChange after(Change earlier) {
     return new AdminChange(
         this,
-        deployment.wallet().following(() -> earlier.call().isDone(), step, target, data),
+        deployment.wallet().following(() -> earlier.call().isDone(), step),
         Optional.of(earlier));
   }
 
   /** Returns this change with its gas at Prague's costs, in case the chain cannot simulate it. */
   public AdminChange usually(long gas) {
-    Step costed =
-        new Step(step.description(), gas, step.isDone(), step.task(), step.permanentEffects());
-    return new AdminChange(this, costed, prerequisite);
+    return new AdminChange(this, step.usually(gas), prerequisite);
   }
 
   /** Returns this change with an effect that its plans show as permanent. */
@@ -180,13 +178,7 @@ public final class AdminChange implements Change {
   private Plan withDescription(Plan plan, String prefix) {
     List<Step> steps = new ArrayList<>(plan.steps());
     Step last = steps.removeLast();
-    steps.add(
-        new Step(
-            prefix + step.description(),
-            last.cost(),
-            last.isDone(),
-            last.task(),
-            step.permanentEffects()));
+    steps.add(last.shownAs(prefix + step.description(), step.permanentEffects()));
     return deployment.plan(steps);
   }
 

@@ -20,8 +20,8 @@ import dev.mallard.operations.evm.code.Compilation;
 import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.deploy.RuleText;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.Percent;
@@ -147,7 +147,10 @@ public final class CouncilClient {
     // Until the first contract names the Council, only the record of an interrupted run does.
     String label = "council of " + deployment.file().registry().toHex();
     BigInteger nonce =
-        Runner.executed(deployment.wallet(), label)
+        deployment
+            .wallet()
+            .history()
+            .executed(label)
             .map(earlier -> BigInteger.valueOf(earlier.signed().slot()))
             .orElse(deployment.wallet().nonce());
     BridgeAddress council = deployment.wallet().contractAt(nonce);
@@ -168,17 +171,14 @@ public final class CouncilClient {
             + ("; the TokenBridge's guardian remains " + callView(deployment.bridge().guardian()));
     String code = creationCode(deployment.version());
     Address registry = new Address(deployment.file().registry().toHex());
-    Step.Task deploy =
-        () -> deployment.chain().deploy(deployment.wallet(), code, List.of(registry));
+    Work deploy = deployment.wallet().creation("Council", code, List.of(registry));
     List<Step> steps = new ArrayList<>();
     steps.add(
         new Step(
-            "deploy the Council at " + councilAddress,
-            () -> deployment.chain().hasCode(councilAddress),
-            Runner.labelled(
-                label,
-                deploy.costing(
-                    deployment.wallet().gas().deployment("Council", code, List.of(registry))))));
+                "deploy the Council at " + councilAddress,
+                () -> deployment.chain().hasCode(councilAddress),
+                deploy)
+            .labelled(label));
     administered.forEach((name, contract) ->
         steps.add(
             new Step(
@@ -416,21 +416,22 @@ public final class CouncilClient {
     Step.Check isProposed =
         () -> {
           OptionalLong id = findApproved(validator, target, bytes, count);
-          id.ifPresent(number -> Runner.tell("the council has recorded it as proposal " + number));
+          id.ifPresent(number ->
+              validator.chain().report("the council has recorded it as proposal " + number));
           return id.isPresent();
         };
     // The council accepts the same proposal twice, so a lost nonce must be final before a retry.
-    Step.Task task =
+    Work work =
         validator.confirmedTransaction(
             council, council.propose(target, bytes), Contention.AWAIT_FINALITY, isProposed);
     String label = "propose " + target + " " + data;
-    // The runner's own check lasts only an hour, and needs the transaction's receipt.
+    // The check of the label lasts only an hour, and needs the transaction's receipt.
     Step.Check isProposedEarlier =
         () ->
-            Runner.newest(validator, label).filter(one -> !one.status().isOpen()).isPresent()
+            validator.history().newest(label).filter(one -> !one.status().isOpen()).isPresent()
                 && isOpen(findApproved(validator, target, bytes, 0));
-    Step step = new Step(description, 600_000, isProposedEarlier, task, notes.permanentEffects());
-    return Runner.once(validator.plan(List.of(step)), List.of(label));
+    Step step = new Step(description, 600_000, isProposedEarlier, work, notes.permanentEffects());
+    return validator.plan(List.of(validator.history().once(step, label)));
   }
 
   /** Finds the newest proposal of a call that a validator approves, among those after an id. */
@@ -473,10 +474,10 @@ public final class CouncilClient {
         (isAgreed ? "approve " : "withdraw the approval of ") + proposal.description();
     List<String> effects = isAgreed ? permanentEffects(number) : List.of();
     Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
-    Step.Task task =
+    Work work =
         validator.confirmedTransaction(
             council, council.approve(number, isAgreed), Contention.REPEATABLE, isDone);
-    return validator.plan(List.of(new Step(description, 400_000, isDone, task, effects)));
+    return validator.plan(List.of(new Step(description, 400_000, isDone, work, effects)));
   }
 
   private List<String> permanentEffects(BigInteger id) throws IOException {

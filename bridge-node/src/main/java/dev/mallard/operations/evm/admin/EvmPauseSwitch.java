@@ -15,6 +15,7 @@ import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.pause.CooldownException;
 import dev.mallard.operations.family.model.pause.NotGuardianException;
 import dev.mallard.operations.family.model.pause.Part;
@@ -131,20 +132,15 @@ public final class EvmPauseSwitch {
    */
   private List<Step> planPause(Wallet wallet) throws IOException {
     ChainClient chain = deployment.chain();
-    Step.Task call =
+    Work call =
         wallet.confirmedTransaction(
             guarded, setPausedCall(true), Contention.REPEATABLE, this::isPaused);
-    Step.Task task =
-        () -> {
-          if (!isPaused()) {
-            call.execute();
-          }
-        };
+
     Step pause =
         new Step(
             "pause the " + part + " for " + chainLabel(remote) + ": " + part.effect(),
             PAUSE_GAS,
-            task.costing(call.cost()));
+            call.unless(this::isPaused));
     Optional<RefusedException> refusal = simulatePause(wallet.address());
     if (refusal.isEmpty()) {
       return List.of(pause);

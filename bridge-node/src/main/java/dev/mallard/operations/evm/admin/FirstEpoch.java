@@ -14,10 +14,10 @@ import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.connect.Candidates;
 import dev.mallard.operations.family.model.connect.Candidates.Candidate;
 import dev.mallard.operations.flow.register.PermanentEffects;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.operations.flow.send.TransactionRecord;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
@@ -134,14 +134,7 @@ public final class FirstEpoch {
         steps.add(planNoteLosses(BigInteger.valueOf(offset), refresh));
       }
     }
-    int count = candidates.included().size();
-    steps.add(
-        new Step(
-                "begin the first epoch with " + Candidates.describe(count),
-                300_000 + 14_000L * count,
-                deployment::hasEpoch,
-                this::activate)
-            .permanent(PermanentEffects.FIRST_EPOCH));
+    steps.add(planActivation());
     return deployment.plan(steps);
   }
 
@@ -150,7 +143,7 @@ public final class FirstEpoch {
    * block first: on an idle chain, the newest block does not show whether the hour has passed.
    */
   private Step planClosing() throws IOException {
-    Step.Task close = deployment.transaction(registry, registry.closeRegistration());
+    Work close = deployment.transaction(registry, registry.closeRegistration());
     if (callView(registry.canClose())) {
       return new Step(
           "close registration for an hour", () -> !callView(registry.canClose()), close);
@@ -159,38 +152,46 @@ public final class FirstEpoch {
     return new Step(
         "read the chain's time with an empty transfer, and close registration again if possible",
         deployment::hasEpoch,
-        () -> {
-          deployment.chain().transact(admin, admin.address(), BigInteger.ZERO, "0x");
-          if (callView(registry.canClose())) {
-            close.execute();
-          }
-        });
+        Work.inOrder(
+            admin.payment(admin.address(), BigInteger.ZERO).costing(Step.Cost.UNKNOWN),
+            close.unless(() -> !callView(registry.canClose()))));
   }
 
   /**
-   * Begins the epoch with the reviewed candidates. The contract compares only their number and
-   * total stake, so this compares each key and stake while registration is closed. It compares the
-   * resulting set too, because the transaction has no deadline.
+   * Returns the step that begins the epoch with the reviewed candidates. The contract compares only
+   * their number and total stake, so this compares each key and stake while registration is closed.
+   * It compares the resulting set too, because the transaction has no deadline.
    */
-  private void activate() throws IOException {
-    requireClosed();
-    candidates.requireUnchanged(stakes(callView(registry.candidates())));
-    BigInteger count = BigInteger.valueOf(candidates.included().size());
+  private Step planActivation() {
+    int count = candidates.included().size();
     String reviewed =
         candidates.included().stream()
             .map(one -> one.key().toHex() + "=" + one.stake())
             .collect(Collectors.joining(" "));
-    Runner.labelled(
-            labelPrefix(deployment) + reviewed,
-            deployment.transaction(registry, registry.activate(count, candidates.totalStake())))
-        .execute();
-    requireBegunAsReviewed();
+    // The chain cannot estimate the call before the plan's other steps.
+    Work activate =
+        deployment
+            .transaction(
+                registry, registry.activate(BigInteger.valueOf(count), candidates.totalStake()))
+            .costing(Step.Cost.UNKNOWN)
+            .then(_ -> requireBegunAsReviewed())
+            .after(() -> {
+              requireClosed();
+              candidates.requireUnchanged(stakes(callView(registry.candidates())));
+            });
+    return new Step(
+            "begin the first epoch with " + Candidates.describe(count),
+            300_000 + 14_000L * count,
+            deployment::hasEpoch,
+            activate)
+        .labelled(labelPrefix(deployment) + reviewed)
+        .permanent(PermanentEffects.FIRST_EPOCH);
   }
 
   /** Compares the first epoch with the candidates that a recorded activation names, if any. */
   public static void verifyRecorded(WritableChain deployment) throws IOException {
     String prefix = labelPrefix(deployment);
-    Optional<TransactionRecord> activation = Runner.newest(deployment.wallet(), prefix);
+    Optional<TransactionRecord> activation = deployment.wallet().history().newest(prefix);
     if (activation.isEmpty() || !deployment.hasEpoch()) {
       return;
     }
@@ -216,7 +217,7 @@ public final class FirstEpoch {
           "The epoch has begun with the changed set: unless you trust it, deploy new contracts");
     } catch (Refusal changed) {
       // An administrator who trusts the set repeats the command.
-      Runner.forget(deployment.wallet(), labelPrefix(deployment));
+      deployment.wallet().history().forget(labelPrefix(deployment));
       throw changed;
     }
   }

@@ -10,10 +10,12 @@ import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.EntryProof;
+import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.claim.Claimable;
 import dev.mallard.operations.family.model.claim.TransferEntry;
@@ -25,7 +27,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
@@ -73,12 +74,12 @@ final class Claim {
     // Only a transfer's refund runs untrusted code.
     boolean paysRefund = !isForRefund && !sent.entry().has(OutboxEntry.SYSTEM);
     RefundGas limit = paysRefund ? gas : RefundGas.UNLIMITED;
-    Step.Task settle = () -> settle(limit);
-    Step.Cost cost =
-        () -> limit.cost(deployment.wallet(), deployment.inbox(), call(), sent.id()).estimate();
-    Step settling =
-        new Step(
-            description(), this::isClosed, settle.costing(cost).unlessPreempted(this::isClosed));
+    // The call needs a search of the logs, which must not delay or fail the listing of claims.
+    Work settle =
+        new Work.Deferred(
+            () -> call(limit).then(receipt -> nextSteps = nextSteps(receipt)),
+            () -> call(limit).cost().estimate());
+    Step settling = new Step(description(), this::isClosed, settle.unlessPreempted(this::isClosed));
     List<Step> steps = List.of(new EntryProof(deployment, sent).step(), settling);
     return new Claimable.Due(deployment.plan(steps), () -> nextSteps);
   }
@@ -100,12 +101,9 @@ final class Claim {
     return Hash32.of(callView(deployment.outbox().claims(remote, cause))).equals(Hash32.ZERO);
   }
 
-  private void settle(RefundGas gas) throws IOException {
-    nextSteps = nextSteps(gas.send(deployment.wallet(), deployment.inbox(), call(), sent.id()));
-  }
-
-  private RemoteFunctionCall<?> call() throws IOException {
-    return deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
+  private EvmCall call(RefundGas gas) throws IOException {
+    var claim = deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
+    return gas.transaction(deployment.wallet(), deployment.inbox(), claim, sent.id());
   }
 
   private Hash32 accBefore() throws IOException {

@@ -15,6 +15,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.evm.recovery.RefundRules;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.claim.ClaimStreams;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.claim.Claimable;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.web3j.protocol.core.RemoteFunctionCall;
+import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
  * Retries the entries that an Inbox keeps after a failure: messages whose sender asked for that,
@@ -198,12 +200,8 @@ public record KeptEntries(WritableChain deployment) {
             Retry.responseName(id, kept.get().id()),
             kept.get(),
             gas,
-            call ->
-                next.addAll(
-                    Claim.describeRefund(
-                        deployment.file(),
-                        id,
-                        gas.send(deployment.wallet(), deployment.inbox(), call, id))));
+            id,
+            receipt -> next.addAll(Claim.describeRefund(deployment.file(), id, receipt)));
     return Optional.of(
         retry.obstacle().isPresent()
             ? new Claimable.Blocked(
@@ -259,26 +257,29 @@ public record KeptEntries(WritableChain deployment) {
                 + ": it is forged, or that chain's RPC is behind."));
   }
 
-  /** Sends a call to the Inbox, and waits for its receipt. */
-  private interface Sender {
-    void send(RemoteFunctionCall<?> call) throws IOException;
-  }
-
   /** Plans the retry of an entry that the user has named. */
   private Retry retry(String name, LoggedEntry kept) throws IOException {
-    Sender sender = call -> deployment.wallet().send(deployment.inbox(), BigInteger.ZERO, call);
-    return retry(name, kept, RefundGas.UNLIMITED, sender);
+    return retry(name, kept, RefundGas.UNLIMITED, kept.id(), _ -> {});
   }
 
-  private Retry retry(String name, LoggedEntry kept, RefundGas gas, Sender sender)
+  /**
+   * Plans the retry of an entry.
+   *
+   * @param named the ID with which the user can lift the limit on the gas
+   */
+  private Retry retry(
+      String name,
+      LoggedEntry kept,
+      RefundGas gas,
+      MessageId named,
+      Work.Handler<TransactionReceipt> onRetried)
       throws IOException {
     Wallet wallet = deployment.wallet();
     var call =
         deployment.inbox().retry(number(kept.stream().source()), InboxCalls.entry(kept.entry()));
     Optional<String> obstacle = obstacle(kept, wallet, call);
-    Step.Task send = () -> sender.send(call);
-    Step.Cost cost = gas.cost(wallet, deployment.inbox(), call, kept.id());
-    Step step = new Step("retry " + name, () -> !isKept(kept), send.costing(cost));
+    Work send = gas.transaction(wallet, deployment.inbox(), call, named).then(onRetried);
+    Step step = new Step("retry " + name, () -> !isKept(kept), send);
     return new Retry(name, obstacle, wallet.plan(List.of(step)));
   }
 

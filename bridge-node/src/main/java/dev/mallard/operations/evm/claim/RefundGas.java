@@ -1,15 +1,12 @@
 package dev.mallard.operations.evm.claim;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.operations.evm.client.GasEstimates;
+import dev.mallard.operations.evm.client.EvmCall;
+import dev.mallard.operations.evm.client.EvmCall.GasBound;
 import dev.mallard.operations.evm.client.Wallet;
-import dev.mallard.operations.evm.client.Wallet.GasBound;
-import dev.mallard.operations.family.model.Step;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.OptionalLong;
 import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.tx.Contract;
 
 /**
@@ -32,32 +29,24 @@ enum RefundGas {
   /** The gas of a claim or a retry beyond {@link #RETRY_GAS}, at Prague's costs. */
   private static final long FURTHER_GAS = 300_000;
 
-  /** Returns the cost of {@link #send}. */
-  Step.Cost cost(Wallet payer, Contract inbox, RemoteFunctionCall<?> call, MessageId id) {
-    return () -> {
-      GasEstimates gas = payer.gas();
-      Step.Cost cost =
-          this == UNLIMITED ? gas.call(inbox, call) : gas.bounded(inbox, call, bound(payer, id));
-      OptionalLong simulated = cost.estimate();
+  /**
+   * Returns the Inbox's call for a message. Its step is skipped if it needs more gas than allowed.
+   */
+  EvmCall transaction(Wallet payer, Contract inbox, RemoteFunctionCall<?> call, MessageId id)
+      throws IOException {
+    EvmCall planned =
+        this == UNLIMITED
+            ? payer.transaction(inbox, call)
+            : payer.boundedTransaction(inbox, call, bound(payer, id));
+    return planned.costing(() -> {
+      OptionalLong simulated = planned.cost().estimate();
       return simulated.isPresent()
           ? simulated
           : OptionalLong.of(RETRY_GAS + payer.chain().reprice(FURTHER_GAS));
-    };
+    });
   }
 
   private static GasBound bound(Wallet payer, MessageId id) throws IOException {
     return new GasBound(RETRY_GAS + payer.chain().reprice(FURTHER_GAS_MAX), "mallard claim " + id);
-  }
-
-  /**
-   * Sends the Inbox's call for the given message, and waits for its receipt.
-   *
-   * @throws Step.SkippedException if the call needs more gas than allowed
-   */
-  TransactionReceipt send(Wallet payer, Contract inbox, RemoteFunctionCall<?> call, MessageId id)
-      throws IOException {
-    return this == UNLIMITED
-        ? payer.send(inbox, BigInteger.ZERO, call)
-        : payer.sendBounded(inbox, call, bound(payer, id));
   }
 }

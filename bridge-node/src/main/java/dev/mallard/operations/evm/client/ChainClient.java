@@ -20,8 +20,7 @@ import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.operations.family.MismatchException;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.ExpiringCache;
-import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -39,7 +38,6 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.abi.datatypes.Type;
-import org.web3j.crypto.Hash;
 import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
@@ -80,7 +78,7 @@ public final class ChainClient implements AutoCloseable {
   private @Nullable ProbeReport probed;
   private volatile CheckedVersion checkedVersion = CheckedVersion.NONE;
   private volatile Currency currency;
-  private volatile Consumer<String> progress = Runner::tell;
+  private volatile Consumer<String> progress = _ -> {};
 
   private ChainClient(long chainId, EvmNode node, boolean isBatched) {
     this.chainId = chainId;
@@ -169,8 +167,8 @@ public final class ChainClient implements AutoCloseable {
   }
 
   /**
-   * Sets the listener for progress lines. It receives the hash of each transaction that {@link
-   * #transact} is about to send, and the reasons for waits and retries.
+   * Sets the listener for progress lines. It receives the hash of each transaction that is about to
+   * be sent, and the reasons for waits and retries.
    */
   public void reportTo(Consumer<String> lines) {
     progress = lines;
@@ -263,50 +261,29 @@ public final class ChainClient implements AutoCloseable {
     return hash.toHex();
   }
 
-  /** Deploys a contract, waits until the transaction is mined, and returns its address. */
+  /** Deploys a contract of a test network, as {@link #transact} sends, and returns its address. */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public String deploy(Wallet from, String binary, List<Type> arguments) throws IOException {
-    String code =
-        ContractBuild.code(profile().evmVersion(), binary)
-            + FunctionEncoder.encodeConstructor(arguments);
-    return transact(from, "", BigInteger.ZERO, code).getContractAddress();
+    return transact(from, "", BigInteger.ZERO, creationCode(binary, arguments))
+        .getContractAddress();
   }
 
   /**
-   * Like {@link #deploy}, but returns the contract that an interrupted run of this command has
-   * deployed with the same code, if there is one.
-   */
-  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
-  public String deployOnce(Wallet from, String binary, List<Type> arguments) throws IOException {
-    String code =
-        ContractBuild.code(profile().evmVersion(), binary)
-            + FunctionEncoder.encodeConstructor(arguments);
-    String hash =
-        Runner.once(
-            from,
-            "deploy " + Hash.sha3(code),
-            () -> transact(from, "", BigInteger.ZERO, code).getTransactionHash());
-    return awaitReceipt(hash).getContractAddress();
-  }
-
-  /**
-   * Sends a transaction through the runner, and waits for its receipt.
+   * Sends a test network's transaction {@linkplain Unrecorded without a record}, and waits for its
+   * receipt.
    *
    * @throws UnconfirmedException if the wait ends while the transaction may still be mined
    */
   public TransactionReceipt transact(Wallet from, String to, BigInteger valueWei, String data)
       throws IOException {
-    return from.transactUnless(() -> false, this, to, valueWei, data).orElseThrow();
+    return Unrecorded.send(from.call(to, valueWei, data).via(this));
   }
 
-  /**
-   * Like {@link #transact}, but returns empty instead of retrying if {@code isDone} holds after the
-   * nonce was taken, as it does when another machine sent the same transaction.
-   */
-  public Optional<TransactionReceipt> transactUnless(
-      Step.Check isDone, Wallet from, String to, BigInteger valueWei, String data)
-      throws IOException {
-    return from.transactUnless(isDone, this, to, valueWei, data);
+  /** Returns a contract's creation code in this chain's EVM version, with its arguments. */
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
+  String creationCode(String binary, List<Type> arguments) throws IOException {
+    return ContractBuild.code(profile().evmVersion(), binary)
+        + FunctionEncoder.encodeConstructor(arguments);
   }
 
   TransactionClient transactions() {
@@ -317,7 +294,8 @@ public final class ChainClient implements AutoCloseable {
     return checkedVersion;
   }
 
-  void report(String line) {
+  /** Passes a line to the receiver of progress lines. */
+  public void report(String line) {
     progress.accept(line);
   }
 
@@ -329,10 +307,13 @@ public final class ChainClient implements AutoCloseable {
    * Estimates a transaction's gas. The result exceeds {@link StateGas#EXECUTION_GAS_MAX} only if
    * the transaction fails within that. A higher limit forms a reservoir, with which third-party
    * code could spend far more than the gas limit of its call.
+   *
+   * @param isReplacing whether the transaction takes the nonce of a pending one
    */
-  long gasNeeded(Wallet from, String to, BigInteger valueWei, String data) throws IOException {
+  long gasNeeded(Wallet from, String to, BigInteger valueWei, String data, boolean isReplacing)
+      throws IOException {
     EvmTransactions port = new EvmTransactions(from, this);
-    EthEstimateGas response = port.estimate(to, valueWei, data, null);
+    EthEstimateGas response = port.estimate(to, valueWei, data, null, isReplacing);
     if (response.hasError()) {
       throw new IOException(Reverts.reason(response, currency));
     }
@@ -340,7 +321,9 @@ public final class ChainClient implements AutoCloseable {
     if (gas <= StateGas.EXECUTION_GAS_MAX || to.isEmpty()) {
       return gas;
     }
-    response = port.estimate(to, valueWei, data, BigInteger.valueOf(StateGas.EXECUTION_GAS_MAX));
+    response =
+        port.estimate(
+            to, valueWei, data, BigInteger.valueOf(StateGas.EXECUTION_GAS_MAX), isReplacing);
     return response.hasError() ? gas : response.getAmountUsed().longValueExact();
   }
 
@@ -382,7 +365,7 @@ public final class ChainClient implements AutoCloseable {
     T load(String address, Web3j web3j, TransactionManager manager, ContractGasProvider gas);
   }
 
-  /** Sends native tokens, waits until the transaction is mined, and returns its hash. */
+  /** Sends a test network's native tokens, as {@link #transact} does, and returns the hash. */
   public String transfer(Wallet from, String to, BigInteger wei) throws IOException {
     return transact(from, to, wei, "0x").getTransactionHash();
   }

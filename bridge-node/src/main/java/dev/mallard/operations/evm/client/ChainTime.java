@@ -42,11 +42,11 @@ public final class ChainTime {
    */
   public static Step planBlockAt(Wallet payer, BigInteger seconds) {
     ChainClient chain = payer.chain();
-    Step.Task send = () -> chain.transact(payer, payer.address(), BigInteger.ZERO, "0x");
+
     return new Step(
         "produce a block with an empty transfer, because the chain is idle",
         () -> newest(chain).compareTo(seconds) >= 0 || now(chain).compareTo(seconds) < 0,
-        send.costing(payer.gas().transfer(payer.address(), BigInteger.ZERO)));
+        payer.payment(payer.address(), BigInteger.ZERO).endingBatch());
   }
 
   /** Returns the newest block's timestamp, in seconds. */

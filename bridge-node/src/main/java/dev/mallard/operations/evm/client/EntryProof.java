@@ -6,9 +6,11 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import org.web3j.protocol.core.methods.response.Log;
 
@@ -48,11 +50,12 @@ public final class EntryProof {
             + (transactions == 1 ? "" : ", in up to " + transactions + " transactions"),
         transactions * TRANSACTION_GAS + later * ENTRY_GAS,
         () -> isRecorded(index),
-        () -> recordBackTo(index));
+        Work.later(() -> prove(index)));
   }
 
-  private void recordBackTo(long index) throws IOException {
-    long noted = lowestRecordedCount(index);
+  private Work recordBack(long recorded, long index) throws IOException {
+    long noted = recorded;
+    List<Work> batches = new ArrayList<>();
     List<Sent> entries = noted == index ? List.of() : readEntries(index, noted);
     while (noted > index) {
       int to = Math.toIntExact(noted - index);
@@ -63,27 +66,33 @@ public final class EntryProof {
       var note =
           registry.noteFormerAcc(
               destination, BigInteger.valueOf(noted), entries.get(from).acc().toBytes(), hashes);
-      deployment.transaction(registry, note).execute();
+      batches.add(deployment.transaction(registry, note));
     }
+    return new Work.Sequence(batches);
   }
 
   /**
-   * Returns the entry count from which the proof works back to entry {@code index}. This is the
-   * lowest batch boundary ({@code index} plus a multiple of {@link #STEP_ENTRIES}) whose
-   * accumulator the StakeRegistry already holds. If there is none, sends a transaction that records
-   * the Outbox's current accumulator, and returns the entry count at which it was recorded.
+   * Plans the proof of entry {@code index}. It works back from the lowest batch boundary ({@code
+   * index} plus a multiple of {@link #STEP_ENTRIES}) whose accumulator the StakeRegistry already
+   * holds. If there is none, it first records the Outbox's current accumulator.
    */
-  private long lowestRecordedCount(long index) throws IOException {
+  private Work prove(long index) throws IOException {
     long before = count();
     for (long at = index; at <= before; at += STEP_ENTRIES) {
       if (isRecorded(at)) {
-        return at;
+        return recordBack(at, index);
       }
     }
     if (isRecorded(before)) {
-      return before;
+      return recordBack(before, index);
     }
-    deployment.wallet().send(registry, BigInteger.ZERO, registry.noteAcc(destination));
+    return Work.inOrder(
+        deployment.transaction(registry, registry.noteAcc(destination)).endingBatch(),
+        Work.later(() -> recordBack(recordedSince(before), index)));
+  }
+
+  /** Returns the entry count at which the Outbox's accumulator has just been recorded. */
+  private long recordedSince(long before) throws IOException {
     long after = count();
     for (long at = before; at <= after; at++) {
       if (isRecorded(at)) {

@@ -16,12 +16,12 @@ import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.keys.WalletRpc;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.flow.send.ExportPort;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.operations.flow.send.SignedTransaction;
 import dev.mallard.operations.flow.send.TransactionPort;
 import dev.mallard.operations.flow.send.TransactionRecord;
 import dev.mallard.operations.flow.send.TransactionRecord.Kind;
 import dev.mallard.operations.flow.send.TransactionRecord.Status;
+import dev.mallard.operations.flow.send.UrgentNonces;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.DefaultBlockParameterName;
@@ -40,9 +41,17 @@ import org.web3j.protocol.core.Request;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthEstimateGas;
 
-/** Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce. */
+/**
+ * Signs, sends and looks up a wallet's transactions. A recorded transaction keeps its nonce.
+ *
+ * @param urgent the source of the run's nonces, if the run is urgent
+ */
 record EvmTransactions(
-    Wallet wallet, ChainClient chain, AccountSigner signer, Contention contention)
+    Wallet wallet,
+    ChainClient chain,
+    AccountSigner signer,
+    Contention contention,
+    Optional<UrgentNonces> urgent)
     implements TransactionPort<TransactionTemplate> {
   /** A varied gas limit is lower by less than this, which the estimate's margin covers. */
   private static final int GAS_VARIATION = 2_048;
@@ -51,14 +60,22 @@ record EvmTransactions(
   private static final int LOWERINGS_MAX = 16;
 
   EvmTransactions(Wallet wallet, ChainClient chain) {
-    this(
-        wallet,
-        chain,
-        Runner.urgentNonces().isPresent() ? Contention.URGENT : Contention.AWAIT_FINALITY);
+    this(wallet, chain, wallet.signer(), Contention.AWAIT_FINALITY, Optional.empty());
   }
 
-  EvmTransactions(Wallet wallet, ChainClient chain, Contention contention) {
-    this(wallet, chain, wallet.signer(), contention);
+  @Override
+  public EvmTransactions urgently(UrgentNonces nonces) {
+    return new EvmTransactions(wallet, chain, signer, Contention.URGENT, Optional.of(nonces));
+  }
+
+  @Override
+  public void reportTo(Consumer<String> progress) {
+    chain.reportTo(progress);
+  }
+
+  @Override
+  public void awaitPending() throws IOException {
+    wallet.awaitPending();
   }
 
   @Override
@@ -77,13 +94,14 @@ record EvmTransactions(
     return wallet.isSafe() ? Optional.of(new SafeExport(this)) : Optional.empty();
   }
 
-  EthEstimateGas estimate(String to, BigInteger wei, String data, @Nullable BigInteger gasMax)
+  EthEstimateGas estimate(
+      String to, BigInteger wei, String data, @Nullable BigInteger gasMax, boolean isReplacing)
       throws IOException {
     Transaction call =
         new Transaction(wallet.address(), null, null, gasMax, to.isEmpty() ? null : to, wei, data);
     @SuppressWarnings("unchecked") // web3j has no overload with a block.
     var request = (Request<Object, EthEstimateGas>) chain.web3j().ethEstimateGas(call);
-    if (wallet.isReplacing() || Runner.supersededSlot(sender()).isPresent()) {
+    if (isReplacing || wallet.history().supersededSlot().isPresent()) {
       // Some nodes default to the pending state, in which the transaction to replace has executed.
       request.setParams(List.of(call, DefaultBlockParameterName.LATEST));
     }
@@ -241,7 +259,7 @@ record EvmTransactions(
   /** Starts the wait for a block, which an urgent transaction ends if it is behind a gap. */
   TimedWait receiptWait() {
     TimedWait wait = chain.receiptWait();
-    Runner.urgentNonces().ifPresent(urgent -> wait.endWhen(() -> urgent.mustChooseAgain(this)));
+    urgent.ifPresent(nonces -> wait.endWhen(() -> nonces.mustChooseAgain(this)));
     return wait;
   }
 

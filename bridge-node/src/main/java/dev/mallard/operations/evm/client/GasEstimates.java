@@ -3,7 +3,6 @@ package dev.mallard.operations.evm.client;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.StateGas;
-import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
-import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.request.Transaction;
@@ -59,7 +57,7 @@ public final class GasEstimates {
 
   /** Returns the chain's estimate for a step, or else a bound. */
   long of(Step step) throws IOException {
-    OptionalLong estimate = step.task().cost().estimate();
+    OptionalLong estimate = step.work().cost().estimate();
     return estimate.isPresent()
         ? estimate.getAsLong()
         : chain.reprice(step.cost() == 0 ? SETTING_GAS : step.cost());
@@ -79,7 +77,7 @@ public final class GasEstimates {
   /**
    * Returns the cost of a call that is skipped if it exceeds a bound. It is unknown in that case.
    */
-  public Step.Cost bounded(Contract to, RemoteFunctionCall<?> call, Wallet.GasBound bound) {
+  public Step.Cost bounded(Contract to, RemoteFunctionCall<?> call, EvmCall.GasBound bound) {
     return () -> {
       OptionalLong gas =
           simulate(to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
@@ -101,17 +99,15 @@ public final class GasEstimates {
   }
 
   /**
-   * Returns the cost of {@link ChainClient#deploy}. Its estimate throws a {@link Refusal} if the
-   * chain or its RPC node does not allow that much gas.
+   * Returns the cost of {@link Wallet#creation}. Its estimate throws a {@link Refusal} if the chain
+   * or its RPC node does not allow that much gas.
    *
    * @param name the contract's name in that refusal
    */
   @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
   public Step.Cost deployment(String name, String binary, List<Type> arguments) {
     return () -> {
-      String code =
-          ContractBuild.code(chain.profile().evmVersion(), binary)
-              + FunctionEncoder.encodeConstructor(arguments);
+      String code = chain.creationCode(binary, arguments);
       OptionalLong simulated = simulate("", BigInteger.ZERO, code);
       long gas =
           simulated.isPresent()
@@ -173,7 +169,7 @@ public final class GasEstimates {
 
   private OptionalLong simulate(String to, BigInteger wei, String data) {
     try {
-      return OptionalLong.of(chain.gasNeeded(payer, to, wei, data));
+      return OptionalLong.of(chain.gasNeeded(payer, to, wei, data, /* isReplacing= */ false));
     } catch (IOException unknown) {
       // The call may be pending already, or need an earlier step. Its own step reports a failure.
       return OptionalLong.empty();

@@ -2,9 +2,6 @@ package dev.mallard.operations.evm.client;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.Contention;
-import dev.mallard.chain.evm.NonceTakenException;
-import dev.mallard.chain.evm.NotReplacedException;
-import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.chain.evm.UnconfirmedException;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
@@ -13,9 +10,12 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.family.model.Work;
+import dev.mallard.operations.flow.send.AccountHistory;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.operations.flow.send.TransactionPort;
-import dev.mallard.operations.flow.send.UrgentNonces;
+import dev.mallard.operations.flow.send.TransactionRecord;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -25,10 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import org.web3j.abi.datatypes.Type;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.ContractUtils;
 import org.web3j.crypto.Credentials;
+import org.web3j.crypto.Hash;
 import org.web3j.crypto.MnemonicUtils;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -36,15 +37,13 @@ import org.web3j.tx.Contract;
 import org.web3j.utils.Numeric;
 
 /**
- * An account on one chain for which this program signs transactions. It tracks nonces locally, so
- * that many transactions can be pending at once. Not thread-safe.
+ * An account on one chain. It describes the transactions of its plans, which the executor sends. It
+ * tracks nonces locally, so that many transactions can be pending at once. Not thread-safe.
  */
 public final class Wallet implements TransactionPort.Payer {
-  /**
-   * The maximum number of nonces to try for one transaction. A validator's running node uses the
-   * same key, and may take a nonce first.
-   */
-  private static final int NONCES_TRIED_MAX = 8;
+
+  /** The start of the label of {@link #createOnce}. */
+  public static final String CREATION_LABEL = "deploy ";
 
   /** The public test mnemonic, whose accounts development chains fund. It is not a secret. */
   private static final String MNEMONIC =
@@ -64,15 +63,13 @@ public final class Wallet implements TransactionPort.Payer {
   private final ChainClient chain;
   private final AccountKey key;
   private BigInteger nonce;
+  private AccountHistory history = AccountHistory.none();
 
   /** The nonce that was lost last. A replacement's is below {@link #nonce}. */
   private long takenNonce;
 
-  /** Whether the next transaction must try {@link #nonce} first. See {@link #awaitEarlier}. */
+  /** Whether the next transaction must try {@link #nonce} first. See {@link #awaitPending}. */
   private boolean isNoncePinned;
-
-  /** Whether the transaction that is being sent takes the nonce of a pending one. */
-  private boolean isReplacing;
 
   private Wallet(ChainClient chain, AccountKey key, BigInteger nonce) {
     this.chain = chain;
@@ -81,17 +78,23 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /**
-   * Opens the account of a key, and reads its next nonce from the chain. First finishes what an
-   * interrupted run of the command has left pending, because plans depend on its effect.
+   * Opens the account of a key, and reads its next nonce from the chain. It first resolves the
+   * command's earlier runs, because plans depend on their effect.
    */
-  public static Wallet open(ChainClient chain, AccountKey key) throws IOException {
+  public static Wallet open(ChainClient chain, AccountKey key, EarlierRuns earlier)
+      throws IOException {
     BridgeAddress _ = key.evmAddress();
     Wallet wallet = new Wallet(chain, key, BigInteger.ZERO);
-    Runner.resume(wallet.port());
-    Optional<Long> reused = Runner.supersededSlot(wallet.port().sender());
+    wallet.history = earlier.resolve(wallet.port());
+    Optional<Long> reused = wallet.history.supersededSlot();
     wallet.advanceTo(
         reused.isPresent() ? BigInteger.valueOf(reused.get()) : chain.nonce(wallet.address()));
     return wallet;
+  }
+
+  /** Opens an account that has no records. */
+  public static Wallet open(ChainClient chain, AccountKey key) throws IOException {
+    return open(chain, key, EarlierRuns.NONE);
   }
 
   /**
@@ -103,12 +106,9 @@ public final class Wallet implements TransactionPort.Payer {
     return open(chain, new UnrecordedKey(BridgeKey.of(SignatureSchemes.fastest(), testKey(index))));
   }
 
-  /**
-   * Opens the account of a key. If the key has none on EVM chains, returns a wallet that has no
-   * role, and whose plans fail with the reason.
-   */
-  public static Wallet openOrReadOnly(ChainClient chain, AccountKey key) throws IOException {
-    return accountOf(key).isPresent() ? open(chain, key) : new Wallet(chain, key, BigInteger.ZERO);
+  /** Returns the wallet of a key without an EVM account. It has no role, and its plans fail. */
+  public static Wallet readOnly(ChainClient chain, AccountKey key) {
+    return new Wallet(chain, key, BigInteger.ZERO);
   }
 
   /** Returns a key's account, or empty if it has none on EVM chains. */
@@ -156,121 +156,121 @@ public final class Wallet implements TransactionPort.Payer {
     return chain;
   }
 
-  /** Sends a contract call with the given value in wei, and waits for its receipt. */
-  public TransactionReceipt send(Contract to, BigInteger wei, RemoteFunctionCall<?> call)
-      throws IOException {
-    return chain.transact(this, to.getContractAddress(), wei, call.encodeFunctionCall());
-  }
-
-  /** Returns a step's task that sends a contract call without value. See the other overload. */
-  public Step.Task transaction(Contract to, RemoteFunctionCall<?> call) {
-    return transaction(to, BigInteger.ZERO, call);
+  /** Returns what the command's runs have sent from this account. */
+  public AccountHistory history() {
+    return history;
   }
 
   /**
-   * Returns a step's task that sends a contract call, and waits for its receipt. For a Safe it only
-   * adds the call to the batch, so a step that goes on to read the call's effect must use {@link
-   * #send}.
+   * Sends a test network's call {@linkplain Unrecorded without a record}, and returns its receipt.
    */
-  public Step.Task transaction(Contract to, BigInteger wei, RemoteFunctionCall<?> call) {
-    String address = to.getContractAddress();
-    String data = call.encodeFunctionCall();
-    Step.Task task =
-        isSafe() ? () -> export(template(chain, address, wei, data)) : () -> send(to, wei, call);
-    return task.costing(gas().call(address, wei, data));
+  public TransactionReceipt send(Contract to, BigInteger wei, RemoteFunctionCall<?> call)
+      throws IOException {
+    return Unrecorded.send(transaction(to, wei, call));
   }
 
-  private void export(TransactionTemplate call) throws IOException {
-    Runner.export(new EvmTransactions(this, chain), call);
+  /** Returns a contract call without value. */
+  public EvmCall transaction(Contract to, RemoteFunctionCall<?> call) {
+    return transaction(to, BigInteger.ZERO, call);
   }
 
-  /** Returns the costs for {@link Step.Task#costing}. This wallet's own tasks already have one. */
+  /** Returns a contract call with the given value in wei. */
+  public EvmCall transaction(Contract to, BigInteger wei, RemoteFunctionCall<?> call) {
+    return call(to.getContractAddress(), wei, call.encodeFunctionCall());
+  }
+
+  /** Returns a contract call with the given data in hex. */
+  public EvmCall call(String to, BigInteger wei, String data) {
+    return new EvmCall(this, to, wei, data, gas().call(to, wei, data));
+  }
+
+  /** Returns a payment of native tokens to an account. */
+  public EvmCall payment(String to, BigInteger wei) {
+    return new EvmCall(this, to, wei, "0x", gas().transfer(to, wei));
+  }
+
+  /**
+   * Returns the creation of a contract.
+   *
+   * @param name the contract's name, for the refusal of a chain that allows too little gas
+   */
+  @SuppressWarnings("rawtypes") // web3j's encoder takes raw types.
+  public EvmCall creation(String name, String binary, List<Type> arguments) throws IOException {
+    return new EvmCall(
+        this,
+        "",
+        BigInteger.ZERO,
+        chain.creationCode(binary, arguments),
+        gas().deployment(name, binary, arguments));
+  }
+
+  /**
+   * Returns a step that creates a contract, unless an interrupted run of this command has created
+   * one from the same code.
+   *
+   * @param onCreated receives the contract's address in either case
+   */
+  public Step createOnce(String description, EvmCall creation, Work.Handler<String> onCreated) {
+    String label = CREATION_LABEL + Hash.sha3(creation.data());
+    Step.Check isCreated =
+        () -> {
+          Optional<TransactionRecord> earlier = history.executed(label);
+          if (earlier.isPresent()) {
+            onCreated.accept(
+                creation.chain().awaitReceipt(earlier.get().id()).getContractAddress());
+          }
+          return earlier.isPresent();
+        };
+    Work create = creation.then(receipt -> onCreated.accept(receipt.getContractAddress()));
+    return new Step(description, create.unless(isCreated)).labelled(label);
+  }
+
+  /** Returns the estimates of this account's gas. Its own calls already have one. */
   public GasEstimates gas() {
     return new GasEstimates(this);
   }
 
-  /**
-   * The most gas that a call may need if the user has not asked for that call by name.
-   *
-   * @param command the command that makes the call with any amount of gas
-   */
-  public record GasBound(long gasMax, String command) {
-    /** Returns a clause that says why a call above the bound is not sent, and how to send it. */
-    public String exceeded() {
-      return "it needs more than " + gasMax + " gas: to pay for that, run `" + command + "`";
-    }
+  /** Returns a contract call without value, whose step is skipped if it exceeds the bound. */
+  public EvmCall boundedTransaction(
+      Contract to, RemoteFunctionCall<?> call, EvmCall.GasBound bound) {
+    return transaction(to, call).with(bound).costing(gas().bounded(to, call, bound));
   }
 
   /**
-   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task sends nothing and throws
-   * {@link Step.SkippedException} if the call's estimate exceeds the bound.
+   * Returns a contract call without value that succeeds only when the chain's state shows its
+   * effect, whichever transaction has caused that.
    */
-  public Step.Task boundedTransaction(Contract to, RemoteFunctionCall<?> call, GasBound bound) {
-    Step.Task task =
-        isSafe()
-            ? () -> export(boundedTemplate(to, call, bound))
-            : () -> sendBounded(to, call, bound);
-    return task.costing(gas().bounded(to, call, bound));
-  }
-
-  /**
-   * Sends a contract call without value, and waits for its receipt.
-   *
-   * @throws Step.SkippedException if the call's estimate exceeds the bound; nothing is sent
-   */
-  public TransactionReceipt sendBounded(Contract to, RemoteFunctionCall<?> call, GasBound bound)
-      throws IOException {
-    return transactUnless(
-            () -> false,
-            Contention.AWAIT_FINALITY,
-            chain,
-            /* isNonceFixed= */ false,
-            () -> boundedTemplate(to, call, bound))
-        .orElseThrow();
-  }
-
-  private TransactionTemplate boundedTemplate(
-      Contract to, RemoteFunctionCall<?> call, GasBound bound) throws IOException {
-    long needed =
-        chain.gasNeeded(this, to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
-    if (needed > bound.gasMax()) {
-      throw new Step.SkippedException(bound.exceeded());
-    }
-    return new TransactionTemplate(
-        to.getContractAddress(),
-        BigInteger.ZERO,
-        call.encodeFunctionCall(),
-        GasEstimates.withMargin(chain, needed));
-  }
-
-  /**
-   * Like {@link #transaction(Contract, RemoteFunctionCall)}, but the task succeeds only when the
-   * chain's state shows the call's effect, whichever transaction has caused it.
-   */
-  public Step.Task confirmedTransaction(
+  public Work confirmedTransaction(
       Contract to, RemoteFunctionCall<?> call, Contention contention, Step.Check isDone) {
-    if (isSafe()) {
-      return transaction(to, call);
-    }
-    Step.Task task =
+    EvmCall plain = transaction(to, call);
+    return isSafe()
+        ? plain
+        : plain
+            .with(new EvmCall.Rivalry(contention, isDone))
+            .then(receipt -> awaitEffect(receipt.getTransactionHash(), isDone))
+            .unlessPreempted(isDone);
+  }
+
+  /**
+   * Returns a call that pays what some amount on chain lacked at the planning. It fails without
+   * paying if another command has raised that amount since.
+   *
+   * @param subject names the amount in that failure, as in "the bond"
+   */
+  public Work raising(String subject, Step.Check hasRisen, EvmCall payment) {
+    Step.Check refuseIfRisen =
         () -> {
-          Optional<TransactionReceipt> receipt =
-              transactUnless(
-                  isDone,
-                  contention,
-                  chain,
-                  /* isNonceFixed= */ false,
-                  () ->
-                      template(
-                          chain,
-                          to.getContractAddress(),
-                          BigInteger.ZERO,
-                          call.encodeFunctionCall()));
-          if (receipt.isPresent()) {
-            awaitEffect(receipt.get().getTransactionHash(), isDone);
+          if (hasRisen.holds()) {
+            throw changedMeanwhile(subject);
           }
+          return false;
         };
-    return task.costing(gas().call(to, call)).unlessPreempted(isDone);
+    EvmCall.Rivalry rivalry = new EvmCall.Rivalry(Contention.AWAIT_FINALITY, refuseIfRisen);
+    return new Work.AfterPending(this, payment.with(rivalry).endingBatch().unless(refuseIfRisen));
+  }
+
+  private static IOException changedMeanwhile(String subject) {
+    return new IOException(subject + " has changed meanwhile: repeat the command");
   }
 
   /** Waits for the state to follow a receipt, because an endpoint can lag or a reorg intervene. */
@@ -289,31 +289,20 @@ public final class Wallet implements TransactionPort.Payer {
     throw new UnconfirmedException(hash, status);
   }
 
-  private TransactionTemplate template(ChainClient via, String to, BigInteger wei, String data)
-      throws IOException {
-    if (to.isEmpty()) {
-      requireCanDeploy();
-    }
-    return new TransactionTemplate(
-        to, wei, data, GasEstimates.withMargin(via, via.gasNeeded(this, to, wei, data)));
-  }
-
   /**
    * Returns a step whose call a contract accepts only after an earlier one of its plan. It cannot
    * be simulated while that one waits in a Safe's batch, and joins the batch unchecked.
+   *
+   * @param step its work must be one {@link EvmCall}
    */
-  public Step following(Step.Check isEarlierDone, Step step, Contract to, String data) {
-    return step.with(
-        step.isDone(),
-        () -> {
-          if (isSafe() && !isEarlierDone.holds()) {
-            export(
-                new TransactionTemplate(
-                    to.getContractAddress(), BigInteger.ZERO, data, cost(step)));
-          } else {
-            step.task().execute();
-          }
-        });
+  public Step following(Step.Check isEarlierDone, Step step) {
+    if (!isSafe()) {
+      return step;
+    }
+    EvmCall call = (EvmCall) step.work();
+    Work.Planning planning =
+        () -> isEarlierDone.holds() ? call : call.with(new EvmCall.Gas.Fixed(cost(step)));
+    return step.with(step.isDone(), new Work.Deferred(planning, call.cost()));
   }
 
   /**
@@ -324,35 +313,31 @@ public final class Wallet implements TransactionPort.Payer {
   public Step topUp(BridgeAddress funded, BigInteger target, String recipient) throws IOException {
     String account = funded.toHex();
     BigInteger missing = target.subtract(chain.balance(account)).max(BigInteger.ZERO);
-    Step.Task fund = () -> fund(account, target, missing);
+    Work fund =
+        new Work.Deferred(() -> fund(account, target, missing), gas().transfer(account, missing));
     return new Step(
-        "send " + chain.currency().exact(missing) + " to " + recipient,
-        0,
-        () -> chain.balance(account).compareTo(target) >= 0,
-        fund.costing(gas().transfer(account, missing)),
-        missing,
-        List.of(),
-        "");
+            "send " + chain.currency().exact(missing) + " to " + recipient,
+            () -> chain.balance(account).compareTo(target) >= 0,
+            new Work.AfterPending(this, fund))
+        .sending(missing);
   }
 
   /** Another command's payment may have arrived since planning, or may take this one's nonce. */
-  private void fund(String account, BigInteger target, BigInteger paymentMax) throws IOException {
-    awaitEarlier();
-
+  private Work fund(String account, BigInteger target, BigInteger paymentMax) throws IOException {
     BigInteger before = chain.balance(account);
     BigInteger missing = target.subtract(before).min(paymentMax);
     if (missing.signum() <= 0) {
-      return;
+      return Work.none();
     }
-    if (isSafe()) {
-      export(template(chain, account, missing, "0x"));
-      return;
-    }
-    Step.Check hasRisen = () -> chain.balance(account).compareTo(before) > 0;
-    boolean isSent = chain.transactUnless(hasRisen, this, account, missing, "0x").isPresent();
-    if (!isSent && chain.balance(account).compareTo(target) < 0) {
-      throw new IOException("the balance has changed meanwhile: repeat the command");
-    }
+    Step.Check isFunded =
+        () -> {
+          BigInteger now = chain.balance(account);
+          if (now.compareTo(before) > 0 && now.compareTo(target) < 0) {
+            throw changedMeanwhile("the balance");
+          }
+          return now.compareTo(target) >= 0;
+        };
+    return payment(account, missing).with(new EvmCall.Rivalry(Contention.AWAIT_FINALITY, isFunded));
   }
 
   boolean maySendUnrecorded() {
@@ -431,11 +416,6 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   @Override
-  public void reportTo(Consumer<String> progress) {
-    chain.reportTo(progress);
-  }
-
-  @Override
   public IOException explain(Step step, IOException failure) {
     // Reporting a transaction that may still be mined as failed could make the user pay twice.
     return failure instanceof UnconfirmedException
@@ -457,8 +437,22 @@ public final class Wallet implements TransactionPort.Payer {
     return BridgeAddress.fromHex(ContractUtils.generateContractAddress(address(), deploymentNonce));
   }
 
-  boolean isReplacing() {
-    return isReplacing;
+  /**
+   * Returns whether the next transaction must try {@link #nonce} first, which later ones need not.
+   */
+  boolean unpinNonce() {
+    boolean wasPinned = isNoncePinned;
+    isNoncePinned = false;
+    return wasPinned;
+  }
+
+  /** Gives the next transaction a nonce that a pending one may have. */
+  void setNonce(long chosen) {
+    nonce = BigInteger.valueOf(chosen);
+  }
+
+  long takenNonce() {
+    return takenNonce;
   }
 
   void onNonceTaken(long taken) {
@@ -474,91 +468,8 @@ public final class Wallet implements TransactionPort.Payer {
     return new EvmTransactions(this, chain);
   }
 
-  /**
-   * Sends a transaction and waits for its receipt. If another program takes the nonce, returns
-   * empty if {@code isDone} holds, and otherwise retries with a later nonce.
-   */
-  Optional<TransactionReceipt> transactUnless(
-      Step.Check isDone, ChainClient via, String to, BigInteger wei, String data)
-      throws IOException {
-    // A deployment cannot change its nonce, because the planned contract address depends on it.
-    boolean isNonceFixed = to.isEmpty();
-    return transactUnless(
-        isDone, Contention.AWAIT_FINALITY, via, isNonceFixed, () -> template(via, to, wei, data));
-  }
-
-  private Optional<TransactionReceipt> transactUnless(
-      Step.Check isDone,
-      Contention contention,
-      ChainClient via,
-      boolean isNonceFixed,
-      TransactionPort.Builder<TransactionTemplate> template)
-      throws IOException {
-    Optional<UrgentNonces> urgent = Runner.urgentNonces().filter(_ -> !isSafe() && !isNonceFixed);
-    boolean readsNonce =
-        !isNonceFixed && urgent.isEmpty() && (!isNoncePinned || Runner.isLabelled());
-    isNoncePinned = false;
-    TransactionPort.Builder<TransactionTemplate> builder =
-        () -> {
-          TransactionTemplate call = template.build();
-          if (readsNonce) {
-            // A running node, or an equal payment, may have used the planned nonce.
-            advanceTo(via.nonce(address()));
-          }
-          return call;
-        };
-    for (int attempt = 1; ; attempt++) {
-      try {
-        String hash =
-            urgent.isPresent()
-                ? sendUrgently(urgent.get(), via, builder)
-                : Runner.send(new EvmTransactions(this, via, contention), builder);
-        return Optional.of(via.awaitReceipt(hash));
-      } catch (NonceTakenException taken) {
-        boolean isPreempted = isDone.holds();
-        if (!isPreempted && (isNonceFixed || attempt == NONCES_TRIED_MAX)) {
-          throw taken;
-        }
-        BigInteger used = BigInteger.valueOf(takenNonce);
-        advanceTo(via.nonce(address()).max(used.add(BigInteger.ONE)));
-        if (isPreempted) {
-          return Optional.empty();
-        }
-        via.report("another program used nonce " + used + "; retrying with the next nonce");
-      }
-    }
-  }
-
-  /** Sends ahead of the account's pending transactions, or behind them if that is not possible. */
-  private String sendUrgently(
-      UrgentNonces urgent, ChainClient via, TransactionPort.Builder<TransactionTemplate> builder)
-      throws IOException {
-    EvmTransactions ahead = new EvmTransactions(this, via, Contention.URGENT);
-    UrgentNonces.Choice choice = urgent.choose(ahead);
-    nonce = BigInteger.valueOf(choice.nonce());
-    isReplacing = choice.isReplacement();
-    try {
-      return Runner.send(ahead, builder);
-    } catch (NotReplacedException outbid) {
-      EvmTransactions behind = new EvmTransactions(this, via, Contention.REPEATABLE);
-      Optional<String> earlier = urgent.onNotReplaced(behind, outbid);
-      if (earlier.isPresent()) {
-        return earlier.get();
-      }
-      advanceTo(via.nonce(address()).max(nonce.add(BigInteger.ONE)));
-      return Runner.send(behind, builder);
-    } finally {
-      isReplacing = false;
-    }
-  }
-
-  /**
-   * Waits until all transactions before the next nonce are mined, including those that this machine
-   * has no record of. A step that pays according to the mined state would otherwise repeat one. The
-   * next transaction then uses that nonce, so that it conflicts with any that is sent meanwhile.
-   */
-  public void awaitEarlier() throws IOException {
-    Runner.unblock(port());
+  /** See {@link TransactionPort#awaitPending}. */
+  void awaitPending() throws IOException {
     isNoncePinned = true;
     String status = "waiting for a pending transaction of account " + address();
     TimedWait wait = chain.receiptWait();

@@ -77,8 +77,8 @@ public final class WritableChain extends DeployedChain {
     return wallet.plan(steps);
   }
 
-  /** Returns a task that sends a call from the wallet and waits for its receipt. */
-  public Step.Task transaction(Contract to, RemoteFunctionCall<?> call) {
+  /** Returns a call from the wallet. */
+  public EvmCall transaction(Contract to, RemoteFunctionCall<?> call) {
     return wallet.transaction(to, call);
   }
 }

@@ -19,6 +19,7 @@ import dev.mallard.operations.evm.stake.Source;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.deploy.RuleText;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -295,21 +296,24 @@ public record ContractDeployment(
 
   private Step deploy(Creation contract, BridgeAddress address) {
     Address registry = new Address(deployment.file().registry().toHex());
-    Step.Task create =
-        () -> {
-          if (!deployment.wallet().contractAt(deployment.wallet().nonce()).equals(address)) {
-            // A run with other arguments, or without a record, may have left it pending.
-            deployment.wallet().awaitEarlier();
-            if (deployment.chain().hasCode(address.toHex())) {
-              return;
-            }
-            throw wrongAccountError();
-          }
-          deployment
-              .chain()
-              .deploy(deployment.wallet(), contract.binary(), contract.arguments().apply(registry));
-        };
-    GasEstimates gas = deployment.wallet().gas();
+    Wallet wallet = deployment.wallet();
+    // A run with other arguments, or without a record, may have left the creation pending.
+    Work awaited =
+        new Work.AfterPending(
+            wallet,
+            Work.none()
+                .after(() -> {
+                  if (!deployment.chain().hasCode(address.toHex())) {
+                    throw wrongAccountError();
+                  }
+                }));
+    Work.Planning create =
+        () ->
+            wallet.contractAt(wallet.nonce()).equals(address)
+                ? wallet.creation(
+                    contract.name(), contract.binary(), contract.arguments().apply(registry))
+                : awaited;
+    GasEstimates gas = wallet.gas();
     Step.Cost cost =
         () ->
             gas.deployment(contract.name(), contract.binary(), contract.arguments().apply(registry))
@@ -317,7 +321,7 @@ public record ContractDeployment(
     return new Step(
         "deploy the " + contract.name(),
         () -> deployment.chain().hasCode(address.toHex()),
-        create.costing(cost));
+        new Work.Deferred(create, cost));
   }
 
   private IOException wrongAccountError() {

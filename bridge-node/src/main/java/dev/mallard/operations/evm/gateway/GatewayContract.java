@@ -18,10 +18,13 @@ import dev.mallard.operations.evm.code.CompiledContract;
 import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -121,33 +124,21 @@ public final class GatewayContract {
    * recorder} saves the updated chain file only after the gateway exists, so an interrupted run
    * leaves at most an unused contract.
    */
-  public static Step installStep(WritableChain deployment, Recorder recorder) {
-    Step.Task install = () -> recorder.record(install(deployment));
-    Step.Cost cost =
-        () ->
-            deployment
-                .wallet()
-                .gas()
-                .deployment(
-                    "gateway",
-                    GatewayInstaller.BINARY,
-                    List.of(new DynamicBytes(creationCode(deployment))))
-                .estimate();
-    return new Step("deploy the ERC-7786 gateway", install.costing(cost));
+  public static Step installStep(WritableChain deployment, Recorder recorder) throws IOException {
+    byte[] code = creationCode(deployment);
+    Wallet wallet = deployment.wallet();
+    return wallet.createOnce(
+        "deploy the ERC-7786 gateway",
+        wallet.creation("gateway", GatewayInstaller.BINARY, List.of(new DynamicBytes(code))),
+        installer ->
+            recorder.record(deployment.file().withGateway(create2Address(installer, code))));
   }
 
-  /**
-   * Deploys a gateway with the wallet's account as its administrator, and returns the chain file
-   * with the gateway's address added.
-   */
+  /** Takes {@link #installStep} on a test network, and returns the updated chain file. */
   public static ChainFile install(WritableChain deployment) throws IOException {
-    byte[] code = creationCode(deployment);
-    String installer =
-        deployment
-            .chain()
-            .deployOnce(
-                deployment.wallet(), GatewayInstaller.BINARY, List.of(new DynamicBytes(code)));
-    return deployment.file().withGateway(create2Address(installer, code));
+    List<ChainFile> installed = new ArrayList<>();
+    Unrecorded.run(installStep(deployment, installed::add).work());
+    return installed.getFirst();
   }
 
   /**
@@ -303,7 +294,7 @@ public final class GatewayContract {
 
   private Plan planCall(
       Wallet payer, String description, BigInteger wei, RemoteFunctionCall<?> call) {
-    Step.Task act = payer.transaction(contract, wei, call);
+    Work act = payer.transaction(contract, wei, call);
     return new Plan(payer, wei, List.of(new Step(description, act)));
   }
 

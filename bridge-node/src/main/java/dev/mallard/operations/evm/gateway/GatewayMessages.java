@@ -14,6 +14,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -148,9 +149,8 @@ public final class GatewayMessages {
       BigInteger fee = callView(contract.quote(due.destination, due.gas, bytes));
       var call = contract.pay(due.sendId, due.destination, due.gas, due.envelope, fee);
       total = total.add(fee);
-      Step.Task payment = () -> sent.accept(idIn(payer.send(contract, fee, call)));
-      Step.Cost cost =
-          payer.gas().call(contract.getContractAddress(), fee, call.encodeFunctionCall());
+      Work payment =
+          payer.transaction(contract, fee, call).then(receipt -> sent.accept(idIn(receipt)));
       steps.add(
           new Step(
               "pay "
@@ -159,7 +159,7 @@ public final class GatewayMessages {
                   + Parties.of(due.envelope)
                   + " on "
                   + chainLabel(due.destination),
-              payment.costing(cost)));
+              payment));
     }
     return new Plan(payer, total, steps);
   }

@@ -28,6 +28,7 @@ import dev.mallard.operations.family.model.deploy.DeployRequest;
 import dev.mallard.operations.family.model.deploy.Feedback;
 import dev.mallard.operations.family.model.deploy.RuleText;
 import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -54,12 +55,12 @@ public record EvmTarget(
   }
 
   /** Plans a new deployment, or the rest of an interrupted one. */
-  public DeployDraft draft(ReadLimit.Read<AccountKey> key) throws IOException {
+  public DeployDraft draft(ReadLimit.Read<AccountKey> key, EarlierRuns earlier) throws IOException {
     requireBridgeable();
     AccountKey administrator = key.run();
     BigInteger stakeMin = Amounts.toWei(request.rules().bondMin().orElse(DefaultRules.BOND_MIN));
     Safeguards safeguards = safeguards();
-    Wallet admin = Wallet.open(chain, administrator);
+    Wallet admin = Wallet.open(chain, administrator, earlier);
     admin.requireCanDeploy();
     ChainFile plan = plan(admin);
     chain.setCurrency(plan.currency());

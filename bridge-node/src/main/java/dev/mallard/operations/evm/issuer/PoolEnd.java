@@ -14,7 +14,6 @@ import dev.mallard.operations.evm.route.GasPoolContract;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -198,7 +197,9 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
     String label = "offer " + destination + " ";
     // A repeated export must plan the same call while the Safe's owners sign it.
     Instant expiry =
-        Runner.newest(wallet, label)
+        wallet
+            .history()
+            .newest(label)
             .map(earlier ->
                 Instant.ofEpochSecond(Long.parseLong(earlier.label().substring(label.length()))))
             .filter(renewal::isBefore)
@@ -215,12 +216,11 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
         };
     var call =
         wrapper().setOffer(number(destination), rate, BigInteger.valueOf(expiry.getEpochSecond()));
-    return Runner.labelled(
-        label + expiry.getEpochSecond(),
-        new Step(
+    return new Step(
             "sell " + describe(destination, new Offer(rate, expiry)),
             isDone,
-            wallet.transaction(wrapper(), call)));
+            wallet.transaction(wrapper(), call))
+        .labelled(label + expiry.getEpochSecond());
   }
 
   /** Describes an offer, as in "the native token of chain 2 for 0.5 ETH each, until …". */
@@ -250,14 +250,14 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
 
   /** Returns a plan that pays into the pool, each time that it runs. */
   public Plan planFunding(Wallet wallet, BigInteger wei) {
-    Step.Task payment = () -> wallet.chain().transfer(wallet, address.toHex(), wei);
+
     Step step =
         new Step(
             "send "
                 + chain.currency().exact(wei)
                 + " to the gas pool of the sponsor "
                 + Eip55.checksummed(sponsor),
-            payment.costing(wallet.gas().call(address.toHex(), wei, "0x")));
+            wallet.call(address.toHex(), wei, "0x").endingBatch());
     return new Plan(wallet, wei, List.of(step.paying("fund " + wei + " " + address.toHex())));
   }
 

@@ -247,23 +247,16 @@ public final class PoolSetup {
       BridgeAddress sponsor = sponsorOn(chain);
       Address outbox = new Address(chains.file(chain).outbox().toHex());
       Address owner = new Address(sponsor.toHex());
-      Step.Task deploy =
-          () -> {
-            BridgeAddress pool =
-                BridgeAddress.fromHex(
-                    wallet.chain().deployOnce(wallet, GasPool.BINARY, List.of(outbox, owner)));
-            deployed.put(chain, pool);
-            listing.record(chain, pool);
-          };
-      plans.add(
-          wallet.plan(
-              List.of(
-                  new Step(
-                      "deploy a gas pool of the sponsor " + Eip55.checksummed(sponsor),
-                      deploy.costing(
-                          wallet
-                              .gas()
-                              .deployment("gas pool", GasPool.BINARY, List.of(outbox, owner)))))));
+      Step deploy =
+          wallet.createOnce(
+              "deploy a gas pool of the sponsor " + Eip55.checksummed(sponsor),
+              wallet.creation("gas pool", GasPool.BINARY, List.of(outbox, owner)),
+              address -> {
+                BridgeAddress pool = BridgeAddress.fromHex(address);
+                deployed.put(chain, pool);
+                listing.record(chain, pool);
+              });
+      plans.add(wallet.plan(List.of(deploy)));
     }
     return plans;
   }

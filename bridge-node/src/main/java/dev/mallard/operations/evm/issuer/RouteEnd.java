@@ -265,8 +265,7 @@ public record RouteEnd(
                         .map(RouteLink::arrivalGas)
                         .orElse(Carrier.Kind.ROUTE.gasMin())),
             issuer.transaction(wrapper(), call));
-    return issuer.following(
-        () -> contract.link(remote).isPresent(), step, wrapper(), call.encodeFunctionCall());
+    return issuer.following(() -> contract.link(remote).isPresent(), step);
   }
 
   /** Returns the arrival gas that a chain needs, now and after its scheduled forks. */

@@ -195,12 +195,7 @@ public record RouteSuccession(
   private static List<Step> concerning(String contract, List<Step> steps) {
     return steps.stream()
         .map(step ->
-            new Step(
-                "for " + contract + ", " + step.description(),
-                step.cost(),
-                step.isDone(),
-                step.task(),
-                step.permanentEffects()))
+            step.shownAs("for " + contract + ", " + step.description(), step.permanentEffects()))
         .toList();
   }
 

@@ -4,19 +4,16 @@ import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.flow.send.TransactionRecord;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.List;
 import java.util.Optional;
 
 /** The steps that deploy and fund a route or a gas pool. A repeated command takes neither twice. */
 public final class SetupSteps {
-  /** The start of the label that {@link ChainClient#deployOnce} gives its transaction. */
-  private static final String CREATION_LABEL = "deploy ";
 
   private SetupSteps() {}
 
@@ -38,7 +35,9 @@ public final class SetupSteps {
    */
   static Optional<BridgeAddress> createdEarlier(Wallet wallet) throws IOException {
     Optional<TransactionRecord> creation =
-        Runner.newest(wallet, CREATION_LABEL)
+        wallet
+            .history()
+            .newest(Wallet.CREATION_LABEL)
             .filter(sent -> sent.status() == TransactionRecord.Status.EXECUTED);
     return creation.isEmpty()
         ? Optional.empty()
@@ -63,23 +62,12 @@ public final class SetupSteps {
     BigInteger before = level.read();
     BigInteger missing = target.subtract(before).max(BigInteger.ZERO);
     Step.Check hasRisen = () -> level.read().compareTo(before) > 0;
-    Step.Task payment =
-        () -> {
-          wallet.awaitEarlier();
-          if (hasRisen.holds()
-              || chain
-                  .transactUnless(hasRisen, wallet, contract.toHex(), missing, "0x")
-                  .isEmpty()) {
-            throw new IOException("the balance has changed meanwhile: repeat the command");
-          }
-        };
+    Work payment =
+        wallet.raising("the balance", hasRisen, wallet.call(contract.toHex(), missing, "0x"));
     return new Step(
-        "send " + chain.currency().exact(missing) + " to " + purpose,
-        0,
-        () -> level.read().compareTo(target) >= 0,
-        payment.costing(wallet.gas().call(contract.toHex(), missing, "0x")),
-        missing,
-        List.of(),
-        "");
+            "send " + chain.currency().exact(missing) + " to " + purpose,
+            () -> level.read().compareTo(target) >= 0,
+            payment)
+        .sending(missing);
   }
 }

@@ -128,7 +128,8 @@ record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRo
         : RouteEnd.describe(custody, token, /* isCreated= */ false);
   }
 
-  Step deployment(DeployedChain deployed, Wallet wallet, SetupSteps.Recorder recorder) {
+  Step deployment(DeployedChain deployed, Wallet wallet, SetupSteps.Recorder recorder)
+      throws IOException {
     return deployment(deployed, wallet, recorder, BridgeAddress.ZERO);
   }
 
@@ -137,7 +138,8 @@ record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRo
       DeployedChain deployed,
       Wallet wallet,
       SetupSteps.Recorder recorder,
-      BridgeAddress predecessor) {
+      BridgeAddress predecessor)
+      throws IOException {
     List<Type> arguments =
         List.of(
             new Address(deployed.file().outbox().toHex()),
@@ -151,14 +153,11 @@ record WantedEnd(RsmId chain, RouteCustody custody, TokenMetadata token, RouteRo
                 createsToken() ? token.name() : "",
                 createsToken() ? token.symbol() : ""),
             new Address(predecessor.toHex()));
-    Step.Task deploy =
-        () -> {
-          String address = deployed.chain().deployOnce(wallet, TokenRoute.BINARY, arguments);
-          recorder.record(chain, BridgeAddress.fromHex(address));
-        };
-    return new Step(
+    return wallet
+        .createOnce(
             "deploy the route's contract, with " + RouteEnd.describe(roles),
-            deploy.costing(wallet.gas().deployment("route", TokenRoute.BINARY, arguments)))
+            wallet.creation("route", TokenRoute.BINARY, arguments).via(deployed.chain()),
+            address -> recorder.record(chain, BridgeAddress.fromHex(address)))
         .permanent("the contract " + describeCustody());
   }
 }

@@ -18,6 +18,7 @@ import dev.mallard.operations.evm.client.TrustReader;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.deliver.SelfDelivery;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.operations.flow.deliver.BundleFetch;
@@ -89,21 +90,30 @@ public final class EvmDelivery {
             + " from "
             + chainLabel(source)
             + (" in " + Plural.of(transactions, "transaction"));
-    return destination.plan(List.of(new Step(description, gas, this::isDone, this::deliverAll)));
+    return destination.plan(
+        List.of(new Step(description, gas, this::isDone, Work.later(this::deliverRest))));
   }
 
-  private void deliverAll() throws IOException {
-    for (Position at = position(); at.count() < target.index(); at = position()) {
-      Position from = at;
-      Step.Task next = () -> deliver(from);
-      next.unlessPreempted(() -> position().count() > from.count()).execute();
+  /** Plans the next transaction, after which the rest is planned again. */
+  private Work deliverRest() throws IOException {
+    Position from = position();
+    if (from.count() >= target.index()) {
+      return Work.none();
     }
+    return Work.inOrder(
+        Work.later(() -> deliver(from)).unlessPreempted(() -> position().count() > from.count()),
+        Work.later(this::deliverRest));
   }
 
-  private void deliver(Position from) throws IOException {
+  private Work deliver(Position from) throws IOException {
     String call = InboxCalls.deliver(fetchAndSimulate(from));
-    TransactionReceipt receipt =
-        chain.transact(destination.wallet(), inbox.getContractAddress(), BigInteger.ZERO, call);
+    return destination
+        .wallet()
+        .call(inbox.getContractAddress(), BigInteger.ZERO, call)
+        .then(this::noteReplies);
+  }
+
+  private void noteReplies(TransactionReceipt receipt) throws IOException {
     SentSearch.in(receipt.getLogs(), destination.file(), source)
         .forEach(reply -> order.onReply(reply.entry().index()));
   }

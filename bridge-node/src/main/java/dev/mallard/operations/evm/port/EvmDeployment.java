@@ -48,6 +48,7 @@ import dev.mallard.operations.family.model.price.FeedAnswer;
 import dev.mallard.operations.family.model.price.PriceCouncil;
 import dev.mallard.operations.family.model.recover.RecoveryFacts;
 import dev.mallard.operations.family.model.stream.StandingProof;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -66,6 +67,7 @@ public final class EvmDeployment implements OpenedChain {
   private static final Duration BLOCK_AGE_USUAL = Duration.ofHours(2);
 
   private final DeployedChain chain;
+  private final EarlierRuns earlier;
   private final EvmTransferTerms terms;
   private final TokenList tokens;
   private final PolledChain polled;
@@ -74,11 +76,12 @@ public final class EvmDeployment implements OpenedChain {
   private final Map<BridgeAddress, Wallet> wallets = new HashMap<>();
 
   public EvmDeployment(DeployedChain chain) {
-    this(chain, Access.COMMAND);
+    this(chain, Access.COMMAND, EarlierRuns.NONE);
   }
 
-  private EvmDeployment(DeployedChain chain, Access access) {
+  private EvmDeployment(DeployedChain chain, Access access, EarlierRuns earlier) {
     this.chain = chain;
+    this.earlier = earlier;
     this.terms = new EvmTransferTerms(chain, new EvmInbox(chain), access);
     this.polled = new PolledChain(chain);
     this.tokens = new TokenList(chain);
@@ -87,13 +90,14 @@ public final class EvmDeployment implements OpenedChain {
   }
 
   /** Opens a chain with the client that suits the access. */
-  public static EvmDeployment open(ChainFile file, Access access) throws IOException {
+  public static EvmDeployment open(ChainFile file, Access access, EarlierRuns earlier)
+      throws IOException {
     ChainClient client =
         switch (access) {
           case COMMAND -> ChainClient.connect(file);
           case THIRD_PARTIES -> ChainClient.openForThirdParties(file.id().value(), file.rpc());
         };
-    return new EvmDeployment(new DeployedChain(file, client), access);
+    return new EvmDeployment(new DeployedChain(file, client), access, earlier);
   }
 
   /**
@@ -220,11 +224,11 @@ public final class EvmDeployment implements OpenedChain {
   private synchronized Wallet wallet(AccountKey key) throws IOException {
     Optional<BridgeAddress> account = Wallet.accountOf(key);
     if (account.isEmpty()) {
-      return Wallet.openOrReadOnly(chain.chain(), key);
+      return Wallet.readOnly(chain.chain(), key);
     }
     Wallet wallet = wallets.get(account.get());
     if (wallet == null) {
-      wallet = Wallet.open(chain.chain(), key);
+      wallet = Wallet.open(chain.chain(), key, earlier);
       wallets.put(account.get(), wallet);
     }
     return wallet;

@@ -14,12 +14,14 @@ import dev.mallard.operations.evm.install.StakeSelection;
 import dev.mallard.operations.family.Network;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.account.AccountBalance;
 import dev.mallard.operations.family.model.account.NetworkId;
 import dev.mallard.operations.family.model.deploy.Assessment;
 import dev.mallard.operations.family.model.deploy.DeployDraft;
 import dev.mallard.operations.family.model.deploy.DeployRequest;
 import dev.mallard.operations.family.model.deploy.Feedback;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -78,12 +80,13 @@ public final class EvmNetwork implements Network {
   @Override
   public Plan planPayments(
       AccountKey payer,
+      EarlierRuns earlier,
       List<String> recipients,
       BigInteger amount,
       BiConsumer<String, String> onPaid)
       throws IOException {
     ChainClient chain = client(paymentProfile());
-    Wallet wallet = Wallet.open(chain, payer);
+    Wallet wallet = Wallet.open(chain, payer, earlier);
     List<Step> steps = new ArrayList<>();
     for (String to : recipients) {
       BridgeAddress recipient = Eip55.parse(to);
@@ -95,11 +98,14 @@ public final class EvmNetwork implements Network {
                 + id().label()
                 + ", where the tokens may be lost: use a wallet for it");
       }
-      Step.Task pay = () -> onPaid.accept(to, chain.transfer(wallet, recipient.toHex(), amount));
+      Work pay =
+          wallet
+              .payment(recipient.toHex(), amount)
+              .then(receipt -> onPaid.accept(to, receipt.getTransactionHash()));
       steps.add(
           new Step(
                   "send " + chain.currency().exact(amount) + " to " + to + " on " + id().label(),
-                  pay.costing(wallet.gas().transfer(recipient.toHex(), amount)))
+                  pay)
               .paying(amount + " " + recipient.toHex()));
     }
     return new Plan(wallet, amount.multiply(BigInteger.valueOf(steps.size())), steps);
@@ -128,9 +134,12 @@ public final class EvmNetwork implements Network {
 
   @Override
   public DeployDraft planDeployment(
-      DeployRequest request, ReadLimit.Read<AccountKey> administrator, Feedback feedback)
+      DeployRequest request,
+      ReadLimit.Read<AccountKey> administrator,
+      EarlierRuns earlier,
+      Feedback feedback)
       throws IOException {
-    return target(request, feedback).draft(administrator);
+    return target(request, feedback).draft(administrator, earlier);
   }
 
   @Override

@@ -22,6 +22,7 @@ import dev.mallard.operations.family.OutboxPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.claim.Claimable;
 import dev.mallard.operations.family.model.claim.TransferEntry;
@@ -117,7 +118,7 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
       return Optional.of(Claimable.Blocked.byKey(transfer.id(), chain.file().label()));
     }
 
-    Step.Task send = chain.transaction(outbox, outbox.sendCancellation(remote, cause));
+    Work send = chain.transaction(outbox, outbox.sendCancellation(remote, cause));
     Step step = new Step(description, isSent, send.unlessPreempted(isSent));
     return Optional.of(
         new Claimable.Due(chain.plan(List.of(step)), () -> List.of(ClaimText.thenClaim(source))));

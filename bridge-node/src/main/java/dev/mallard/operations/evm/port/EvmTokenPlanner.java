@@ -120,9 +120,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
   }
 
   @Override
-  public Plan transfer(
-      TransferPlan transfer, Consumer<String> progress, Consumer<SentTransfer> onSent)
-      throws IOException {
+  public Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException {
     return new TokenSender(chain).send(chain.wallet(), transfer, onSent);
   }
 

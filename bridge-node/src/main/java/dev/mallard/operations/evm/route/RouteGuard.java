@@ -9,6 +9,7 @@ import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -69,8 +70,7 @@ public final class RouteGuard {
 
   private Plan plan(String description, RemoteFunctionCall<?> call, Step.Check isDone)
       throws IOException {
-    Step.Task task =
-        chain.wallet().confirmedTransaction(route, call, Contention.REPEATABLE, isDone);
-    return chain.plan(List.of(new Step(description, isDone, task))).remaining();
+    Work work = chain.wallet().confirmedTransaction(route, call, Contention.REPEATABLE, isDone);
+    return chain.plan(List.of(new Step(description, isDone, work))).remaining();
   }
 }

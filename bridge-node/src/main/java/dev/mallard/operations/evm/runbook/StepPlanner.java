@@ -24,7 +24,6 @@ import dev.mallard.operations.family.model.recover.RecoveryStep.Action;
 import dev.mallard.operations.family.model.recover.RecoveryStep.Actor;
 import dev.mallard.operations.flow.audit.Containment;
 import dev.mallard.operations.flow.recover.Runbook;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -123,7 +122,7 @@ public record StepPlanner(WritableChain chain) {
     }
     // The chain has shown that the step is open. An equal proposal of an earlier run must not
     // count.
-    Runner.forget(wallet(), "propose ");
+    wallet().history().forget("propose ");
     Optional<CouncilClient> council = CouncilClient.at(chain, holder);
     if (council.isEmpty()) {
       return Optional.empty();
@@ -149,7 +148,7 @@ public record StepPlanner(WritableChain chain) {
   /** Plans the call of a step whose role the account itself has. */
   private Plan planOwnCall(RecoveryStep step, Encoder encoder) throws IOException {
     // The chain has shown that the step is open. An equal call of an earlier run must not count.
-    Runner.forget(wallet(), "call ");
+    wallet().history().forget("call ");
     if (step.action().actor() == Actor.GUARDIAN) {
       return planSwitch(step);
     }
@@ -181,9 +180,7 @@ public record StepPlanner(WritableChain chain) {
     Plan plan =
         new EvmPauseSwitch(chain, part, BigInteger.valueOf(step.remote().value()))
             .plan(wallet(), pauses);
-    return pauses
-        ? plan.guardedBy((_, execution) -> Runner.current().orElseThrow().runUrgently(execution))
-        : plan;
+    return pauses ? plan.handled(Plan.Handling.URGENT) : plan;
   }
 
   private Plan planDelivery(

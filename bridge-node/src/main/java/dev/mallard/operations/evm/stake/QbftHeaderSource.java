@@ -9,10 +9,10 @@ import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Creation;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,11 +72,11 @@ record QbftHeaderSource(ChainClient chain) implements Source {
   public List<Step> planRefresh(BridgeAddress module, Wallet payer) throws IOException {
     QbftHeaderStake adapter = chain.load(QbftHeaderStake::load, module.toHex());
     Step.Check isCurrent = () -> discrepancy(module).isEmpty();
-    Step.Task submit =
+    Work.Planning submit =
         () -> {
           payer.requireSigner(
               "the proof of the validator list needs recent blocks: repeat this command once a bridge node has recorded the list");
-          payer.send(adapter, BigInteger.ZERO, adapter.submit(proof(recorded(module).size())));
+          return payer.transaction(adapter, adapter.submit(proof(recorded(module).size())));
         };
     Step.Cost cost =
         () -> payer.gas().call(adapter, adapter.submit(proof(recorded(module).size()))).estimate();
@@ -87,7 +87,7 @@ record QbftHeaderSource(ChainClient chain) implements Source {
             new Step(
                 "record the chain's changed validator list",
                 isCurrent,
-                submit.costing(cost).unlessPreempted(isCurrent)));
+                new Work.Deferred(submit, cost).unlessPreempted(isCurrent)));
   }
 
   private Set<BridgeAddress> listed() throws IOException {

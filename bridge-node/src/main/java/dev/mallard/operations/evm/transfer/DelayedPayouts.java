@@ -13,12 +13,13 @@ import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.evm.client.EventQuery;
+import dev.mallard.operations.evm.client.EvmCall.GasBound;
 import dev.mallard.operations.evm.client.Wallet;
-import dev.mallard.operations.evm.client.Wallet.GasBound;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
@@ -238,7 +239,7 @@ public final class DelayedPayouts {
       }
     }
     for (Payout payout : payouts) {
-      Step.Task task =
+      Work release =
           isSelected
               ? payer.transaction(bridge, call(payout, to))
               : payer.boundedTransaction(bridge, call(payout, to), boundOf(payout));
@@ -252,7 +253,7 @@ public final class DelayedPayouts {
                   + Erc20Metadata.describe(deployment, payout.token(), payout.amount()),
               GAS,
               () -> isReleasedOrCancelled(payout),
-              task.unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
+              release.unlessPreempted(() -> to.isEmpty() && wasReleased(payout))));
     }
     return payer.plan(steps);
   }

@@ -20,7 +20,7 @@ import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.operations.flow.guide.SendCheck;
 import dev.mallard.operations.flow.guide.TrustWarnings;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
@@ -191,8 +191,11 @@ public final class Migration {
             bridges.origin().file());
     return List.of(
         migrator.planPreparation(prepaid),
-        Runner.once(
-            sender.send(holder, transfer, sent -> firstLeg = sent), List.of(Runner.TRANSFER)));
+        holder
+            .history()
+            .once(
+                sender.send(holder, transfer, sent -> firstLeg = sent),
+                List.of(Executor.TRANSFER)));
   }
 
   /** Returns the message ID of the transfer over the old bridge, which must have been sent. */

@@ -12,7 +12,6 @@ import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.operations.evm.code.DeployedCode;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -53,7 +52,9 @@ public final class MigratorContract {
     Optional<BridgeAddress> existing =
         address.isPresent()
             ? address
-            : Runner.executed(payer, DEPLOYMENT)
+            : payer
+                .history()
+                .executed(DEPLOYMENT)
                 .map(earlier -> payer.contractAt(BigInteger.valueOf(earlier.signed().slot())));
     this.isNew = existing.isEmpty();
     BridgeAddress migratorAddress = existing.orElseGet(() -> payer.contractAt(payer.nonce()));
@@ -86,32 +87,33 @@ public final class MigratorContract {
   /**
    * Returns a plan that deploys the Migrator if necessary, and prepays the given amount for fees.
    */
-  Plan planPreparation(BigInteger wei) {
+  Plan planPreparation(BigInteger wei) throws IOException {
     Wallet payer = origin.wallet();
     List<Step> steps = new ArrayList<>();
     if (isNew) {
       steps.add(
           new Step(
                   "deploy a Migrator at " + address().toHex(),
-                  Runner.labelled(DEPLOYMENT, this::deploy)
-                      .costing(payer.gas().deployment("Migrator", Migrator.BINARY, arguments())))
+                  payer
+                      .creation("Migrator", Migrator.BINARY, arguments())
+                      .then(_ -> requireGenuine()))
+              .labelled(DEPLOYMENT)
               .paying("migrator " + address().toHex()));
     }
     if (wei.signum() > 0) {
       steps.add(
           new Step(
                   "prepay the successor's fee to the Migrator",
-                  () ->
-                      payer.send(contract, wei, contract.deposit(payer.address(), BigInteger.ZERO)))
+                  payer
+                      .transaction(
+                          contract, wei, contract.deposit(payer.address(), BigInteger.ZERO))
+                      .costing(Step.Cost.UNKNOWN)
+                      .endingBatch())
               .paying("prepayment"));
     }
-    return Runner.once(
-        new Plan(payer, wei, steps), wei.signum() > 0 ? List.of("prepayment") : List.of());
-  }
-
-  private void deploy() throws IOException {
-    origin.chain().deploy(origin.wallet(), Migrator.BINARY, arguments());
-    requireGenuine();
+    return payer
+        .history()
+        .once(new Plan(payer, wei, steps), wei.signum() > 0 ? List.of("prepayment") : List.of());
   }
 
   /** Checks the deployed code, which includes both bridges' addresses. */

@@ -11,11 +11,13 @@ import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.evm.client.EventLogs;
+import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.message.Lookup;
 import dev.mallard.operations.family.model.transfer.ContractCall;
@@ -39,8 +41,8 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
 
 /**
- * Builds, sends and finds the transfers from an EVM chain. A transfer's calls are the same whether
- * the account's own key, a multisig's owners, a bundler or a sponsor submits them.
+ * Plans and finds the transfers from an EVM chain. A transfer's calls are the same whether the
+ * account's own key, a multisig's owners, a bundler or a sponsor submits them.
  */
 public record TokenSender(DeployedChain source) {
   /** The least gas that the TokenBridge accepts for a transfer with data. */
@@ -155,16 +157,9 @@ public record TokenSender(DeployedChain source) {
         List.of(step.paying(purchase.to().toHex() + " " + purchase.data())));
   }
 
-  private interface ReceiptHandler {
-    void accept(TransactionReceipt receipt) throws IOException;
-  }
-
-  private Step step(Wallet wallet, ContractCall call, ReceiptHandler onMined) {
-    String to = call.to().toHex();
-    Step.Task send =
-        () -> onMined.accept(source.chain().transact(wallet, to, call.value(), call.data()));
-    return new Step(
-        call.what(), call.gas(), send.costing(wallet.gas().call(to, call.value(), call.data())));
+  private Step step(Wallet wallet, ContractCall call, Work.Handler<TransactionReceipt> onMined) {
+    EvmCall send = wallet.call(call.to().toHex(), call.value(), call.data()).via(source.chain());
+    return new Step(call.what(), call.gas(), send.then(onMined));
   }
 
   /** Finds the transfers that a mined transaction sent, including those from nested calls. */

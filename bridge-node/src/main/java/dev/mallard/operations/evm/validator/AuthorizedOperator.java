@@ -12,6 +12,7 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.operations.family.model.Step;
@@ -216,9 +217,11 @@ public record AuthorizedOperator(
   }
 
   @Override
-  public Step.Task transaction(
-      StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
+  public EvmCall transaction(StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
     byte[] data = Numeric.hexStringToByteArray(call.encodeFunctionCall());
-    return () -> wallet.send(adapter, value, adapter.execute(validator.toHex(), data));
+    return wallet
+        .transaction(adapter, value, adapter.execute(validator.toHex(), data))
+        .costing(Step.Cost.UNKNOWN)
+        .endingBatch();
   }
 }

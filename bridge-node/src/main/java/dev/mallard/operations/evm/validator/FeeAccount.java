@@ -16,6 +16,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -188,23 +189,17 @@ public final class FeeAccount {
     List<Step> steps = new ArrayList<>();
     for (EpochFees fees : epochs) {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();
-      Step.Task pay =
+      Work pay =
           payer.transaction(
               outbox,
               outbox.payFees(
                   localChain, BigInteger.valueOf(fees.epoch()), BigInteger.valueOf(fees.index())));
-      Step.Task claim =
-          () -> {
-            if (!isPaid.holds()) {
-              // Another account may have claimed the fees since the plan was shown.
-              pay.execute();
-            }
-          };
+      // Another account may have claimed the fees since the plan was shown.
       steps.add(
           new Step(
               "claim the fees of epoch " + fees.epoch() + " for " + key.toHex(),
               isPaid,
-              claim.costing(pay.cost())));
+              pay.unless(isPaid)));
     }
     return payer.plan(steps);
   }

@@ -1,6 +1,7 @@
 package dev.mallard.operations.evm.validator;
 
 import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.operations.family.model.Step;
@@ -25,8 +26,8 @@ public interface Operator {
   /** Returns the operator's stake in a stake module, or empty if the module does not answer. */
   Optional<BigInteger> stakeIn(StakeModule module) throws IOException;
 
-  /** Returns a task that makes a call of the registry with the given value in wei. */
-  Step.Task transaction(StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call);
+  /** Returns a call of the registry with the given value in wei. */
+  EvmCall transaction(StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call);
 
   /** A wallet that calls the registry itself. */
   record Direct(Wallet wallet) implements Operator {
@@ -46,7 +47,7 @@ public interface Operator {
     }
 
     @Override
-    public Step.Task transaction(
+    public EvmCall transaction(
         StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
       return wallet.transaction(registry, value, call);
     }

@@ -20,10 +20,11 @@ import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.validator.BondPlan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.family.model.validator.StakeLimits;
-import dev.mallard.operations.flow.send.Runner;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -319,7 +320,7 @@ public final class Registration implements RegistryPlanner {
    * @param next the new key, whose account pays for a heartbeat that it sends itself
    */
   @Override
-  public Plan planKeyRotation(AccountKey next) throws IOException {
+  public Plan planKeyRotation(AccountKey next, EarlierRuns earlier) throws IOException {
     requireRegistered();
     String successor = next.evmAddress().toHex();
     Registration after = withKey(next.evmAddress());
@@ -331,15 +332,16 @@ public final class Registration implements RegistryPlanner {
     } else if (!hasStakingModule() && !isListed()) {
       throw new IOException(key.toHex() + " has left: first rejoin with `mallard validator join`");
     }
-    Wallet nextWallet = Wallet.open(chain, next);
+    Wallet nextWallet = Wallet.open(chain, next, earlier);
     String label = "heartbeat";
     Step heartbeat =
         new Step(
-            "send a heartbeat for " + successor,
-            () ->
-                after.isRegistered()
-                    || (Runner.executed(nextWallet, label).isPresent() && after.isAwake()),
-            Runner.labelled(label, nextWallet.transaction(registry, registry.awake())));
+                "send a heartbeat for " + successor,
+                () ->
+                    after.isRegistered()
+                        || (nextWallet.history().executed(label).isPresent() && after.isAwake()),
+                nextWallet.transaction(registry, registry.awake()))
+            .labelled(label);
     byte[] proof = proof(next.bridgeSigner());
     Step replace =
         new Step(
@@ -426,25 +428,13 @@ public final class Registration implements RegistryPlanner {
    * @param hasRisen whether another command has bonded since planning; the call then fails without
    *     paying
    */
-  private Step.Task bonding(BigInteger wei, RemoteFunctionCall<?> call, Step.Check hasRisen) {
-    if (wei.signum() == 0) {
-      return transaction(wei, call);
-    }
-    String to = registry.getContractAddress();
-    Step.Task bond =
-        () -> {
-          owner.awaitEarlier();
-          if (hasRisen.holds()
-              || chain
-                  .transactUnless(hasRisen, owner, to, wei, call.encodeFunctionCall())
-                  .isEmpty()) {
-            throw new IOException("the bond has changed meanwhile: repeat the command");
-          }
-        };
-    return bond.costing(owner.gas().call(to, wei, call.encodeFunctionCall()));
+  private Work bonding(BigInteger wei, RemoteFunctionCall<?> call, Step.Check hasRisen) {
+    return wei.signum() == 0
+        ? transaction(wei, call)
+        : owner.raising("the bond", hasRisen, owner.transaction(registry, wei, call));
   }
 
-  private Step.Task transaction(BigInteger value, RemoteFunctionCall<?> call) {
+  private Work transaction(BigInteger value, RemoteFunctionCall<?> call) {
     return operator.transaction(registry, value, call);
   }
 

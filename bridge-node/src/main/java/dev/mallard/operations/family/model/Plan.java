@@ -6,24 +6,41 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The steps that one account is about to take on one chain. Commands show them before they run.
+ * The steps that one account is about to take on one chain. It is a value, which the executor
+ * shows, and then sends or exports.
  *
  * @param value the amount that the plan transfers while any step remains, besides {@link Step#sent}
+ * @param preparations run after the user's confirmation, and before the first step
  */
-public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard) {
-  private static final Guard UNGUARDED = (_, execution) -> execution.execute();
-
+public record Plan(
+    Payer payer,
+    BigInteger value,
+    List<Step> steps,
+    List<Preparation> preparations,
+    Handling handling) {
   public Plan {
     steps = List.copyOf(steps);
+    preparations = List.copyOf(preparations);
   }
 
-  /** Creates a plan without a guard. */
+  /** Creates an ordinary plan without preparations. */
   public Plan(Payer payer, BigInteger value, List<Step> steps) {
-    this(payer, value, steps, UNGUARDED);
+    this(payer, value, steps, List.of(), Handling.ORDINARY);
+  }
+
+  /** How the executor treats a plan's transactions. Each constant includes the one before it. */
+  public enum Handling {
+    ORDINARY,
+    /** Every step counts as {@linkplain Step#isGuarded guarded}. */
+    GUARDED,
+    /**
+     * The transactions replace the account's pending ones, as those of {@code mallard pause} do.
+     * They must do no harm if they execute twice.
+     */
+    URGENT
   }
 
   /** The account that pays for a plan. */
@@ -44,51 +61,39 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
     /** Prices a {@link Plan#cost}, and reads the account's balance. */
     Estimate estimate(BigInteger cost, BigInteger sent) throws IOException;
 
-    /** Sets the receiver of progress lines during long waits. */
-    default void reportTo(Consumer<String> progress) {}
-
     /** Returns the exception to report for a step's failure. */
     IOException explain(Step step, IOException failure);
   }
 
-  /** Surrounds the execution of a plan that the user has confirmed. */
+  /** Checks a chain or writes a file, and sends nothing. It throws to prevent what follows. */
   @FunctionalInterface
-  public interface Guard {
-    /** Runs {@code execution}, which takes the plan's steps, or throws to prevent it. */
-    void run(Plan plan, Step.Task execution) throws IOException;
+  public interface Preparation {
+    void run() throws IOException;
   }
 
   /** Returns this plan with other steps. */
   public Plan with(List<Step> changed) {
-    return new Plan(payer, value, changed, guard);
+    return new Plan(payer, value, changed, preparations, handling);
   }
 
-  public boolean isGuarded() {
-    return !guard.equals(UNGUARDED);
+  /** Returns this plan with at least the given handling. */
+  public Plan handled(Handling least) {
+    Handling stricter = least.compareTo(handling) > 0 ? least : handling;
+    return new Plan(payer, value, steps, preparations, stricter);
   }
 
-  /** Returns this plan with one more guard, which surrounds the existing ones. */
-  public Plan guardedBy(Guard outer) {
-    return new Plan(
-        payer,
-        value,
-        steps,
-        (plan, execution) -> outer.run(plan, () -> guard.run(plan, execution)));
-  }
-
-  /** Returns this plan with work that runs after the confirmation and before the first step. */
-  public Plan after(Step.Task preparation) {
-    return guardedBy((_, execution) -> {
-      preparation.execute();
-      execution.execute();
-    });
+  /** Returns this plan as a guarded one, with a preparation that precedes the existing ones. */
+  public Plan after(Preparation first) {
+    List<Preparation> all = Stream.concat(Stream.of(first), preparations.stream()).toList();
+    return new Plan(payer, value, steps, all, handling).handled(Handling.GUARDED);
   }
 
   /** Appends a plan of the same account, whose balance must then cover both before either runs. */
   public Plan and(Plan next) {
     List<Step> both = Stream.concat(steps.stream(), next.steps.stream()).toList();
-    Plan joined = new Plan(payer, value.add(next.value), both, next.guard);
-    return isGuarded() ? joined.guardedBy(guard) : joined;
+    List<Preparation> all =
+        Stream.concat(preparations.stream(), next.preparations.stream()).toList();
+    return new Plan(payer, value.add(next.value), both, all, handling).handled(next.handling);
   }
 
   /** Returns this plan with one more effect of its last step that cannot be undone. */
@@ -106,7 +111,8 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
         remaining.add(step);
       }
     }
-    return new Plan(payer, remaining.isEmpty() ? BigInteger.ZERO : value, remaining, guard);
+    BigInteger left = remaining.isEmpty() ? BigInteger.ZERO : value;
+    return new Plan(payer, left, remaining, preparations, handling);
   }
 
   /** Describes each step in the imperative, as in "deploy the Outbox". */
@@ -138,44 +144,9 @@ public record Plan(Payer payer, BigInteger value, List<Step> steps, Guard guard)
         BigInteger.valueOf(cost()), steps.stream().map(Step::sent).reduce(value, BigInteger::add));
   }
 
-  /** Executes the steps in order, without reporting progress. */
-  public void execute() throws IOException {
-    run(_ -> {});
-  }
-
   /**
-   * Executes the steps in order.
-   *
-   * @param progress receives a line for each completed step, and during long waits
-   * @throws Step.SkippedException if some steps were skipped, and all others have succeeded
-   * @throws IOException if a step fails; the steps before it need not be repeated
-   */
-  public void run(Consumer<String> progress) throws IOException {
-    payer.reportTo(progress);
-    guard.run(this, () -> runSteps(progress));
-  }
-
-  private void runSteps(Consumer<String> progress) throws IOException {
-    List<String> skipped = new ArrayList<>();
-    for (Step step : steps) {
-      try {
-        step.task().execute();
-        progress.accept("done: " + step.description());
-      } catch (Step.SkippedException skip) {
-        progress.accept("skipped: " + step.description() + " (" + skip.getMessage() + ")");
-        skipped.add("did not " + step.description() + ": " + skip.getMessage());
-      } catch (IOException failure) {
-        throw payer.explain(step, failure);
-      }
-    }
-    if (!skipped.isEmpty()) {
-      throw new Step.SkippedException(String.join("; ", skipped));
-    }
-  }
-
-  /**
-   * Returns whether a failure of {@link #run} has left a transaction for which the payer's later
-   * ones would wait.
+   * Returns whether a failure of this plan has left a transaction for which the payer's later ones
+   * would wait.
    */
   public boolean blocksPayer(IOException failure) {
     return failure instanceof PendingException;

@@ -8,6 +8,7 @@ import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.claim.Claimable;
@@ -142,14 +143,16 @@ record RouteClaims(ClaimChains chains) {
     }
     List<String> next = new ArrayList<>();
     Step step = rejection.steps().getFirst();
-    Step.Task task =
+    Work.Planning advise =
         () -> {
-          step.task().execute();
           next.add(
               ("The rejection crosses to " + source)
                   + (", which pays the refund. To track it:  mallard message " + routed.id()));
+          return Work.none();
         };
-    Plan last = rejection.with(List.of(step.with(step.isDone(), task)));
+    Plan last =
+        rejection.with(
+            List.of(step.with(step.isDone(), Work.inOrder(step.work(), Work.later(advise)))));
     Plan plan = before.map(first -> first.and(last)).orElse(last);
     return ifAffordable(routed, new Claimable.Due(plan, () -> next));
   }

@@ -75,7 +75,7 @@ public final class Connection {
     FINISH
   }
 
-  /** A plan was declined or only shown, before the chains were connected. */
+  /** A plan was declined, exported or only shown, before the chains were connected. */
   private record Stopped(Result result) implements State {}
 
   /** A final state. */
@@ -141,7 +141,7 @@ public final class Connection {
   private State beginEpochs() throws IOException {
     List<Planner> planners = administered.stream().map(Side::planner).toList();
     Result end = FirstEpochs.begin(planners, chains(), terms, dialog, review);
-    if (review.isEmpty()) {
+    if (review.isEmpty() && end != Result.EXPORTED) {
       for (Side side : administered) {
         Review.requireExpected(side, terms);
       }
@@ -304,7 +304,7 @@ public final class Connection {
     }
   }
 
-  /** Ends a run whose plan was declined or only shown. */
+  /** Ends a run whose plan was not executed. */
   private Result stop(Result end) throws IOException {
     if (end == Result.ONLY_SHOWN) {
       escrowWarnings().values().forEach(dialog::println);
@@ -423,7 +423,7 @@ public final class Connection {
     if (isDone) {
       // A missing or invalid gateway is reported, but does not fail the connection.
       Result linked = linkGateways(administered.getFirst());
-      if (linked == Result.REFUSED) {
+      if (linked == Result.REFUSED || linked == Result.EXPORTED) {
         return linked;
       }
       if (linked.isDone()) {
@@ -434,6 +434,9 @@ public final class Connection {
     // No request may follow the hand-over: if it failed, this key could not repeat the run.
     Map<Side, String> risks = escrowWarnings();
     Result end = isHandingOver ? handOver() : Result.DONE;
+    if (end == Result.EXPORTED) {
+      return end;
+    }
     if (isHandingOver && end.isDone()) {
       withCouncil().forEach(risks::remove);
     }

@@ -12,6 +12,8 @@ public interface Dialog {
     /** The run has taken its own steps, and the other chain's administrator must still act. */
     UNFINISHED,
     ONLY_SHOWN,
+    /** The next transactions wait in a file, so the run must end at once. */
+    EXPORTED,
     REFUSED;
 
     public boolean isDone() {

@@ -54,6 +54,9 @@ public final class FirstEpochs {
       plans.add(planner.beginFirstEpoch(candidates));
     }
     Dialog.Result result = dialog.execute(plans);
+    if (result == Dialog.Result.EXPORTED) {
+      return result;
+    }
     // This comes last, because an earlier run's activation can be mined at any time until now.
     for (Planner planner : planners) {
       planner.verifyFirstEpoch();

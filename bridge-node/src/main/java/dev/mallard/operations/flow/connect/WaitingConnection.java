@@ -4,7 +4,6 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
-import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.flow.connect.Connection.Outcome;
 import dev.mallard.operations.flow.connect.Dialog.Result;
 import java.io.IOException;
@@ -135,6 +134,9 @@ public final class WaitingConnection {
   private final class VerifyingDialog implements Dialog {
     private final Side first;
 
+    /** The plan that has passed its verification, and has not been seen to succeed. */
+    private Optional<Plan> running = Optional.empty();
+
     VerifyingDialog(Side first) {
       this.first = first;
     }
@@ -148,13 +150,32 @@ public final class WaitingConnection {
 
     @Override
     public Result execute(List<? extends Plan> plans) throws IOException {
-      return dialog.execute(plans.stream().map(plan -> plan.guardedBy(this::run)).toList());
+      running = Optional.empty();
+      try {
+        Result end =
+            dialog.execute(plans.stream().map(plan -> plan.after(() -> verify(plan))).toList());
+        onPlanEnded();
+        return end;
+      } catch (IOException failure) {
+        // An unconfirmed EVM transaction may still be mined, so a retry could pay for it twice.
+        // Algorand rejects a repeated step at no cost, except a rate limit, which is set again.
+        boolean isFinal =
+            running
+                .filter(plan -> plan.blocksPayer(failure) || failure.getCause() instanceof Refusal)
+                .isPresent();
+        throw isFinal ? new Refusal(failure) : failure;
+      }
     }
 
-    private void run(Plan plan, Step.Task execution) throws IOException {
-      if (plan.descriptions().isEmpty()) {
-        return;
+    private void onPlanEnded() {
+      if (running.isPresent()) {
+        failures = 0;
       }
+      running = Optional.empty();
+    }
+
+    private void verify(Plan plan) throws IOException {
+      onPlanEnded();
       Comparison.requireNoError(Comparison.compare(first.chain(), first.remote()));
       review.verifyBoth(first);
       if (++batches > BATCHES_MAX) {
@@ -163,15 +184,7 @@ public final class WaitingConnection {
                 + BATCHES_MAX
                 + " batches of transactions: check both RPC nodes, then repeat this command");
       }
-      try {
-        execution.execute();
-      } catch (IOException failure) {
-        // An unconfirmed EVM transaction may still be mined, so a retry could pay for it twice.
-        // Algorand rejects a repeated step at no cost, except a rate limit, which is set again.
-        boolean isFinal = plan.blocksPayer(failure) || failure.getCause() instanceof Refusal;
-        throw isFinal ? new Refusal(failure) : failure;
-      }
-      failures = 0;
+      running = Optional.of(plan);
     }
   }
 }

@@ -61,6 +61,7 @@ final class Exports {
   private List<String> planned = List.of();
 
   private @Nullable ExportPort<?> batchPort;
+  private Optional<Execution.ExportedFile> newestFile = Optional.empty();
   private boolean isLastPlan;
   private boolean hasFoundExecution;
   private boolean hasDiscarded;
@@ -79,6 +80,10 @@ final class Exports {
 
   boolean hasFoundExecution() {
     return hasFoundExecution;
+  }
+
+  Optional<Execution.ExportedFile> newestFile() {
+    return newestFile;
   }
 
   void markLastPlan() {
@@ -101,10 +106,10 @@ final class Exports {
   }
 
   /**
-   * Looks up an earlier run's transactions, and ends the command if a payment's file is
-   * outstanding. Any other file is named again only after its steps' checks.
+   * Looks up an earlier run's transactions. Returns the command's end if they have completed it, or
+   * if a payment's file is outstanding. Any other file is named again only after its steps' checks.
    */
-  void resume(TransactionPort<?> sending, RunRecord run) throws IOException {
+  Optional<Execution> resume(TransactionPort<?> sending, RunRecord run) throws IOException {
     ExportPort<?> port = sending.exporter().orElseThrow();
     List<TransactionRecord> open = new ArrayList<>();
     for (Place place :
@@ -124,7 +129,7 @@ final class Exports {
         user.tell(describe(found) + " " + found.status().text() + ".");
 
         if (found.status() == Status.EXECUTED && found.signed().content().containsKey(LAST)) {
-          throw complete(port, place, found);
+          return Optional.of(complete(port, place, found));
         }
         journal.settle(place, found);
         hasFoundExecution |= found.status() == Status.EXECUTED;
@@ -143,16 +148,17 @@ final class Exports {
       }
     }
     if (open.isEmpty()) {
-      return;
+      return Optional.empty();
     }
     if (!invocation.isDryRun()) {
-      throw write(port, open, /* isNew= */ false);
+      return Optional.of(write(port, open, /* isNew= */ false));
     }
     user.tell(describe(open.getFirst()) + " has not been seen on chain.");
+    return Optional.empty();
   }
 
   /** Ends a command whose action is done. Its checks would refuse that action, or plan it again. */
-  private Exported.Complete complete(ExportPort<?> port, Place place, TransactionRecord last)
+  private Execution complete(ExportPort<?> port, Place place, TransactionRecord last)
       throws IOException {
     boolean isOld = port.sinceExecution(last).compareTo(COMPLETION_AGE_MAX) > 0;
     journal.settle(place, last.withoutLabel());
@@ -161,7 +167,7 @@ final class Exports {
           "that completed this command over a day ago. Nothing new was exported: repeat the command only if you want to do the same again");
     }
     user.tell("This command is complete. Another run would be a new request.");
-    return new Exported.Complete();
+    return new Execution.Completed();
   }
 
   /**
@@ -254,38 +260,19 @@ final class Exports {
             + remedy(port, found));
   }
 
-  /** Takes the steps of plans. */
-  @FunctionalInterface
-  interface Execution {
-    void run(List<Plan> plans) throws IOException;
-  }
-
-  /**
-   * Runs plans, and ends the command if they have added transactions. Steps are checked against the
-   * chain's present state, so the file ends before one that depends on it.
-   */
-  void collect(List<Plan> plans, Execution execution) throws IOException {
+  /** Begins to export plans, and returns them in the order in which their steps are added. */
+  List<Plan> begin(List<Plan> plans) {
     // A file is for one account. Steps that belong together, such as a token and its limit, must
     // not be parted by another chain's.
     Map<Plan.Payer, List<Plan>> byPayer =
         plans.stream()
             .collect(Collectors.groupingBy(Plan::payer, LinkedHashMap::new, Collectors.toList()));
     planned = plans.stream().flatMap(plan -> plan.descriptions().stream()).toList();
-    try {
-      for (List<Plan> own : byPayer.values()) {
-        execution.run(own);
-      }
-    } catch (IOException failure) {
-      if (batch.isEmpty()) {
-        throw failure;
-      }
-      user.tell("The next step is checked again after this file. For now: " + failure.getMessage());
-    }
-    finishIfAny();
+    return byPayer.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Adds a transaction to the file, or ends the command if it belongs in a later one. */
-  <U> void add(
+  /** Adds a transaction to the file. Returns false if it belongs in a later one. */
+  <U> boolean add(
       ExportPort<U> port,
       U unsigned,
       String label,
@@ -300,21 +287,27 @@ final class Exports {
     if (!batch.isEmpty()
         && !(batch.getFirst().sender().equals(next.sender())
             && port.fits(Stream.concat(batch.stream(), Stream.of(next)).toList()))) {
-      throw finish();
+      return false;
     }
     boolean isLast = isLastPlan && planned.indexOf(next.step()) == planned.size() - 1;
     batch.add(isLast ? next.with(next.signed().with(LAST, "")) : next);
     batchPort = port;
+    return true;
   }
 
-  void finishIfAny() throws IOException {
-    if (!batch.isEmpty()) {
-      throw finish();
-    }
+  /** Returns whether transactions have been added, and their file has not been written yet. */
+  boolean hasBatch() {
+    return !batch.isEmpty();
   }
 
-  /** Records the added transactions, only then writes their file, and returns the command's end. */
-  private Exported finish() throws IOException {
+  /** Ends the file before a step that is not possible yet. */
+  Execution finishBefore(String obstacle) throws IOException {
+    user.tell("The next step is checked again after this file. For now: " + obstacle);
+    return finish();
+  }
+
+  /** Records the added transactions, and only then writes their file. */
+  Execution finish() throws IOException {
     ExportPort<?> port = Objects.requireNonNull(batchPort);
     String name =
         NAME_TIME.format(clock.instant())
@@ -359,7 +352,7 @@ final class Exports {
         .toList();
   }
 
-  private Exported write(ExportPort<?> port, List<TransactionRecord> transactions, boolean isNew)
+  private Execution write(ExportPort<?> port, List<TransactionRecord> transactions, boolean isNew)
       throws IOException {
     String name = name(transactions.getFirst());
     request()
@@ -390,9 +383,11 @@ final class Exports {
     if (!isNew) {
       user.tell("To plan again, " + remedy(port, transactions.getFirst()) + ".");
     }
-    return new Exported(
-        new Exported.Report(
-            file.toString(), isNew, transactions.getFirst().sender().address(), steps));
+    newestFile =
+        Optional.of(
+            new Execution.ExportedFile(
+                file.toString(), isNew, transactions.getFirst().sender().address(), steps));
+    return new Execution.Exported(newestFile.get());
   }
 
   private static String name(TransactionRecord exported) {

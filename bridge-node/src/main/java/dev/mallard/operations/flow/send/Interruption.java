@@ -14,7 +14,7 @@ final class Interruption {
       for (TransactionRecord one : run.transactions()) {
         if (one.status().isOpen() || one.counts()) {
           lines.add("Interrupted: " + one.describe() + ".");
-          if (one.label().equals(Runner.TRANSFER) && !one.signed().reference().isEmpty()) {
+          if (one.label().equals(Executor.TRANSFER) && !one.signed().reference().isEmpty()) {
             lines.add("Follow it with: mallard transfer --follow " + one.signed().reference());
           }
         }

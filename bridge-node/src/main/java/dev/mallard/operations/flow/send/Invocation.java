@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The properties of a command that the runner uses.
+ * The properties of a command that the executor uses.
  *
  * @param request the command and the arguments that decide what it sends; a repeat has the same
  * @param isPayment whether the command pays again when it is repeated after its success
@@ -20,6 +20,29 @@ public record Invocation(
     boolean isDryRun,
     User user,
     Optional<ExportRequest> export) {
+  /** Describes the sending of a test network, which has no user. */
+  static final Invocation UNRECORDED =
+      new Invocation(
+          "",
+          /* isPayment= */ false,
+          /* isUrgent= */ false,
+          Optional.empty(),
+          /* isDryRun= */ false,
+          new Nobody());
+
+  private record Nobody() implements User {
+    @Override
+    public void tell(String line) {}
+
+    @Override
+    public void warn(String warning) {}
+
+    @Override
+    public boolean confirms(String question) {
+      return true;
+    }
+  }
+
   /** Describes a command that signs its transactions. */
   public Invocation(
       String request,
@@ -44,8 +67,13 @@ public record Invocation(
 
   /** The person or script that runs the command. */
   public interface User {
-    /** Prints a line of progress. */
+    /** Prints a line. */
     void tell(String line);
+
+    /** Prints a line about the progress of a step. */
+    default void tellProgress(String line) {
+      tell("  " + line);
+    }
 
     void warn(String warning);
 

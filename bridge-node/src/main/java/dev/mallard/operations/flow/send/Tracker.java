@@ -7,9 +7,18 @@ import dev.mallard.operations.flow.send.TransactionRecord.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 
-/** Sends and looks up recorded transactions, and records what it learns. */
-record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
+/**
+ * Sends and looks up recorded transactions, and records what it learns.
+ *
+ * @param ticket the run's place among the urgent runs of its process, if it is urgent
+ */
+record Tracker(
+    Journal journal,
+    Invocation.User user,
+    InstantSource clock,
+    Optional<UrgentQueue.Ticket> ticket) {
   /** After this time, a transaction that is still in a pool counts as stuck. */
   static final Duration STUCK_AGE = Duration.ofMinutes(1);
 
@@ -33,8 +42,11 @@ record Tracker(Journal journal, Invocation.User user, InstantSource clock) {
     }
   }
 
-  private static boolean maySend(TransactionRecord transaction) {
-    return Runner.urgentNonces().map(nonces -> nonces.maySend(transaction)).orElse(true);
+  /** Returns false if another run of this process has a better claim to a transaction's nonce. */
+  private boolean maySend(TransactionRecord transaction) {
+    return ticket.isEmpty()
+        || !transaction.sender().hasNonces()
+        || ticket.get().maySend(transaction.signed().slot());
   }
 
   private boolean replace(Place place, SignedTransaction next) throws IOException {

@@ -4,6 +4,7 @@ import dev.mallard.operations.family.model.Plan;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Signs, sends and looks up the transactions of one account on one chain.
@@ -27,10 +28,24 @@ public interface TransactionPort<U> {
       throw new IllegalStateException(
           "account "
               + sender().address()
-              + " must not send without a record: send on a thread that is inside Runner.run,"
+              + " must not send without a record: give its plan to an Executor,"
               + " or open a test network's wallet with an UnrecordedKey");
     }
   }
+
+  /** Sets the receiver of progress lines, such as those of long waits. */
+  void reportTo(Consumer<String> progress);
+
+  /** Returns this port for an urgent run, whose transactions outbid pending ones. */
+  default TransactionPort<U> urgently(UrgentNonces nonces) {
+    return this;
+  }
+
+  /**
+   * Waits until the account's pending transactions are mined. Its next transaction then conflicts
+   * with any that another program sends meanwhile. Does nothing on a chain without nonces.
+   */
+  default void awaitPending() throws IOException {}
 
   /** Returns what takes the place of signing and sending, if the account has no signer. */
   default Optional<ExportPort<U>> exporter() {
@@ -96,12 +111,6 @@ public interface TransactionPort<U> {
    */
   record Sender(String network, String address, boolean hasNonces) {}
 
-  /** Builds an unsigned transaction from the chain's current state. */
-  @FunctionalInterface
-  interface Builder<U> {
-    U build() throws IOException;
-  }
-
   /** Durably records a transaction that has a new version. */
   @FunctionalInterface
   interface Recorder {
@@ -109,7 +118,7 @@ public interface TransactionPort<U> {
     boolean record(SignedTransaction replaced) throws IOException;
   }
 
-  /** A plan's payer that sends through the runner. */
+  /** A plan's payer for which the executor can send. */
   interface Payer extends Plan.Payer {
     TransactionPort<?> port();
   }

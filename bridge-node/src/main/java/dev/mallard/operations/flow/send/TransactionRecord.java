@@ -25,7 +25,7 @@ public record TransactionRecord(
     Status status,
     String id) {
 
-  /** Describes a transaction that is sent without a runner, and so is never stored. */
+  /** Describes a transaction that is sent without a record, and so is never stored. */
   static TransactionRecord unstored(TransactionPort.Sender sender, SignedTransaction signed) {
     return new TransactionRecord(
         sender, "", "", "", Kind.PLAIN, 0, Map.of(), signed, Status.SIGNED, signed.ids().getLast());

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * Chooses the nonces of an urgent command. Each of its transactions takes the account's lowest
@@ -24,36 +23,29 @@ public final class UrgentNonces {
 
   private final Tracker tracker;
   private final Blockers blockers;
-  private final Supplier<String> currentStep;
+  private final UrgentQueue.Ticket ticket;
 
   /** For each account, the nonce below which all pending transactions have had their time. */
   private final Map<Sender, Long> overdue = new HashMap<>();
 
   private boolean skipsGrace;
-  private UrgentQueue.Ticket ticket;
 
   /** A nonce, and whether a pending transaction is known to have it. */
   public record Choice(long nonce, boolean isReplacement) {}
 
-  UrgentNonces(Tracker tracker, Blockers blockers, Supplier<String> currentStep) {
+  UrgentNonces(Tracker tracker, Blockers blockers, UrgentQueue.Ticket ticket) {
     this.tracker = tracker;
     this.blockers = blockers;
-    this.currentStep = currentStep;
-    this.ticket = new UrgentQueue(tracker.clock()).join("", 0, /* hasPriority= */ true);
-  }
-
-  /** Shares the account's nonces with other runs of this process. It must precede all sending. */
-  public void share(UrgentQueue.Ticket shared) {
-    ticket = shared;
+    this.ticket = ticket;
   }
 
   /** Makes the next transaction replace a pending one at once, because that can be sent again. */
-  public void skipGrace() {
+  void skipGrace() {
     skipsGrace = true;
   }
 
   /** Waits briefly for transactions that are merely in flight, and returns the nonce to use. */
-  public Choice choose(TransactionPort<?> port) throws IOException {
+  Choice choose(TransactionPort<?> port) throws IOException {
     Sender sender = port.sender();
     long replaceable =
         skipsGrace || blockers.supersededSlot(sender).isPresent()
@@ -90,11 +82,6 @@ public final class UrgentNonces {
     return choice;
   }
 
-  /** Returns false if another run of this process has a better claim to a transaction's nonce. */
-  boolean maySend(TransactionRecord transaction) {
-    return !transaction.sender().hasNonces() || ticket.maySend(transaction.signed().slot());
-  }
-
   /**
    * Returns whether the run should stop waiting for its transaction and choose again, because a run
    * that it has followed has left its nonce unused.
@@ -108,10 +95,10 @@ public final class UrgentNonces {
   }
 
   /**
-   * Reports that the current step must wait behind a transaction. If an earlier run has already
+   * Reports that the described step must wait behind a transaction. If an earlier run has already
    * queued that step, finishes its transaction and returns the id, so that retries do not pile up.
    */
-  public Optional<String> onNotReplaced(TransactionPort<?> port, IOException reason)
+  Optional<String> onNotReplaced(TransactionPort<?> port, String step, IOException reason)
       throws IOException {
     tracker.user().warn(reason.getMessage() + ". This command's transaction waits behind it");
     Journal journal = tracker.journal();
@@ -121,7 +108,7 @@ public final class UrgentNonces {
             one.sender().equals(port.sender())
                 && one.status() == Status.POOLED
                 && one.signed().slot() > first
-                && one.step().equals(currentStep.get());
+                && one.step().equals(step);
     Optional<Place> queued =
         journal.others(isQueued).stream()
             .filter(run -> journal.holds(run.key()))

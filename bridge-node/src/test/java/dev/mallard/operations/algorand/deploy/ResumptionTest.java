@@ -9,7 +9,7 @@ import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
-import dev.mallard.operations.algorand.deploy.AppDeployment.LeasedSender;
+import dev.mallard.operations.algorand.deploy.AppDeployment.LeasedGroup;
 import dev.mallard.stake.RsmId;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -129,6 +129,6 @@ final class ResumptionTest {
   void groupsThatCanBePendingTogetherExpireTogether(long round, long lastValid) {
     TransactionParams params =
         new TransactionParams("", Bytes32.ZERO, 1_000, 0, round, round + 1_000);
-    assertEquals(lastValid, LeasedSender.aligned(params).lastValid());
+    assertEquals(lastValid, LeasedGroup.aligned(params).lastValid());
   }
 }

@@ -15,6 +15,8 @@ import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.AccountHistory;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -65,7 +67,7 @@ final class FundingTest {
   void nothingIsSentIfAnEarlierPaymentArrivesAfterPlanning() throws IOException {
     Plan stale = plan();
     nodeBalance = TARGET;
-    stale.run(_ -> {});
+    Unrecorded.run(stale);
     assertEquals("", lastGroup);
   }
 
@@ -73,14 +75,14 @@ final class FundingTest {
   void aPaymentInThePoolCompletesTheStep() throws IOException {
     hasCompetitor = true;
 
-    plan().run(_ -> {});
+    Unrecorded.run(plan());
 
     assertEquals(TARGET, nodeBalance);
   }
 
   private String leaseOf(Plan plan) {
     lastGroup = "";
-    IOException refusal = assertThrows(IOException.class, () -> plan.run(_ -> {}));
+    IOException refusal = assertThrows(IOException.class, () -> Unrecorded.run(plan));
     Matcher lease = LEASE.matcher(lastGroup);
     assertTrue(lease.find(), "no lease was sent: " + refusal);
     return lease.group(1);
@@ -94,7 +96,11 @@ final class FundingTest {
             new RsmId(4160), url, Bytes32.ZERO, BridgeApps.of(1, 2, 3), 0, ChainListing.NONE);
     AlgorandWallet owner =
         new AlgorandWallet(
-            algod, Bytes32.ZERO, TestKey.of("owner").account(), /* maySendUnrecorded= */ true);
+            algod,
+            Bytes32.ZERO,
+            TestKey.of("owner").account(),
+            /* maySendUnrecorded= */ true,
+            AccountHistory.none());
     return new AlgorandMembership(new AlgorandChain(file, algod), owner, NODE.address())
         .planFunding(NODE.address(), BigInteger.valueOf(TARGET));
   }

@@ -10,6 +10,7 @@ import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.price.GasCosts;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -297,7 +298,7 @@ final class ConnectionTest {
       @Override
       public Result execute(List<? extends Plan> plans) throws IOException {
         for (Plan plan : plans) {
-          plan.remaining().run(lines);
+          Unrecorded.run(plan.remaining(), lines);
         }
         return Result.DONE;
       }

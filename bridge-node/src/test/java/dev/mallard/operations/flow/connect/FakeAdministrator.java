@@ -4,6 +4,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.FakePorts;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.certify.Validators;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import java.io.IOException;
@@ -82,7 +83,7 @@ final class FakeAdministrator implements Dialog, AutoCloseable {
         if (!approves) {
           return Result.REFUSED;
         }
-        remaining.run(_ -> stop());
+        Unrecorded.run(remaining, _ -> stop());
       }
     }
     return Result.DONE;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.operations.family.model.price.GasCosts;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -225,7 +226,7 @@ final class WaitingConnectionTest {
       alternate(1, 1);
     }
     // This is the state after a batch that failed between a token's registration and its limit.
-    a.tokens.allowDeposits(BridgeAddress.ZERO, b.id(), "allow").call().asAdmin().run(_ -> {});
+    Unrecorded.run(a.tokens.allowDeposits(BridgeAddress.ZERO, b.id(), "allow").call().asAdmin());
     a.tokens.hasLogs = false;
     int next = adminA.requests + 1;
     adminA.onRequest =

@@ -2,6 +2,7 @@ package dev.mallard.operations.flow.register;
 
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.family.model.Work;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
@@ -24,7 +25,8 @@ public final class FakePlan {
   }
 
   public static Plan of(String description, BooleanSupplier isDone, Runnable effect) {
-    return of(List.of(new Step(description, 0, isDone::getAsBoolean, effect::run)));
+    return of(
+        List.of(new Step(description, 0, isDone::getAsBoolean, Work.none().after(effect::run))));
   }
 
   public static Plan of(List<Step> steps) {

@@ -10,6 +10,7 @@ import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
 import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.operations.flow.token.TokenCatalog;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -102,7 +103,7 @@ final class TokenLinkTest {
   void noDepositsOpenTowardsAWrongUnit() throws IOException {
     wrap(8, 4);
     assertRefused(capacity("1e18"), "12 decimals, but the original has 18");
-    wide.allowDeposits(BridgeAddress.ZERO, narrow.id(), "").plan().run(_ -> {});
+    Unrecorded.run(wide.allowDeposits(BridgeAddress.ZERO, narrow.id(), "").plan());
     assertRefused(capacity("1e18"), "12 decimals, but the original has 18");
   }
 
@@ -183,11 +184,9 @@ final class TokenLinkTest {
     TokenLink link = new TokenLink(wide.planner(), narrow.planner(), limits);
     List<String> lines = new ArrayList<>(link.chooseLimits());
     for (FakeTokens chain : List.of(wide, narrow)) {
-      link.planBinding(chain.id()).stream()
-          .reduce(Plan::and)
-          .orElseThrow()
-          .remaining()
-          .run(lines::add);
+      Unrecorded.run(
+          link.planBinding(chain.id()).stream().reduce(Plan::and).orElseThrow().remaining(),
+          lines::add);
     }
     return String.join("\n", lines);
   }

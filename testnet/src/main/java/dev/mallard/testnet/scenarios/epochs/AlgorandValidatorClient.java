@@ -13,6 +13,7 @@ import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.AlgorandSetup;
 import dev.mallard.testnet.harness.chain.AlgodChain;
@@ -141,7 +142,7 @@ final class AlgorandValidatorClient extends ChainValidators {
   }
 
   private static void execute(Plan plan) throws IOException {
-    plan.remaining().run(step -> {});
+    Unrecorded.run(plan.remaining(), step -> {});
   }
 
   @Override

@@ -11,6 +11,8 @@ import dev.mallard.operations.evm.validator.OutlookReader;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
+import dev.mallard.operations.flow.send.EarlierRuns;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.chain.StakingModule;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
@@ -127,7 +129,7 @@ public sealed class ValidatorClient extends ChainValidators permits QbftValidato
   @Override
   public void replaceKey(Node old, Node next) throws IOException {
     ValidatorKeys keys = ValidatorKeys.load(folder.node(next.name()));
-    execute(registration(old).planKeyRotation(new UnrecordedKey(keys.bridge())));
+    execute(registration(old).planKeyRotation(new UnrecordedKey(keys.bridge()), EarlierRuns.NONE));
     join(next, units(registration(next).bonded()));
   }
 
@@ -199,7 +201,7 @@ public sealed class ValidatorClient extends ChainValidators permits QbftValidato
   }
 
   private static void execute(Plan plan) throws IOException {
-    plan.remaining().execute();
+    Unrecorded.run(plan.remaining());
   }
 
   @Override

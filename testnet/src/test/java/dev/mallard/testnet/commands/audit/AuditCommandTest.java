@@ -20,6 +20,7 @@ import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.guide.Governance.Kind;
 import dev.mallard.operations.flow.node.WatchedChain;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
@@ -218,7 +219,7 @@ final class AuditCommandTest {
     assertEquals(List.of(), governance(a).notices());
     a.send(a.outbox(), a.outbox().announceReplacement(b.id));
     a.send(a.bridge(), a.bridge().setPaused(b.id, true));
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     propose(1);
     Instant ready =
         Instant.ofEpochSecond(a.outbox().replacementOf(b.id).send().component2().longValueExact());
@@ -252,12 +253,12 @@ final class AuditCommandTest {
 
   @Test
   void theNextPollNoticesThatAProposalWasExecuted() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     propose(1);
     a.advanceTime(Duration.ofDays(2));
     try (WatchedChain source = WatchedChains.of(a.file(), a.file().rpc())) {
       assertEquals(1, WatchedChains.poll(source, b.file().id()).of(Kind.PROPOSAL).size());
-      CouncilClient.open(a.chainEnd()).planExecution(a.admin(), 1).remaining().execute();
+      Unrecorded.run(CouncilClient.open(a.chainEnd()).planExecution(a.admin(), 1).remaining());
       assertEquals(List.of(), WatchedChains.poll(source, b.file().id()).of(Kind.PROPOSAL));
     }
   }
@@ -298,7 +299,7 @@ final class AuditCommandTest {
 
   @Test
   void proposalsShowExactArgumentsAndAmountsInTokens() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     StubContract hostile = StubContract.install(a.rpc, tokenAt(1));
     hostile.answer("decimals", TWO);
     hostile.answer("symbol", new BigInteger(1, "000\n \"X)".getBytes(StandardCharsets.UTF_8)));
@@ -316,7 +317,7 @@ final class AuditCommandTest {
 
   @Test
   void aPollerRereadsTheStateOnlyAfterAnEventOrTenMinutes() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     AtomicInteger calls = new AtomicInteger();
     DialectProxy.Rule counting =
         _ -> {
@@ -352,7 +353,7 @@ final class AuditCommandTest {
 
   @Test
   void aPollerRepeatsAPriceSearchThatFoundNoLog() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     a.mine(40);
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
         WatchedChain source = WatchedChains.of(a.file(), URI.create(proxy.url()))) {
@@ -367,7 +368,7 @@ final class AuditCommandTest {
 
   @Test
   void aNoticeStaysTheSameWhenItsTokenStopsResponding() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     StubContract.install(a.rpc, tokenAt(1)).answer("decimals", TWO);
     String expected = proposeLimit(tokenAt(1)) + " (15 ";
     try (WatchedChain source = WatchedChains.of(a.file(), a.file().rpc())) {
@@ -379,7 +380,7 @@ final class AuditCommandTest {
 
   @Test
   void manyOrHangingTokensCostFewCallsAndHideNoProposal() throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     String[] calls = new String[11];
     for (int i = 0; i < calls.length; i++) {
       calls[i] = proposeLimit(tokenAt(i));

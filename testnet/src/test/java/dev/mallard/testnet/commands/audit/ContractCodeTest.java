@@ -19,6 +19,8 @@ import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.model.audit.CodeCheck;
 import dev.mallard.operations.flow.audit.SnapshotSeries;
+import dev.mallard.operations.flow.send.EarlierRuns;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.TestBridge;
@@ -63,7 +65,7 @@ final class ContractCodeTest {
   void start(@TempDir Path temp) throws Exception {
     bridge = new TestBridge(temp, 2);
     chain = bridge.b;
-    CouncilClient.handOver(chain.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(chain.chainEnd()).remaining());
     chainFile = GatewayContract.install(chain.chainEnd()).toToml();
   }
 
@@ -250,7 +252,8 @@ final class ContractCodeTest {
                         && reads.incrementAndGet() <= 2
                     ? JsonObject.of("result", "0x")
                     : call.forward());
-        EvmDeployment deployment = EvmDeployment.open(chain.file(), Access.COMMAND)) {
+        EvmDeployment deployment =
+            EvmDeployment.open(chain.file(), Access.COMMAND, EarlierRuns.NONE)) {
       SnapshotSeries series = new SnapshotSeries(deployment, bridge.a.file().id());
       for (CodeCheck.Status expected :
           List.of(

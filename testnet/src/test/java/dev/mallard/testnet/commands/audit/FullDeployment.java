@@ -15,6 +15,7 @@ import dev.mallard.operations.evm.route.RouteContract;
 import dev.mallard.operations.evm.validator.AuthorizedOperator;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.route.RouteMode;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
@@ -137,10 +138,10 @@ final class FullDeployment {
     BridgeAddress key = chain.validator.address();
     var operator =
         AuthorizedOperator.resolve(chain.file().registry(), wallet, key, Optional.empty());
-    new Registration(chain.file().registry(), operator, key)
-        .planJoin(chain.validator, chain.endpoint(), BigInteger.ZERO)
-        .remaining()
-        .execute();
+    Unrecorded.run(
+        new Registration(chain.file().registry(), operator, key)
+            .planJoin(chain.validator, chain.endpoint(), BigInteger.ZERO)
+            .remaining());
     creations.put(
         chain.client.load(SonicStake::load, address.getValue()).accountOf(validator).send(),
         creation("ValidatorAccount"));

@@ -15,6 +15,7 @@ import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.flow.audit.StreamCheck;
 import dev.mallard.operations.flow.guide.ChainGuide;
+import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.testnet.harness.SetupChain;
@@ -237,8 +238,10 @@ final class ReplacedBlocksTest {
     List<JsonObject> needless = new CopyOnWriteArrayList<>();
     try (DialectProxy proxy = new DialectProxy(a.file().rpc());
         EvmDeployment source =
-            EvmDeployment.open(a.file().withRpc(URI.create(proxy.url())), Access.COMMAND);
-        EvmDeployment destination = EvmDeployment.open(b.file(), Access.COMMAND)) {
+            EvmDeployment.open(
+                a.file().withRpc(URI.create(proxy.url())), Access.COMMAND, EarlierRuns.NONE);
+        EvmDeployment destination =
+            EvmDeployment.open(b.file(), Access.COMMAND, EarlierRuns.NONE)) {
       proxy.setRules(
           List.of(call -> {
             JsonObject response = call.forward();

@@ -14,6 +14,7 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.AlgorandSetupChain;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -48,10 +49,10 @@ final class AlgorandAdmissionTest {
         algorand.register(other, 3);
 
         assertContains(
-            assertThrows(IOException.class, () -> reviewed.run(_ -> {})).toString(),
+            assertThrows(IOException.class, () -> Unrecorded.run(reviewed)).toString(),
             other.address().toHex() + " now has 3 ALGO");
         assertEquals(BigInteger.ZERO, algorand.view.registry().epoch());
-        planner.beginFirstEpoch(chain.registry().candidates(Set.of(), Set.of())).run(_ -> {});
+        Unrecorded.run(planner.beginFirstEpoch(chain.registry().candidates(Set.of(), Set.of())));
         assertEquals(BigInteger.ONE, algorand.view.registry().epoch());
       }
     }

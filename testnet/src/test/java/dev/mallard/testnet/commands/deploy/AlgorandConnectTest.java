@@ -26,6 +26,7 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.flow.connect.Comparison;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -372,11 +373,11 @@ final class AlgorandConnectTest {
             Duration.ofHours(trustingHours),
             hour);
     evm.plan();
-    new ContractDeployment(
-            evm.chainEnd(), evm.admin().address(), rules, Safeguards.forTestNetwork(hour))
-        .transactionPlan()
-        .remaining()
-        .run(_ -> {});
+    Unrecorded.run(
+        new ContractDeployment(
+                evm.chainEnd(), evm.admin().address(), rules, Safeguards.forTestNetwork(hour))
+            .transactionPlan()
+            .remaining());
     algorand.register(2);
     assertRefused(1, connect(RATE), reason);
   }
@@ -532,7 +533,7 @@ final class AlgorandConnectTest {
   }
 
   private void openEvm(BridgeAddress outbox) throws IOException {
-    FirstEpoch.read(evm.chainEnd(), Set.of()).plan().remaining().run(_ -> {});
+    Unrecorded.run(FirstEpoch.read(evm.chainEnd(), Set.of()).plan().remaining());
     evm.send(
         evm.outbox(),
         evm.outbox().open(NUMBER, outbox.toHex(), algorand.chain.file().inbox().toHex()));

@@ -17,6 +17,7 @@ import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.flow.connect.Comparison;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
@@ -173,9 +174,9 @@ final class ConnectCommandTest {
     activate(a);
     b.deploy(version);
     // A validator of the other chain is as much a third party here as any other account.
-    new Registration(b.file().registry(), b.admin(), a.validator.address())
-        .planJoin(a.validator, a.endpoint(), Accounts.tokens(200))
-        .execute();
+    Unrecorded.run(
+        new Registration(b.file().registry(), b.admin(), a.validator.address())
+            .planJoin(a.validator, a.endpoint(), Accounts.tokens(200)));
     String thirdParty = a.validator.address().toHex();
     String expected = b.validator.address().toHex();
     String line =
@@ -406,7 +407,7 @@ final class ConnectCommandTest {
   }
 
   private static void activate(SetupChain chain) throws IOException {
-    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+    Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
   }
 
   /**

@@ -23,6 +23,7 @@ import dev.mallard.operations.family.chain.Fingerprint;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.ReleasedContracts;
 import dev.mallard.testnet.harness.SetupChain;
@@ -221,7 +222,7 @@ final class DeployCommandTest {
     assertContains(refusal, "stake of 1 native token, below its stake floor of 3");
 
     mallard(chain.deployCommand("--stake-floor=1")).succeeds();
-    FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+    Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
     assertTrue(chain.chainEnd().hasEpoch());
   }
 
@@ -244,7 +245,7 @@ final class DeployCommandTest {
   void anInterruptedDeploymentFinishesAtTheSameAddresses(int stepsDone) throws Exception {
     ChainFile begun = chain.plan();
     for (Step step : steps(begun).subList(0, stepsDone)) {
-      step.task().execute();
+      Unrecorded.run(step.work());
     }
 
     mallard(chain.deployCommand()).succeeds();
@@ -256,7 +257,7 @@ final class DeployCommandTest {
   void aBridgeThatTheOutboxDoesNotNameIsAWarningUntilDeployIsRepeated() throws Exception {
     for (Step step : steps(chain.plan())) {
       if (!step.description().contains("which TokenBridge")) {
-        step.task().execute();
+        Unrecorded.run(step.work());
       }
     }
     assertTrue(warnings().getFirst().contains("does not name the TokenBridge"));
@@ -302,9 +303,9 @@ final class DeployCommandTest {
   void anUnfinishedOlderDeploymentThatHoldsABondKeepsItsChainFile() throws Exception {
     chain.beginVersion20(3);
     ChainFile begun = chain.file();
-    new Registration(begun.registry(), chain.admin(), chain.validator.address())
-        .planJoin(chain.validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN)
-        .execute();
+    Unrecorded.run(
+        new Registration(begun.registry(), chain.admin(), chain.validator.address())
+            .planJoin(chain.validator, new Endpoint("127.0.0.1", 1), BigInteger.TEN));
     assertEquals(BigInteger.TEN, chain.client.balance(begun.registry().toHex()));
     String text = Files.readString(chain.path);
     long block = chain.client.latestBlock();

@@ -11,6 +11,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class FirstEpochTest {
     BridgeKey unseen = register(newKey(), 2);
 
     assertRefused(plan, unseen.address().toHex() + " has joined with 2");
-    plan().run(_ -> {});
+    Unrecorded.run(plan());
     assertTrue(chain.chainEnd().hasEpoch());
   }
 
@@ -82,19 +83,19 @@ final class FirstEpochTest {
   void registrationMustStayClosedUntilTheActivation() throws Exception {
     chain.deploy(2);
     Step close = plan().steps().getFirst();
-    close.task().execute();
+    Unrecorded.run(close.work());
     chain.advanceTime(Duration.ofMinutes(55));
     assertRefused(plan(), "is open or about to reopen");
     chain.advanceTime(Duration.ofMinutes(10));
     assertRefused(plan(), "is open or about to reopen");
 
     chain.rpc.order("evm_increaseTime", 3_600); // No block shows this time, as on an idle chain.
-    plan().run(_ -> {});
+    Unrecorded.run(plan());
     assertTrue(chain.chainEnd().hasEpoch());
   }
 
   private void assertRefused(Plan plan, String reason) throws IOException {
-    assertContains(assertThrows(IOException.class, () -> plan.run(_ -> {})).toString(), reason);
+    assertContains(assertThrows(IOException.class, () -> Unrecorded.run(plan)).toString(), reason);
     assertFalse(chain.chainEnd().hasEpoch());
   }
 
@@ -107,17 +108,17 @@ final class FirstEpochTest {
   }
 
   private BridgeKey register(BridgeKey key, long tokens) throws IOException {
-    new Registration(chain.file().registry(), owner, key.address())
-        .planJoin(
-            key, chain.endpoint(), BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(tokens)))
-        .remaining()
-        .run(_ -> {});
+    Unrecorded.run(
+        new Registration(chain.file().registry(), owner, key.address())
+            .planJoin(
+                key, chain.endpoint(), BigInteger.TEN.pow(18).multiply(BigInteger.valueOf(tokens)))
+            .remaining());
     return key;
   }
 
   private void leave(BridgeKey key) throws IOException {
     var registry = chain.registry();
-    owner.transaction(registry, registry.resign(key.address().toHex())).execute();
-    owner.transaction(registry, registry.withdraw(key.address().toHex())).execute();
+    Unrecorded.run(owner.transaction(registry, registry.resign(key.address().toHex())));
+    Unrecorded.run(owner.transaction(registry, registry.withdraw(key.address().toHex())));
   }
 }

@@ -13,6 +13,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.admin.FirstEpoch;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.SetupChain;
@@ -79,7 +80,7 @@ final class FirstLimitsTest {
       b.join(b.admin(), key, account, Accounts.tokens(10));
     }
     for (SetupChain chain : List.of(a, b)) {
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+      Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
     }
   }
 
@@ -254,7 +255,7 @@ final class FirstLimitsTest {
   @Test
   void aCouncilDecidesOnATokenAndItsLimitInOneRound() throws Exception {
     connect(LIMITS);
-    CouncilClient.handOver(b.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(b.chainEnd()).remaining());
     String add = "token add " + later + " --limit 200";
     runUnfinished(add, a.key);
     runUnfinished(add, first).prints("propose to the council: limit arrivals of LATER");
@@ -269,7 +270,7 @@ final class FirstLimitsTest {
   @Test
   void aCouncilsLimitWaitsForItsToken() throws Exception {
     connect(LIMITS);
-    CouncilClient.handOver(b.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(b.chainEnd()).remaining());
     String add = "token add " + later + " --limit 30";
     runUnfinished(add, first);
     run("council approve 2 --at 72", second);

@@ -11,6 +11,7 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.validator.Registration;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
@@ -76,12 +77,12 @@ final class LateActivationTest {
 
   private void join(DevChain chain, String file, int account) throws IOException {
     BridgeKey key = Accounts.key(account);
-    new Registration(
-            ChainFile.read(folder.resolve(file)).registry(),
-            Wallet.open(chain.client, HOLDER),
-            key.address())
-        .planJoin(key, new Endpoint("127.0.0.1", 700 + account), tokens(10))
-        .remaining()
-        .execute();
+    Unrecorded.run(
+        new Registration(
+                ChainFile.read(folder.resolve(file)).registry(),
+                Wallet.open(chain.client, HOLDER),
+                key.address())
+            .planJoin(key, new Endpoint("127.0.0.1", 700 + account), tokens(10))
+            .remaining());
   }
 }

@@ -6,6 +6,7 @@ import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.operations.evm.admin.FirstEpoch;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Forger;
@@ -98,7 +99,7 @@ final class DirectCallsTest {
   private void deploy(int version) throws Exception {
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(version);
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+      Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
     }
   }
 

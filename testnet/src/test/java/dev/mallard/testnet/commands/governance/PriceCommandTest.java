@@ -24,6 +24,7 @@ import dev.mallard.operations.family.model.price.Price;
 import dev.mallard.operations.flow.node.FeeSource;
 import dev.mallard.operations.flow.node.WatchedChain;
 import dev.mallard.operations.flow.price.Coverage;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
@@ -407,7 +408,7 @@ final class PriceCommandTest {
 
   @Test
   void councilProposesAndExecutesAPriceChange(@TempDir Path temp) throws Exception {
-    CouncilClient.handOver(a.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
     a.setBalance(a.validator.address().toHex(), Accounts.tokens(1));
     String key = Accounts.keystore(temp, "validator", a.validator);
     String options = targetOptions(times(2));

@@ -18,6 +18,7 @@ import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.model.price.PriceCouncil;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.ChainNetwork;
@@ -65,7 +66,7 @@ final class ProposalFloodTest {
     try (ChainClient client = ChainClient.open(A, rpc.url());
         Chains chains = new Chains(Access.COMMAND)) {
       WritableChain contracts = new WritableChain(file, client, Wallet.open(client, 0));
-      CouncilClient.handOver(contracts).remaining().execute();
+      Unrecorded.run(CouncilClient.handOver(contracts).remaining());
       council = client.load(Council::load, contracts.outbox().admin().send());
       BridgeAddress honest = nodes.getFirst().bridgeKey();
       BridgeAddress flooder = nodes.getLast().bridgeKey();

@@ -11,6 +11,7 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.port.EvmPlanner;
 import dev.mallard.operations.family.Planner;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.SetupChain;
@@ -139,7 +140,7 @@ final class RoleCommandsTest {
   void aCouncilAppointsTheGuardianAndKeepsItsOwnRole(String version) throws Exception {
     deploy(version);
     activate();
-    CouncilClient.handOver(chain.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(chain.chainEnd()).remaining());
     chain.setBalance(chain.validator.address().toHex(), Accounts.tokens(1));
     String validator = Accounts.keystore(folder, "validator", chain.validator);
     mallard(show()).succeeds("the validators' council");
@@ -188,10 +189,10 @@ final class RoleCommandsTest {
 
   private void activate() throws IOException {
     Planner admin = EvmPlanner.of(chain.chainEnd());
-    admin
-        .beginFirstEpoch(admin.deployment().registry().candidates(Set.of(), Set.of()))
-        .remaining()
-        .execute();
+    Unrecorded.run(
+        admin
+            .beginFirstEpoch(admin.deployment().registry().candidates(Set.of(), Set.of()))
+            .remaining());
   }
 
   /** Installs a stand-in for a Safe with three owners. */

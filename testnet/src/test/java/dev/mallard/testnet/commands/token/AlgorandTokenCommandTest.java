@@ -20,6 +20,7 @@ import dev.mallard.cli.client.NodeApi;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.family.model.token.TokenMetadata;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.AlgorandSetupChain;
@@ -115,7 +116,10 @@ final class AlgorandTokenCommandTest {
         Transaction.ofFields(
             issuer.signer(), MsgpackMap.EMPTY.with("type", "acfg").with("apar", params));
     long asset =
-        issuer.execute(bridge.algorand.chain.apps(), List.of(creation)).getFirst().createdAsset();
+        Unrecorded.send(issuer.group(bridge.algorand.chain.apps(), List.of(creation)))
+            .transactions()
+            .getFirst()
+            .createdAsset();
 
     assertRefused(1, "token add " + asset, "give --name and --symbol");
     run("token add " + asset + " --name Lead --symbol PB --limit 5 --accept fast-refill" + admin)

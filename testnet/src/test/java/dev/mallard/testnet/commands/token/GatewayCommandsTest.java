@@ -14,6 +14,7 @@ import dev.mallard.operations.evm.admin.FirstEpoch;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.gateway.GatewayContract;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
@@ -104,7 +105,7 @@ final class GatewayCommandsTest {
     a.beginVersion20(4);
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(2);
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+      Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
     }
     assertEquals(ReleasedContracts.VERSION_2_0, a.deployed().version());
     installReleased(ReleasedContracts.istanbulBinary(ReleasedContracts.VERSION_2_0, Gateway.class));
@@ -266,7 +267,7 @@ final class GatewayCommandsTest {
     resetChains();
     for (SetupChain chain : List.of(a, b)) {
       chain.deploy(version);
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+      Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
     }
   }
 

@@ -18,6 +18,7 @@ import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.admin.FirstEpoch;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.chain.ChainListing;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
@@ -90,7 +91,7 @@ final class TokenCommandTest {
       b.join(b.admin(), key, account, Accounts.tokens(10));
     }
     for (SetupChain chain : List.of(a, b)) {
-      FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining().execute();
+      Unrecorded.run(FirstEpoch.read(chain.chainEnd(), Set.of()).plan().remaining());
     }
     for (SetupChain turn : List.of(b, a, b, a)) {
       connectOutput += mallard(connectCommand(turn)).endsTurn().text();
@@ -154,7 +155,7 @@ final class TokenCommandTest {
   }
 
   private void handOver() throws IOException {
-    CouncilClient.handOver(b.chainEnd()).remaining().execute();
+    Unrecorded.run(CouncilClient.handOver(b.chainEnd()).remaining());
   }
 
   @Test

@@ -19,6 +19,7 @@ import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.evm.message.EvmDelivery;
 import dev.mallard.operations.family.model.deliver.SelfDelivery;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.bundle.BundlePage;
 import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
@@ -158,9 +159,10 @@ final class DeliverCommandTest extends HolderTestBase {
           }
         };
 
-    new EvmDelivery(end, new SelfDelivery(MessageId.parse(id).orElseThrow(), List.of(overtaken)))
-        .plan()
-        .execute();
+    Unrecorded.run(
+        new EvmDelivery(
+                end, new SelfDelivery(MessageId.parse(id).orElseThrow(), List.of(overtaken)))
+            .plan());
     assertEquals(tokens(1), wrappedBalance(v2));
     assertEquals(BigInteger.ONE, chains.b.nonce(HOLDER));
     assertEquals(BigInteger.ZERO, chains.b.nonce(OTHER));

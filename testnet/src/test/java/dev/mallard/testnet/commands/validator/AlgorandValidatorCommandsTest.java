@@ -40,6 +40,7 @@ import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -379,14 +380,14 @@ final class AlgorandValidatorCommandsTest {
               .planJoin(open("node"), new Endpoint("127.0.0.1", 7001), BigInteger.valueOf(5 * ALGO))
               .remaining();
       run("join --bond 3");
-      IOException refusal = assertThrows(IOException.class, () -> stale.run(_ -> {}));
+      IOException refusal = assertThrows(IOException.class, () -> Unrecorded.run(stale));
       assertContains(String.valueOf(refusal.getMessage()), "the bond has changed");
       assertEquals(3 * ALGO, bond().stake());
 
       run("join --bond 5");
       long round = bridge.round();
 
-      stale.run(_ -> {});
+      Unrecorded.run(stale);
 
       assertEquals(round, bridge.round());
     }

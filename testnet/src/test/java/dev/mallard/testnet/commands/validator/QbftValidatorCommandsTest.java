@@ -19,6 +19,8 @@ import dev.mallard.operations.evm.validator.Operator;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.Authorization;
+import dev.mallard.operations.flow.send.EarlierRuns;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.commands.validator.BareDeployment.Home;
@@ -79,7 +81,7 @@ final class QbftValidatorCommandsTest {
     other.deploy(2);
     deployWithAdapter();
     listValidators(chain.admin().address(), VALIDATOR);
-    planJoin(chain.admin(), chain.validator.address()).remaining().execute();
+    Unrecorded.run(planJoin(chain.admin(), chain.validator.address()).remaining());
 
     node = newNode();
     owner = Accounts.keystore(folder, "owner", 1);
@@ -180,9 +182,10 @@ final class QbftValidatorCommandsTest {
   void aBondedKeyThatHasLeftIsNotRotated() throws Exception {
     Registration bonded =
         new Registration(other.file().registry(), other.admin(), other.validator.address());
-    bonded.planLeave().execute();
+    Unrecorded.run(bonded.planLeave());
     IOException refusal =
-        assertThrows(IOException.class, () -> bonded.planKeyRotation(chain.validator));
+        assertThrows(
+            IOException.class, () -> bonded.planKeyRotation(chain.validator, EarlierRuns.NONE));
     assertContains(String.valueOf(refusal.getMessage()), "first rejoin");
   }
 

@@ -18,6 +18,7 @@ import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.RunningCommand;
@@ -168,29 +169,29 @@ final class ValidatorSetupTest {
     BridgeKey key = new Home(alpha, beta).key;
     for (BigInteger bond : List.of(TOKEN, TOKEN.shiftLeft(1))) {
       Plan stale = registration(key).planJoin(key, alpha.endpoint(), bond).remaining();
-      registration(key).planJoin(key, alpha.endpoint(), bond).remaining().run(_ -> {});
-      stale.run(_ -> {});
+      Unrecorded.run(registration(key).planJoin(key, alpha.endpoint(), bond).remaining());
+      Unrecorded.run(stale);
       assertEquals(bond, registration(key).bonded());
     }
     Plan stale = registration(key).planFunding(key.address(), TOKEN).remaining();
-    registration(key).planFunding(key.address(), TOKEN).run(_ -> {});
-    stale.run(_ -> {});
+    Unrecorded.run(registration(key).planFunding(key.address(), TOKEN));
+    Unrecorded.run(stale);
     assertEquals(TOKEN, alpha.client.balance(key.address().toHex()));
   }
 
   @Test
   void aStalePlanOfTwoPaymentsRepeatsNeither() throws IOException {
     BridgeKey key = new Home(alpha, beta).key;
-    registration(key).planJoin(key, alpha.endpoint(), TOKEN).run(_ -> {});
+    Unrecorded.run(registration(key).planJoin(key, alpha.endpoint(), TOKEN));
     BigInteger bond = TOKEN.shiftLeft(1);
     Registration stale = registration(key);
     Plan topUp = stale.planJoin(key, alpha.endpoint(), bond).remaining();
     Plan funding = stale.planFunding(key.address(), TOKEN).remaining();
-    registration(key).planFunding(key.address(), TOKEN).run(_ -> {});
-    registration(key).planJoin(key, alpha.endpoint(), bond).remaining().run(_ -> {});
+    Unrecorded.run(registration(key).planFunding(key.address(), TOKEN));
+    Unrecorded.run(registration(key).planJoin(key, alpha.endpoint(), bond).remaining());
 
-    topUp.run(_ -> {});
-    funding.run(_ -> {});
+    Unrecorded.run(topUp);
+    Unrecorded.run(funding);
 
     assertEquals(bond, stale.bonded());
     assertEquals(TOKEN, alpha.client.balance(key.address().toHex()));
@@ -202,15 +203,15 @@ final class ValidatorSetupTest {
     BigInteger wanted = TOKEN.shiftLeft(2);
     for (BigInteger smaller : List.of(TOKEN, TOKEN.shiftLeft(1))) {
       Plan stale = registration(key).planJoin(key, alpha.endpoint(), wanted).remaining();
-      registration(key).planJoin(key, alpha.endpoint(), smaller).remaining().run(_ -> {});
+      Unrecorded.run(registration(key).planJoin(key, alpha.endpoint(), smaller).remaining());
       assertContains(
-          assertThrows(IOException.class, () -> stale.run(_ -> {})).toString(),
+          assertThrows(IOException.class, () -> Unrecorded.run(stale)).toString(),
           "repeat the command");
       assertEquals(smaller, registration(key).bonded());
     }
     Plan stale = registration(key).planFunding(key.address(), wanted);
-    registration(key).planFunding(key.address(), TOKEN).run(_ -> {});
-    stale.run(_ -> {});
+    Unrecorded.run(registration(key).planFunding(key.address(), TOKEN));
+    Unrecorded.run(stale);
     assertEquals(wanted, alpha.client.balance(key.address().toHex()));
   }
 

@@ -20,8 +20,8 @@ import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
-import dev.mallard.operations.flow.send.Runner;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.Forger;
@@ -270,23 +270,19 @@ final class BlockedPauseTest {
   private void pause(Part... parts) throws IOException {
     User user = new User();
     Invocation urgent = new Invocation("pause", false, true, Optional.empty(), false, user);
-    Runner runner = new Runner(folder, urgent, this::tick);
-    try (Chains chains = new Chains(Access.COMMAND)) {
-      runner.run(() -> {
-        try {
-          Planner planner = chains.open(file).as(KEY);
-          List<Plan> plans = new ArrayList<>();
-          for (Part part : parts) {
-            plans.add(planner.setPaused(part, REMOTE, true));
-          }
-          runner.prepare(plans);
-          runner.announceBlockers(plans);
-          runner.execute(plans, user::tell);
-          return 0;
-        } finally {
-          boolean _ = Thread.interrupted();
+    try (Executor executor = new Executor(folder, urgent, this::tick);
+        Chains chains = new Chains(Access.COMMAND, executor.earlierRuns())) {
+      try {
+        Planner planner = chains.open(file).as(KEY);
+        List<Plan> plans = new ArrayList<>();
+        for (Part part : parts) {
+          plans.add(planner.setPaused(part, REMOTE, true));
         }
-      });
+        executor.executeUnattended(plans);
+        executor.markComplete();
+      } finally {
+        boolean _ = Thread.interrupted();
+      }
     }
   }
 

@@ -29,6 +29,7 @@ import dev.mallard.operations.evm.port.EvmPlanner;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.flow.connect.Stages;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.DevChain;
@@ -187,7 +188,7 @@ public final class HardforkChain implements AutoCloseable {
   }
 
   public static void execute(Plan plan) throws IOException {
-    plan.remaining().execute();
+    Unrecorded.run(plan.remaining());
   }
 
   public static void await(String description, Callable<Boolean> condition) {

@@ -26,6 +26,7 @@ import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.guide.StakeCoverage;
 import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
+import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
@@ -178,6 +179,6 @@ final class StakingModuleTest {
   }
 
   private static void execute(Plan plan) throws IOException {
-    plan.remaining().execute();
+    Unrecorded.run(plan.remaining());
   }
 }

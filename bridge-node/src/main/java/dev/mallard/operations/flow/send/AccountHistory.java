@@ -1,0 +1,57 @@
+package dev.mallard.operations.flow.send;
+
+import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a command's runs have sent from one account. These are facts for planning, and reading them
+ * makes no request. The default methods describe an account without records.
+ */
+public interface AccountHistory {
+  /** Returns the history of an account without records. */
+  static AccountHistory none() {
+    record None() implements AccountHistory {}
+    return new None();
+  }
+
+  /** Returns the transaction with which an earlier run has executed the labelled step. */
+  default Optional<TransactionRecord> executed(String label) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the newest transaction of this command whose label has the prefix, and that has
+   * executed or may. The rest of its label can hold what its step was planned from.
+   */
+  default Optional<TransactionRecord> newest(String prefix) {
+    return Optional.empty();
+  }
+
+  /** Removes the labels with the prefix from this command's records. */
+  default void forget(String prefix) {}
+
+  /** Returns the slot of an earlier transaction whose place the account's next one takes. */
+  default Optional<Long> supersededSlot() {
+    return Optional.empty();
+  }
+
+  /** Labels a step, which then counts as done if an earlier run has executed it. */
+  default Step once(Step step, String label) {
+    return step.labelled(label)
+        .with(() -> executed(label).isPresent() || step.isDone().holds(), step.work());
+  }
+
+  /** Like {@link #once(Step, String)}, for a plan's last steps. */
+  default Plan once(Plan plan, List<String> labels) {
+    List<Step> steps = new ArrayList<>(plan.steps());
+    int index = steps.size() - labels.size();
+    for (String label : labels) {
+      steps.set(index, once(steps.get(index), label));
+      index++;
+    }
+    return plan.with(steps);
+  }
+}
