@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the repeat of a permanent step whose group did not reach algod. */
 @Tag("clients")
-final class AlgorandRunnerTest {
+final class AlgorandExecutorTest {
   private static final int VALID_ROUNDS = 10;
 
   private final List<String> sent = new CopyOnWriteArrayList<>();

@@ -51,7 +51,7 @@ import org.web3j.crypto.Hash;
 /** Tests the executor with rivals for a nonce, reorgs, pruned history and stuck transactions. */
 @Tag("system")
 @Timeout(60)
-final class EvmRunnerTest {
+final class EvmExecutorTest {
   private static final String PAYEE = "0x" + "5a".repeat(20);
   private static final String OTHER = "0x" + "5b".repeat(20);
   private static final long PLANNED_GAS = 26_250;

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that only the wallet of an {@link UnrecordedKey} can send without a record. */
 @Tag("system")
 @Timeout(60)
-final class MissingRunnerTest {
+final class UnrecordedTest {
   private static final String PAYEE = "0x" + "5a".repeat(20);
   private static final BridgeKey KEY = Accounts.key(0);
 
