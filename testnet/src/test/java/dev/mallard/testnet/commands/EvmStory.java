@@ -1,8 +1,8 @@
 package dev.mallard.testnet.commands;
 
 import static dev.mallard.testnet.harness.Accounts.address;
-import static dev.mallard.testnet.harness.HolderChains.ADMIN;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.ADMIN;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Gateway;
@@ -12,11 +12,11 @@ import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.ObservedChain;
 import dev.mallard.testnet.repeat.Story;
@@ -35,12 +35,12 @@ public final class EvmStory {
   /** Code that returns the selector with which it was called. */
   private static final String ACCEPTING = "0x6004600060003760206000f3";
 
-  private final HolderChains chains;
+  private final ChainPair chains;
   private final Story.Commands commands;
   private final String admin;
   private final String holder;
 
-  private EvmStory(HolderChains chains, Story.Commands commands) throws IOException {
+  private EvmStory(ChainPair chains, Story.Commands commands) throws IOException {
     this.chains = chains;
     this.commands = commands;
     this.admin = Story.key(chains.folder, "admin", ADMIN);
@@ -49,9 +49,9 @@ public final class EvmStory {
 
   public static void tell(Path folder, Interrupter interrupter, Story.Commands commands)
       throws Exception {
-    try (HolderChains chains = new HolderChains(folder, 0);
-        HolderBridge old = new HolderBridge(chains, false);
-        HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (ChainPair chains = new ChainPair(folder, 0);
+        TestBridge old = chains.newBridge(2);
+        TestBridge bridge = chains.newBridge(2)) {
       for (DevChain chain : List.of(chains.a, chains.b)) {
         interrupter.observe(new ObservedChain.Evm(chain.rpcUrl(), chain.client));
       }
@@ -93,16 +93,16 @@ public final class EvmStory {
         "validator rotate-key --config ./b/node.toml --new-key ./next.json --fund 1" + admin);
   }
 
-  private void moveTokens(HolderBridge old, HolderBridge bridge) throws Exception {
+  private void moveTokens(TestBridge old, TestBridge bridge) throws Exception {
     ChainClient client = chains.a.client;
     String token =
         client.deploy(
-            Wallet.open(client, HolderChains.OTHER),
+            Wallet.open(client, ChainPair.OTHER),
             TestToken.BINARY,
             List.of(new Utf8String("Test"), new Utf8String("T")));
     TestToken contract = chains.a.token(token);
     chains.a.send(
-        HolderChains.OTHER,
+        ChainPair.OTHER,
         contract,
         BigInteger.ZERO,
         contract.mint(address(HOLDER), Accounts.tokens(10)));
@@ -112,13 +112,13 @@ public final class EvmStory {
     run(bridge, "token arrival-gas 160000 --to 72" + admin);
     // The whole balance, so that a repeat cannot pass the checks of a new transfer.
     run(old, "transfer --amount 10 --deadline 86400 --token " + token + holder);
-    run(old, "deliver " + old.a.lastMessageId(old.b) + " --node " + old.node.url() + holder);
+    run(old, "deliver " + old.a.lastMessageId(old.b) + " --node " + old.node().url() + holder);
     run(
         old,
         "migrate --token " + token + " " + String.join(" ", bridge.files("--successor")) + holder);
   }
 
-  private void sendMessages(HolderBridge bridge) throws Exception {
+  private void sendMessages(TestBridge bridge) throws Exception {
     commands.run("gateway deploy " + bridge.a.path + admin);
     commands.run("gateway deploy " + bridge.b.path + admin);
     commands.run("gateway link " + bridge.a.path + " " + bridge.b.path + " --seal" + admin);
@@ -160,7 +160,7 @@ public final class EvmStory {
     run(bridge, "retry " + kept + holder);
   }
 
-  private void delayPayouts(HolderBridge bridge) throws Exception {
+  private void delayPayouts(TestBridge bridge) throws Exception {
     String cancelled = bridge.transfer("--amount 1");
     String delayed = bridge.transfer("--amount 2");
     run(bridge, "pause --at 72" + admin);
@@ -173,12 +173,12 @@ public final class EvmStory {
     run(
         bridge,
         "validator fees --claim --include-small --bridge-key "
-            + HolderBridge.VALIDATOR.address().toHex()
+            + ChainPair.VALIDATOR.address().toHex()
             + holder);
   }
 
   /** Another account creates the contracts, as it must if the issuer is a Safe. */
-  private void issue(HolderBridge bridge) throws Exception {
+  private void issue(TestBridge bridge) throws Exception {
     String route = "--lock 71=native --reserve 72=50 --limit 1";
     run(bridge, "route deploy --issuer " + address(ADMIN) + " " + route + holder);
     run(bridge, "route deploy " + route + admin);
@@ -194,7 +194,7 @@ public final class EvmStory {
     run(bridge, "route replace " + lock + " --at 71 --abandon " + waiting + admin);
   }
 
-  private void sponsor(HolderBridge bridge) throws Exception {
+  private void sponsor(TestBridge bridge) throws Exception {
     String sale = "--from 71 --to 72 --rate 2 --purchase-max 0.1 --daily-max 1 --fund 5";
     run(bridge, "gas-pool deploy --sponsor " + address(ADMIN) + " " + sale + holder);
     run(bridge, "gas-pool deploy " + sale + admin);
@@ -208,7 +208,7 @@ public final class EvmStory {
     run(bridge, "gas-pool sponsor " + address(HOLDER) + " --at 71" + admin);
   }
 
-  private void govern(HolderBridge bridge) throws Exception {
+  private void govern(TestBridge bridge) throws Exception {
     String limit = "TokenBridge.setLimit " + BridgedChain.NATIVE + " 72 5 5 --at 71";
     String validator = " --chain ./a.toml --chain ./b.toml --yes --key ./a/bridge-key.json";
     run(bridge, "council call " + limit + admin);
@@ -220,10 +220,10 @@ public final class EvmStory {
     run(bridge, "role set admin " + address(HOLDER) + " --at 71" + admin);
   }
 
-  private void recover(HolderBridge bridge) throws Exception {
+  private void recover(TestBridge bridge) throws Exception {
     BridgedChain source = bridge.a;
     BridgedChain destination = bridge.b;
-    Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+    Forger forger = new Forger(source, destination, List.of(ChainPair.VALIDATOR));
     forger.deliver(List.of(forger.noOpMessage(2), forger.noOpMessage(3)), 2);
     run(bridge, "recover report --from 71 --accept reorg" + holder);
     run(bridge, "recover run --from 71" + admin);
@@ -247,7 +247,7 @@ public final class EvmStory {
     chains.b.advanceTime(time);
   }
 
-  private void run(HolderBridge bridge, String line) throws Exception {
+  private void run(TestBridge bridge, String line) throws Exception {
     commands.run(line + " " + String.join(" ", bridge.files("--chain")));
   }
 }

@@ -17,8 +17,8 @@ import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.admin.FirstEpoch;
 import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.harness.HolderBridge;
 import dev.mallard.testnet.harness.SetupChain;
 import dev.mallard.testnet.harness.chain.Geth;
 import dev.mallard.testnet.signer.TestSafe;
@@ -318,7 +318,7 @@ final class ArrivalGasTest {
     assertEquals(
         List.of(false),
         Inbox.getAnswerReceivedEvents(response).stream().map(event -> event.handled).toList());
-    return fee.divide(HolderBridge.GWEI)
+    return fee.divide(ChainPair.GWEI)
         .subtract(failure.getGasUsed())
         .subtract(response.getGasUsed())
         .longValueExact();

@@ -116,7 +116,7 @@ final class PlannedGasTest {
     SetupChain anvil = new SetupChain(temp, ANVIL, 1);
     TestBridge.activate(chain, 2);
     TestBridge.activate(anvil, 2);
-    bridge = new TestBridge(chain, anvil);
+    bridge = TestBridge.connect(chain, anvil);
   }
 
   @AfterAll
@@ -326,7 +326,7 @@ final class PlannedGasTest {
         SetupChain remote = new SetupChain(newFolder(), ANVIL, 1, bridge.b.rpcUrl())) {
       TestBridge.activate(origin, 2);
       TestBridge.activate(remote, 2);
-      TestBridge successor = new TestBridge(origin, remote);
+      TestBridge successor = TestBridge.connect(origin, remote);
       Utf8String name = new Utf8String("T");
       String token = chain.client.deploy(chain.admin(), TestToken.BINARY, List.of(name, name));
       TestToken contract = chain.client.load(TestToken::load, token);

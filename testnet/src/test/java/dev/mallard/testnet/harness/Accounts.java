@@ -34,6 +34,14 @@ public final class Accounts {
     return COIN.multiply(BigInteger.valueOf(whole));
   }
 
+  /** Returns a test account's keystore in a folder, and writes it if the folder has none. */
+  public static synchronized String keystore(Path folder, int account) throws IOException {
+    Path file = folder.resolve("test-account-" + account + ".json");
+    return Files.exists(file)
+        ? file.toString()
+        : keystore(folder, "test-account-" + account, account);
+  }
+
   public static String keystore(Path folder, String name, int account) throws IOException {
     return keystore(folder, name, key(account));
   }

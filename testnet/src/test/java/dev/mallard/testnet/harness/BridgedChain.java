@@ -1,5 +1,9 @@
 package dev.mallard.testnet.harness;
 
+import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ReleasedContracts.versionOf;
+
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -9,15 +13,21 @@ import dev.mallard.keys.BridgeKey;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.deploy.ContractDeployment;
+import dev.mallard.operations.evm.deploy.RegistryRules;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
 import dev.mallard.testnet.harness.state.NetworkFolder;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -45,6 +55,44 @@ public class BridgedChain extends DevChain {
     return new BridgedChain(chain, 0, path, () -> file, () -> {});
   }
 
+  /**
+   * Deploys contracts without {@code mallard deploy}, which is faster, and writes their chain file
+   * into a folder. Test account 0 is the administrator. The caller closes the chain.
+   *
+   * @param contracts 4, or 3 to leave the TokenBridge's address without code
+   */
+  static BridgedChain deploy(
+      DevChain chain, Path folder, ContractsVersion version, RegistryRules rules, int contracts)
+      throws IOException {
+    Wallet admin = Wallet.open(chain.client, 0);
+    ChainFile file =
+        ContractDeployment.predictChainFile(chain.client, chain.rpcUrl(), admin, List.of());
+    ReleasedContracts.deploy(version, file, chain.client, admin, rules, contracts);
+    Path path = folder.resolve(chain.id + file.bridge().toHex() + ".toml");
+    BridgedChain deployed = on(chain, Files.writeString(path, file.toToml()));
+    Outbox outbox = deployed.outbox();
+    deployed.send(outbox, outbox.setWriters(file.inbox().toHex(), file.registry().toHex()));
+    return deployed;
+  }
+
+  /**
+   * Deploys an Outbox, an Inbox and a StakeRegistry of version 1 or 2. The least bond is one token,
+   * epochs last 6 hours to 7 days, the trusting period is 30 days, and evidence counts for 7 more.
+   */
+  public static BridgedChain deployWithoutTokens(DevChain chain, Path folder, int major)
+      throws IOException {
+    RegistryRules rules =
+        new RegistryRules(
+            RegistryRules.StakeLocation.REGISTRY,
+            Accounts.COIN,
+            10,
+            Duration.ofHours(6),
+            Duration.ofDays(7),
+            Duration.ofDays(30),
+            Duration.ofDays(7));
+    return deploy(chain, folder, versionOf(major), rules, 3);
+  }
+
   /** Connects to the running chain of a chain file. Closing leaves the chain running. */
   public static BridgedChain open(Path path) throws IOException {
     ChainFile file = ChainFile.read(path);
@@ -55,6 +103,13 @@ public class BridgedChain extends DevChain {
 
   public ChainFile file() throws IOException {
     return ChainFile.read(path);
+  }
+
+  /** Returns a chain file that claims these contracts for any chain ID and RPC. */
+  public ChainFile fileAs(RsmId chain, URI url) {
+    ChainFile file = addresses.get();
+    return new ChainFile(
+        chain, url, file.outbox(), file.inbox(), file.registry(), file.bridge(), 1, List.of());
   }
 
   public Outbox outbox() {

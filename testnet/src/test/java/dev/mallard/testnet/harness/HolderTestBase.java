@@ -18,36 +18,36 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 public abstract class HolderTestBase {
-  public @AutoClose HolderChains chains;
-  public @AutoClose HolderBridge v1;
-  public @AutoClose HolderBridge v2;
+  public @AutoClose ChainPair chains;
+  public @AutoClose TestBridge v1;
+  public @AutoClose TestBridge v2;
 
   @BeforeAll
   public void deploy(@TempDir Path temp) throws Exception {
-    chains = new HolderChains(temp);
-    v1 = new HolderBridge(chains, /* isReleased= */ true);
-    v2 = new HolderBridge(chains, /* isReleased= */ false);
+    chains = new ChainPair(temp);
+    v1 = chains.newBridge(1);
+    v2 = chains.newBridge(2);
     chains.save();
   }
 
   @AfterEach
   void restore() throws IOException {
     chains.restore();
-    for (HolderBridge bridge : List.of(v1, v2)) {
-      bridge.node.bundleFilter = Optional::of;
-      bridge.node.quacked = 0;
+    for (TestBridge bridge : List.of(v1, v2)) {
+      bridge.node().bundleFilter = Optional::of;
+      bridge.node().quacked = 0;
     }
   }
 
-  public HolderBridge version(int major) {
+  public TestBridge version(int major) {
     return major == 1 ? v1 : v2;
   }
 
   /**
    * Returns how much of chain A's native token, as wrapped by the given bridge, the test account
-   * {@link HolderChains#HOLDER} has on chain B.
+   * {@link ChainPair#HOLDER} has on chain B.
    */
-  public BigInteger wrappedBalance(HolderBridge bridge) throws Exception {
-    return chains.b.balance(bridge.b.wrapped(bridge.a, BridgedChain.NATIVE), HolderChains.HOLDER);
+  public BigInteger wrappedBalance(TestBridge bridge) throws Exception {
+    return chains.b.balance(bridge.b.wrapped(bridge.a, BridgedChain.NATIVE), ChainPair.HOLDER);
   }
 }

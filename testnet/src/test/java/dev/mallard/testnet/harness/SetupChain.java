@@ -30,8 +30,7 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
  * and on which one validator signs. The contracts are those that the chain file names at present.
  */
 public final class SetupChain extends BridgedChain {
-  public final BridgeKey validator =
-      BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
+  public final BridgeKey validator;
 
   /** The administrator's keystore. */
   public final String key;
@@ -48,7 +47,16 @@ public final class SetupChain extends BridgedChain {
 
   private SetupChain(DevChain chain, Path path, int account) throws IOException {
     super(chain, account, path, () -> assertDoesNotThrow(() -> ChainFile.read(path)), chain::close);
+    this.validator = BridgeKey.generate(SignatureSchemes.fastest(), new SecureRandom());
     this.key = Accounts.keystore(path.getParent(), "admin" + id, account);
+  }
+
+  /** Uses a deployment of test account 0 on a chain that the caller stops. */
+  SetupChain(BridgedChain deployed, BridgeKey validator) throws IOException {
+    ChainFile file = deployed.file();
+    super(deployed, 0, deployed.path, () -> file, () -> {});
+    this.validator = validator;
+    this.key = Accounts.keystore(path.getParent(), 0);
   }
 
   /** Deletes the chain file, so that the next deployment starts from scratch. */

@@ -3,18 +3,21 @@ package dev.mallard.testnet.harness;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.picsou.internal.bundle.BundleHeaderHash;
 import dev.mallard.picsou.internal.c3b.stream.BundleHeader;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
+import dev.mallard.testnet.harness.server.CertifyingNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -22,16 +25,20 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
 import org.apache.tuweni.bytes.Bytes32;
+import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.tx.Contract;
 
 /**
- * A test fixture of two connected chains with one validator each. No nodes run: the fixture signs
- * certificates and submits deliveries itself.
+ * Two connected chains with one validator each. No nodes run, so nothing is delivered unless the
+ * test does so: directly, as with {@link #relay}, or through {@code mallard deliver}.
+ *
+ * <p>The constructors start the chains, and set up the bridge with the operator's commands. {@link
+ * ChainPair#newBridge} sets one up without commands, on chains that can hold several.
  */
 public final class TestBridge implements AutoCloseable {
 
-  /** The account that holds the wrapped tokens on chain B. It is also chain B's administrator. */
+  /** The account that holds wrapped tokens. The constructors make it chain B's administrator. */
   public static final String HOLDER = Accounts.address(1);
 
   public static final String REFUND_TO = "0x00000000000000000000000000000000000000f1";
@@ -39,6 +46,7 @@ public final class TestBridge implements AutoCloseable {
 
   public final SetupChain a;
   public final SetupChain b;
+  private @Nullable CertifyingNode node;
 
   public TestBridge(Path folder, int version, String... deployOptions) throws Exception {
     this(folder, version, List.of(), deployOptions);
@@ -65,11 +73,16 @@ public final class TestBridge implements AutoCloseable {
     }
   }
 
-  /** Connects two activated chains. Closing the fixture would close both. */
-  public TestBridge(SetupChain a, SetupChain b) {
+  TestBridge(SetupChain a, SetupChain b) {
     this.a = a;
     this.b = b;
-    connect(List.of());
+  }
+
+  /** Connects two activated chains. Closing the bridge would close both. */
+  public static TestBridge connect(SetupChain a, SetupChain b) {
+    TestBridge bridge = new TestBridge(a, b);
+    bridge.connect(List.of());
+    return bridge;
   }
 
   /** Deploys the contracts, and begins the first epoch. */
@@ -286,6 +299,92 @@ public final class TestBridge implements AutoCloseable {
             on.admin(), to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall(), GAS));
   }
 
+  /** Registers a token of chain A, and its wrapped token on chain B. */
+  public void registerToken(String token) throws IOException {
+    a.send(a.bridge(), a.bridge().registerHome(token));
+    b.send(
+        b.bridge(),
+        b.bridge().registerWrapped(a.id, token, "Wrapped", "W", BigInteger.valueOf(18)));
+  }
+
+  /** Returns the paths of both chain files, each preceded by the given option. */
+  public List<String> files(String option) {
+    return List.of(option, a.path.toString(), option, b.path.toString());
+  }
+
+  /** Returns the arguments for a read-only command on this bridge, which needs no key. */
+  public String[] readOnlyCommand(String... command) {
+    return words(command, files("--chain"));
+  }
+
+  /**
+   * Runs a {@code mallard} command with this bridge's chain files and the key of the test account
+   * {@link ChainPair#HOLDER}.
+   */
+  public Result run(String line) {
+    return runAs(ChainPair.HOLDER, line);
+  }
+
+  public Result runAs(int account, String line) {
+    return runWithKey(
+        assertDoesNotThrow(() -> Accounts.keystore(a.path.getParent(), account)), line);
+  }
+
+  private Result runWithKey(String keystore, String line) {
+    return mallard(line, files("--chain"), "--key", keystore, "--yes");
+  }
+
+  /** Runs a command that needs no key. */
+  public Result read(String line) {
+    return mallard(line, files("--chain"));
+  }
+
+  /**
+   * Sends an amount from chain A through its first listed route, which must hold the native token,
+   * to the holder on chain B. Returns the message id.
+   */
+  public String sendByRoute(BigInteger wei) throws Exception {
+    String listed = a.file().applications().routes().getFirst().toHex();
+    TokenRoute route = a.client.load(TokenRoute::load, listed);
+
+    a.send(
+        ChainPair.OTHER,
+        route,
+        wei.add(route.quote(b.id).send()),
+        route.send(b.id, HOLDER, wei, BigInteger.ZERO, HOLDER, BigInteger.ZERO));
+    return a.lastMessageId(b);
+  }
+
+  /** Runs {@code mallard transfer}, asserts that it succeeds, and returns the message id. */
+  public String transfer(String options) {
+    return run("transfer " + options).succeeds().find("sent ([0-9-]+)");
+  }
+
+  /**
+   * Runs {@code mallard deliver} for the given message, with the bundles that this fixture's {@link
+   * CertifyingNode} serves.
+   */
+  public Result deliver(String id) {
+    return run("deliver " + id + " --node " + node().url());
+  }
+
+  /**
+   * Delivers with the key of chain B's validator, so that {@code mallard price} counts the
+   * delivery.
+   */
+  public Result deliverAsValidator(String id) throws IOException {
+    String key = Accounts.keystore(a.path.getParent(), "validator", b.validator);
+    return runWithKey(key, "deliver " + id + " --node " + node().url());
+  }
+
+  /** Returns the stand-in for the bridge's nodes, which the first call starts. */
+  public synchronized CertifyingNode node() {
+    if (node == null) {
+      node = assertDoesNotThrow(() -> new CertifyingNode(a, b));
+    }
+    return node;
+  }
+
   public String[] auditCommand(String... options) {
     return words("audit", a.path, b.path, options);
   }
@@ -296,7 +395,10 @@ public final class TestBridge implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (node != null) {
+      node.close();
+    }
     a.close();
     b.close();
   }

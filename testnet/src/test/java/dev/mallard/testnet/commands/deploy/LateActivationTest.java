@@ -2,7 +2,7 @@ package dev.mallard.testnet.commands.deploy;
 
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,9 +14,9 @@ import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.DevChain;
-import dev.mallard.testnet.harness.HolderChains;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.repeat.Interrupter;
 import dev.mallard.testnet.repeat.Interrupter.Point;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 final class LateActivationTest {
   @TempDir private Path folder;
-  @AutoClose private HolderChains chains;
+  @AutoClose private ChainPair chains;
   @AutoClose private Interrupter interrupter;
   private String admin;
 
@@ -46,11 +46,11 @@ final class LateActivationTest {
 
   @Test
   void aSwappedValidatorIsReportedOnce() throws Exception {
-    chains = new HolderChains(folder, 0);
+    chains = new ChainPair(folder, 0);
     interrupter = new Interrupter(folder);
     ObservedChain node = new ObservedChain.Evm(chains.a.rpcUrl(), chains.a.client);
     interrupter.observe(node);
-    admin = Story.key(folder, "admin", HolderChains.ADMIN);
+    admin = Story.key(folder, "admin", ChainPair.ADMIN);
     run("deploy --out ./a.toml --rpc " + chains.a.rpcUrl()).succeeds();
     run("deploy --out ./b.toml --rpc " + chains.b.rpcUrl()).succeeds();
     join(chains.a, "a.toml", 10);

@@ -3,9 +3,9 @@ package dev.mallard.testnet.commands.governance;
 import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.ReleasedContracts.VERSION_2_0;
 import static dev.mallard.testnet.harness.ReleasedContracts.VERSION_2_1;
 import static dev.mallard.testnet.harness.Result.assertContains;
@@ -18,10 +18,11 @@ import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.deploy.DeploymentCheck;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.ReleasedContracts;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -48,21 +49,21 @@ final class ContractsUpgradeTest {
   private static final String VERSION_2_0_WARNING =
       "has version 2.0 contracts: where the price is near zero";
 
-  @AutoClose private HolderChains chains;
-  @AutoClose private HolderBridge old;
-  @AutoClose private HolderBridge v21;
-  @AutoClose private HolderBridge current;
+  @AutoClose private ChainPair chains;
+  @AutoClose private TestBridge old;
+  @AutoClose private TestBridge v21;
+  @AutoClose private TestBridge current;
 
   /** A bridge with version 2.0 on chain A and the current version on chain B. */
-  @AutoClose private HolderBridge mixed;
+  @AutoClose private TestBridge mixed;
 
   @BeforeAll
   void deploy(@TempDir Path temp) throws Exception {
-    chains = new HolderChains(temp);
-    old = new HolderBridge(chains, VERSION_2_0, VERSION_2_0, HolderBridge.GWEI);
-    v21 = new HolderBridge(chains, VERSION_2_1, VERSION_2_1, HolderBridge.GWEI);
-    current = new HolderBridge(chains, CURRENT, CURRENT, HolderBridge.GWEI);
-    mixed = new HolderBridge(chains, VERSION_2_0, CURRENT, HolderBridge.GWEI);
+    chains = new ChainPair(temp);
+    old = chains.newBridge(VERSION_2_0, VERSION_2_0);
+    v21 = chains.newBridge(VERSION_2_1, VERSION_2_1);
+    current = chains.newBridge(CURRENT, CURRENT);
+    mixed = chains.newBridge(VERSION_2_0, CURRENT);
     chains.b.send(mixed.b.bridge(), mixed.b.bridge().registerHome(NATIVE));
     chains.a.send(
         mixed.a.bridge(),
@@ -115,7 +116,7 @@ final class ContractsUpgradeTest {
     assertEquals(BigInteger.ZERO, wrapped(v21.b, v21.a));
   }
 
-  private Result migrate(HolderBridge from, HolderBridge to) {
+  private Result migrate(TestBridge from, TestBridge to) {
     List<String> files = new ArrayList<>(from.files("--chain"));
     files.addAll(to.files("--successor"));
     return chains.run("migrate", files);
@@ -155,7 +156,7 @@ final class ContractsUpgradeTest {
   @Test
   void migrateRefusesASuccessorWithOlderContracts() throws Exception {
     current.deliver(current.transfer("--amount 10")).succeeds();
-    for (HolderBridge older : List.of(old, v21)) {
+    for (TestBridge older : List.of(old, v21)) {
       migrate(current, older).fails("the successor has older contracts than the old bridge");
     }
     assertEquals(tokens(10), wrapped(current.b, current.a));
@@ -166,7 +167,7 @@ final class ContractsUpgradeTest {
     // --deadline counts seconds from the current wall-clock time. The loop advances the chains'
     // clocks but not the wall clock, so it must increase the deadline by the same amount.
     long deadline = 7_200;
-    for (List<BridgedChain> direction :
+    for (List<SetupChain> direction :
         List.of(List.of(mixed.a, mixed.b), List.of(mixed.b, mixed.a))) {
       BridgedChain origin = direction.getFirst();
       BridgedChain other = direction.getLast();

@@ -4,8 +4,8 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.contracts.Migrator;

@@ -4,8 +4,8 @@ import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,8 +18,8 @@ import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.flow.guide.TransferQuote;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.ChainPair;
+import dev.mallard.testnet.harness.TestBridge;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -46,13 +46,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class NoticeCommandsTest {
   private static final String WITHDRAWAL = "council call Outbox.withdrawReplacement 71 --at 72";
 
-  @AutoClose private HolderChains chains;
-  @AutoClose private HolderBridge bridge;
+  @AutoClose private ChainPair chains;
+  @AutoClose private TestBridge bridge;
 
   @BeforeAll
   void deposit(@TempDir Path temp) throws Exception {
-    chains = new HolderChains(temp);
-    bridge = new HolderBridge(chains, CURRENT, CURRENT, BigInteger.ZERO);
+    chains = new ChainPair(temp);
+    bridge = chains.newBridge(CURRENT, CURRENT, BigInteger.ZERO);
     bridge.deliver(bridge.transfer("--amount 10")).succeeds();
     chains.save();
   }

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.commands.recover;
 
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.VALIDATOR;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderBridge.VALIDATOR;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
@@ -37,12 +37,12 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.ForgedValues;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
 import dev.mallard.testnet.harness.ReleasedContracts;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.process.FreePorts;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import io.vertx.core.json.JsonArray;
@@ -87,8 +87,8 @@ final class ForgedValuesTest {
   private static final int FLOOD = 64;
   private static final int ANSWER_KIND = 2;
 
-  @AutoClose private HolderChains chains;
-  @AutoClose private HolderBridge bridge;
+  @AutoClose private ChainPair chains;
+  @AutoClose private TestBridge bridge;
   private BridgedChain origin;
   private BridgedChain source;
   @AutoClose private final Chains opened = new Chains(Access.COMMAND);
@@ -99,12 +99,12 @@ final class ForgedValuesTest {
 
   @BeforeAll
   void deposit(@TempDir Path temp) throws Exception {
-    chains = new HolderChains(temp, 0);
-    bridge = new HolderBridge(chains, /* isReleased= */ false);
+    chains = new ChainPair(temp, 0);
+    bridge = chains.newBridge(2);
     origin = bridge.a;
     source = bridge.b;
     forger = new Forger(source, origin, List.of(VALIDATOR));
-    guardian = " --yes --key " + Accounts.keystore(temp, "guardian", HolderChains.ADMIN);
+    guardian = " --yes --key " + Accounts.keystore(temp, "guardian", ChainPair.ADMIN);
     chains.b.send(source.bridge(), source.bridge().registerHome(NATIVE));
     chains.a.send(
         origin.bridge(),
@@ -121,7 +121,7 @@ final class ForgedValuesTest {
             .outbox()
             .send(origin.id, NATIVE, BigInteger.valueOf(10_000), ZERO, ZERO, new byte[0], ZERO);
     for (int i = 0; i < FLOOD; i++) {
-      chains.b.send(HolderChains.OTHER, source.outbox(), Accounts.COIN, message);
+      chains.b.send(ChainPair.OTHER, source.outbox(), Accounts.COIN, message);
     }
     chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, true));
     chains.save();
@@ -344,9 +344,8 @@ final class ForgedValuesTest {
 
   @Test
   void theConnectorReadsDelayedRefundsOfImpossibleIndexesOnVersion20() throws Exception {
-    try (HolderBridge old =
-        new HolderBridge(
-            chains, ReleasedContracts.VERSION_2_0, ContractsVersion.CURRENT, HolderBridge.GWEI)) {
+    try (TestBridge old =
+        chains.newBridge(ReleasedContracts.VERSION_2_0, ContractsVersion.CURRENT)) {
       BridgedChain to = old.a;
       BridgedChain from = old.b;
       old.transfer("--from 71 --amount 1");
@@ -406,7 +405,7 @@ final class ForgedValuesTest {
             options,
             FinalityProof.NODE_IS_TRUSTED,
             new KeccakAccumulator(),
-            new CredentialsSigner(Wallet.testCredentials(HolderChains.OTHER)),
+            new CredentialsSigner(Wallet.testCredentials(ChainPair.OTHER)),
             InstantSource.system())) {
       InboxState inbox = connector.inbox(incoming, connector.heads().finalized().ref());
       assertEquals(inbox, connector.confirmInbox(incoming, inbox));

@@ -2,8 +2,8 @@ package dev.mallard.testnet.commands.recover;
 
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.VALIDATOR;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderBridge.VALIDATOR;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,14 +23,14 @@ import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Cli;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.ForgedValues;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.RunningCommand;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import dev.mallard.testnet.harness.server.DialectRules;
 import dev.mallard.watcher.SteppedWatcher;
@@ -66,8 +66,8 @@ final class RecoverRunTest {
   private static final long TRANSACTION_GAS_MAX = 4_000_000;
 
   @AutoClose private final Chains opened = new Chains(Access.COMMAND);
-  @AutoClose private HolderChains chains;
-  @AutoClose private HolderBridge bridge;
+  @AutoClose private ChainPair chains;
+  @AutoClose private TestBridge bridge;
   private BridgedChain origin;
   private BridgedChain source;
   private Forger forger;
@@ -75,12 +75,12 @@ final class RecoverRunTest {
 
   @BeforeAll
   void deposit(@TempDir Path temp) throws Exception {
-    chains = new HolderChains(temp, 0);
-    bridge = new HolderBridge(chains, /* isReleased= */ false);
+    chains = new ChainPair(temp, 0);
+    bridge = chains.newBridge(2);
     origin = bridge.a;
     source = bridge.b;
     forger = new Forger(source, origin, List.of(VALIDATOR));
-    admin = " --key " + Accounts.keystore(temp, "admin", HolderChains.ADMIN);
+    admin = " --key " + Accounts.keystore(temp, "admin", ChainPair.ADMIN);
     bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
     forger.deliver(forger.pending(), 1);
     chains.save();
@@ -100,7 +100,7 @@ final class RecoverRunTest {
     run("recover run --dry-run --accept reorg" + admin)
         .prints("pause the", "cancel 1", "Permanent: the signers are slashed");
     mallard(words("recover run" + admin)).fails("no terminal");
-    String export = " --export " + exports + " --account " + Accounts.address(HolderChains.ADMIN);
+    String export = " --export " + exports + " --account " + Accounts.address(ChainPair.ADMIN);
     String output = mallard(words("recover run --yes --confirm slash" + export)).text();
     assertContains(output, "\"slash\" on chain 72 was left out: any account can take it");
     // A Safe's first exported step ends the command.
@@ -258,7 +258,7 @@ final class RecoverRunTest {
   void waitingRefusesAKeyThatCannotProlong(@TempDir Path temp) throws Exception {
     pause(chains.a, origin, source);
     forger.deliver(List.of(forger.noOpMessage(2)), 2);
-    String other = " --key " + Accounts.keystore(temp, "other", HolderChains.OTHER);
+    String other = " --key " + Accounts.keystore(temp, "other", ChainPair.OTHER);
     try (RunningCommand waiting = startWaiting(bridge, other)) {
       waiting.awaitOutput("--accept cannot-prolong");
       waiting.awaitEnd().fails();
@@ -284,7 +284,7 @@ final class RecoverRunTest {
   @ValueSource(booleans = {false, true})
   void aRefundOnAVersion1SourceIsCancelledAfterItsDelivery(boolean arrivalExpires)
       throws Exception {
-    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true)) {
+    try (TestBridge old = chains.newBridge(1)) {
       BridgedChain to = old.a;
       BridgedChain from = old.b;
       Forger signer = new Forger(from, to, List.of(VALIDATOR));
@@ -292,12 +292,12 @@ final class RecoverRunTest {
       signer.deliver(signer.pending(), 1);
       old.transfer("--from 72 --amount 3 --token " + old.b.wrapped(old.a, NATIVE));
       // This genuine arrival has the refund's index, token, amount and recipient.
-      String holder = Accounts.address(HolderChains.HOLDER);
+      String holder = Accounts.address(ChainPair.HOLDER);
       BigInteger zero = BigInteger.ZERO;
       BigInteger deadline =
           arrivalExpires ? ChainTime.newest(to.client).add(BigInteger.valueOf(3_600)) : zero;
       chains.a.send(
-          HolderChains.HOLDER,
+          ChainPair.HOLDER,
           to.bridge(),
           tokens(4),
           to.bridge()
@@ -305,7 +305,7 @@ final class RecoverRunTest {
       advance(Duration.ofHours(2));
       signer.deliver(List.of(expiredCopy(signer.pending().getFirst())), 2);
 
-      String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
+      String command = "recover run --from 72 --yes --confirm cancel --node " + old.node().url();
       mallard(old.readOnlyCommand((command + admin).split(" ", -1)))
           .succeeds("done: deliver", "done: call TokenBridge.cancel " + (arrivalExpires ? 1 : 2));
       assertEquals(
@@ -316,7 +316,7 @@ final class RecoverRunTest {
 
   @Test
   void aRefundThatAVersion1SourceKeepsIsReportedAndCancelledAfterItsRetry() throws Exception {
-    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true)) {
+    try (TestBridge old = chains.newBridge(1)) {
       BridgedChain to = old.a;
       BridgedChain from = old.b;
       Forger signer = new Forger(from, to, List.of(VALIDATOR));
@@ -348,10 +348,10 @@ final class RecoverRunTest {
       old.run("retry 71-72-2").fails("MalformedTransfer");
       old.run("retry 72-71-2").fails("a transfer is refunded instead");
 
-      String holder = Accounts.address(HolderChains.HOLDER);
+      String holder = Accounts.address(ChainPair.HOLDER);
       BigInteger zero = BigInteger.ZERO;
       chains.b.send(
-          HolderChains.HOLDER,
+          ChainPair.HOLDER,
           from.bridge(),
           tokens(4),
           from.bridge()
@@ -364,7 +364,7 @@ final class RecoverRunTest {
       old.run("retry 72-71-1").fails("it would pay the forgers", "Prolong the pause");
       chains.b.send(from.bridge(), from.bridge().prolongPause(to.id));
       old.run("retry 72-71-1").succeeds("done: retry the refund of a forged copy of 72-71-1");
-      String command = "recover run --from 72 --yes --confirm cancel --node " + old.node.url();
+      String command = "recover run --from 72 --yes --confirm cancel --node " + old.node().url();
       mallard(old.readOnlyCommand((command + admin).split(" ", -1)))
           .succeeds("done: call TokenBridge.cancel 1")
           .omits("keeps the refund");
@@ -386,7 +386,7 @@ final class RecoverRunTest {
     long delivered = bridge.b.delivered(bridge.a);
 
     try (SteppedWatcher watcher = watcher(data);
-        RunningCommand waiting = startWaiting(bridge, " --node " + bridge.node.url() + admin)) {
+        RunningCommand waiting = startWaiting(bridge, " --node " + bridge.node().url() + admin)) {
       waiting.awaitOutput("a person must act: pause payouts, so that the forgers' refunds wait");
       assertContains(poll(watcher).getOrDefault("deadline", ""), "mallard pause --at 72");
       assertEquals(delivered, bridge.b.delivered(bridge.a));
@@ -451,7 +451,7 @@ final class RecoverRunTest {
     BigInteger gas = BigInteger.valueOf(10_000);
     BigInteger zero = BigInteger.ZERO;
     chains.b.send(
-        HolderChains.OTHER,
+        ChainPair.OTHER,
         source.outbox(),
         source.outbox().quote(origin.id, gas, zero, zero).send(),
         source.outbox().send(origin.id, Forger.ACCOUNT, gas, zero, zero, new byte[0], zero));
@@ -459,7 +459,7 @@ final class RecoverRunTest {
 
   /** Lets a new validator outweigh the signer. The cap on new stake admits one wei a week. */
   private void replaceValidator() throws Exception {
-    BridgeKey key = Accounts.key(HolderChains.OTHER);
+    BridgeKey key = Accounts.key(ChainPair.OTHER);
     // The destination's clock stands still meanwhile, so that its announcement does not lapse.
     for (int bond = 1; bond <= 21; bond++) {
       source.join(source.wallet(key), key, 700, BigInteger.valueOf(bond));
@@ -536,7 +536,7 @@ final class RecoverRunTest {
     return bridge.readOnlyCommand(command.split(" ", -1));
   }
 
-  private RunningCommand startWaiting(HolderBridge on, String options) {
+  private RunningCommand startWaiting(TestBridge on, String options) {
     return startWaiting(String.join(" ", on.files("--chain")) + options);
   }
 

@@ -14,10 +14,10 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
 import dev.mallard.testnet.harness.ReleasedContracts;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.WatcherProofs;
 import dev.mallard.watcher.evidence.DataFolder;
 import java.io.IOException;
@@ -41,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class ResumeGuardTest {
   private static final String UNCHECKED = "could not be checked for a forgery";
 
-  @AutoClose private HolderChains chains;
-  @AutoClose private HolderBridge bridge;
+  @AutoClose private ChainPair chains;
+  @AutoClose private TestBridge bridge;
   private BridgedChain origin;
   private BridgedChain source;
   private Forger forger;
@@ -51,12 +51,12 @@ final class ResumeGuardTest {
   /** Leaves the genuine payout 1 waiting in a paused TokenBridge, after two accepted entries. */
   @BeforeAll
   void pause(@TempDir Path temp) throws Exception {
-    chains = new HolderChains(temp, 0);
-    bridge = new HolderBridge(chains, /* isReleased= */ false);
+    chains = new ChainPair(temp, 0);
+    bridge = chains.newBridge(2);
     origin = bridge.a;
     source = bridge.b;
-    forger = new Forger(source, origin, List.of(HolderBridge.VALIDATOR));
-    guardian = Accounts.keystore(temp, "guardian", HolderChains.ADMIN);
+    forger = new Forger(source, origin, List.of(ChainPair.VALIDATOR));
+    guardian = Accounts.keystore(temp, "guardian", ChainPair.ADMIN);
     bridge.deliver(bridge.transfer("--from 71 --amount 10")).succeeds();
     bridge.transfer("--from 72 --amount 1 --token " + bridge.b.wrapped(bridge.a, NATIVE));
     chains.a.send(origin.bridge(), origin.bridge().setPaused(source.id, true));
@@ -150,7 +150,7 @@ final class ResumeGuardTest {
     writeProof(folder);
     passNotice();
     chains.b.advanceTime(Duration.ofDays(31));
-    source.send(HolderBridge.VALIDATOR, source.registry(), source.registry().awake());
+    source.send(ChainPair.VALIDATOR, source.registry(), source.registry().awake());
     chains.b.send(source.registry(), source.registry().endEpoch());
     byte[] genuine = source.registry().tableUpdate(TWO).send();
     chains.a.send(origin.inbox(), origin.inbox().reanchor(source.id, genuine, TWO, TWO));
@@ -229,9 +229,8 @@ final class ResumeGuardTest {
 
   @Test
   void olderContractsAlsoNeedTinyLimits() throws Exception {
-    try (HolderBridge old =
-        new HolderBridge(
-            chains, ReleasedContracts.VERSION_2_1, ContractsVersion.CURRENT, HolderBridge.GWEI)) {
+    try (TestBridge old =
+        chains.newBridge(ReleasedContracts.VERSION_2_1, ContractsVersion.CURRENT)) {
       BridgedChain to = old.a;
       BridgedChain from = old.b;
       forgeAndPause(old, from, to);
@@ -245,7 +244,7 @@ final class ResumeGuardTest {
 
   @Test
   void version1StaysPausedEvenWithTinyLimits() throws Exception {
-    try (HolderBridge old = new HolderBridge(chains, /* isReleased= */ true)) {
+    try (TestBridge old = chains.newBridge(1)) {
       BridgedChain to = old.a;
       BridgedChain from = old.b;
       forgeAndPause(old, from, to);
@@ -258,10 +257,9 @@ final class ResumeGuardTest {
     }
   }
 
-  private void forgeAndPause(HolderBridge old, BridgedChain from, BridgedChain to)
-      throws Exception {
+  private void forgeAndPause(TestBridge old, BridgedChain from, BridgedChain to) throws Exception {
     old.transfer("--from 71 --amount 1");
-    Forger signers = new Forger(from, to, List.of(HolderBridge.VALIDATOR));
+    Forger signers = new Forger(from, to, List.of(ChainPair.VALIDATOR));
     signers.deliver(List.of(signers.validatorSet(1, set(0))), 1);
     chains.a.send(to.bridge(), to.bridge().setPaused(from.id, true));
   }

@@ -3,8 +3,8 @@ package dev.mallard.testnet.commands.recover;
 import static dev.mallard.chain.evm.ContractsVersion.CURRENT;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.ReleasedContracts.VERSION_2_1;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.math.BigInteger.ONE;
@@ -17,11 +17,11 @@ import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,8 +40,8 @@ final class StoredForgeryTest {
 
   @Test
   void onVersion21ATinyLimitLeavesTimeToCancelAStoredForgery(@TempDir Path temp) throws Exception {
-    try (HolderChains chains = new HolderChains(temp);
-        HolderBridge bridge = new HolderBridge(chains, VERSION_2_1, CURRENT, HolderBridge.GWEI)) {
+    try (ChainPair chains = new ChainPair(temp);
+        TestBridge bridge = chains.newBridge(VERSION_2_1, CURRENT)) {
       BridgedChain destination = bridge.a;
       BridgedChain source = bridge.b;
       DevChain chain = chains.a;
@@ -50,7 +50,7 @@ final class StoredForgeryTest {
 
       // The forged transfer fails and is stored, because the escrow is still empty.
       chain.advanceTime(Duration.ofDays(20));
-      Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+      Forger forger = new Forger(source, destination, List.of(ChainPair.VALIDATOR));
       Inbox.Entry stored = Forger.withFlags(forger.payout(1, tokens(5)), OutboxEntry.KEEP);
       forger.deliver(List.of(stored), 1);
       String holder = Accounts.address(OTHER);

@@ -2,10 +2,10 @@ package dev.mallard.testnet.commands.route;
 
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.ChainPair.ADMIN;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.ADMIN;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,11 +20,11 @@ import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.contract.IssuerTokens;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import dev.mallard.testnet.harness.contract.TokenFixtures;
@@ -70,15 +70,15 @@ final class RouteCommandsTest {
   /** Code that returns the word 1 for any call. */
   private static final String ALWAYS_ONE = "0x600160005260206000f3";
 
-  @AutoClose private static HolderChains chains;
-  @AutoClose private static HolderBridge bridge;
+  @AutoClose private static ChainPair chains;
+  @AutoClose private static TestBridge bridge;
   private static String admin;
   private static Map<Path, String> original;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    chains = new HolderChains(folder, 0);
-    bridge = new HolderBridge(chains, false);
+    chains = new ChainPair(folder, 0);
+    bridge = chains.newBridge(2);
     admin = Accounts.keystore(folder, "admin", ADMIN);
     original = files();
     chains.save();
@@ -370,7 +370,7 @@ final class RouteCommandsTest {
     asIssuer("gas-pool pause --at 72").succeeds();
     BridgedChain source = bridge.a;
     BridgedChain destination = bridge.b;
-    Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+    Forger forger = new Forger(source, destination, List.of(ChainPair.VALIDATOR));
     forger.deliver(List.of(forger.noOpMessage(1)), 1);
     String sign = "stream 71-72 may be forged: the Inbox accepted 1 entry, but the Outbox sent 0";
     assertAll(

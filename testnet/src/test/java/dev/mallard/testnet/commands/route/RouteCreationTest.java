@@ -1,10 +1,10 @@
 package dev.mallard.testnet.commands.route;
 
 import static dev.mallard.testnet.harness.Accounts.address;
+import static dev.mallard.testnet.harness.ChainPair.ADMIN;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.ADMIN;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -22,11 +22,11 @@ import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.contract.IssuerTokens;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import dev.mallard.testnet.harness.server.DialectProxy;
@@ -65,8 +65,8 @@ final class RouteCreationTest {
   private static final String NONE = BridgedChain.NATIVE;
   private static final int COPIED_SLOTS = 8;
 
-  @AutoClose private static HolderChains chains;
-  @AutoClose private static HolderBridge bridge;
+  @AutoClose private static ChainPair chains;
+  @AutoClose private static TestBridge bridge;
   private static String admin;
 
   /** The ways to create a contract with a release's runtime code and any storage. */
@@ -79,8 +79,8 @@ final class RouteCreationTest {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    chains = new HolderChains(folder, 0);
-    bridge = new HolderBridge(chains, false);
+    chains = new ChainPair(folder, 0);
+    bridge = chains.newBridge(2);
     admin = Accounts.keystore(folder, "admin", ADMIN);
     chains.save();
   }
@@ -243,7 +243,7 @@ final class RouteCreationTest {
     List<String> one = List.of("--chain", bridge.b.path.toString());
     BridgedChain source = bridge.a;
     BridgedChain destination = bridge.b;
-    Forger forger = new Forger(source, destination, List.of(HolderBridge.VALIDATOR));
+    Forger forger = new Forger(source, destination, List.of(ChainPair.VALIDATOR));
     forger.deliver(List.of(forger.noOpMessage(1)), 1);
     chains.runWithKey(admin, limit + 4, one).succeeds();
     chains.runWithKey(admin, caps + "0.1 --daily-max 0.5", one).succeeds();

@@ -2,10 +2,10 @@ package dev.mallard.testnet.commands.route;
 
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.ChainPair.ADMIN;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.ADMIN;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -22,10 +22,10 @@ import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.RouteChains;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.contract.IssuerTokens;
 import dev.mallard.testnet.harness.contract.ListedContracts;
 import dev.mallard.testnet.harness.contract.TestRoute;
@@ -54,16 +54,16 @@ final class RouteLinkingTest {
   private static final BridgeAddress NATIVE = BridgeAddress.ZERO;
   private static final String TYPO = "0x" + "7e".repeat(20);
 
-  @AutoClose private static HolderChains chains;
-  @AutoClose private static HolderBridge bridge;
+  @AutoClose private static ChainPair chains;
+  @AutoClose private static TestBridge bridge;
   private static String admin;
 
   private final List<TestRoute> ends = new ArrayList<>();
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    chains = new HolderChains(folder, 0);
-    bridge = new HolderBridge(chains, false);
+    chains = new ChainPair(folder, 0);
+    bridge = chains.newBridge(2);
     admin = Accounts.keystore(folder, "admin", ADMIN);
     // Only an account that has signed on a chain can become an issuer there.
     chains.b.client.transfer(Wallet.open(chains.b.client, HOLDER), address(OTHER), ONE);

@@ -2,9 +2,9 @@ package dev.mallard.testnet.commands.route;
 
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.ChainPair.ADMIN;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.ADMIN;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
@@ -15,9 +15,9 @@ import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.contract.IssuerTokens;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import java.io.IOException;
@@ -34,16 +34,16 @@ import org.web3j.crypto.Keys;
 /** {@code mallard route replace}, on chains whose newest blocks are not final. */
 @Tag("system")
 final class RouteReplaceTest {
-  @AutoClose private static HolderChains chains;
+  @AutoClose private static ChainPair chains;
   private static String admin;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
-    chains = new HolderChains(folder);
+    chains = new ChainPair(folder);
     admin = Accounts.keystore(folder, "admin", ADMIN);
   }
 
-  private static Result asIssuer(HolderBridge bridge, String line) {
+  private static Result asIssuer(TestBridge bridge, String line) {
     return chains.runWithKey(admin, line, bridge.files("--chain"));
   }
 
@@ -51,14 +51,14 @@ final class RouteReplaceTest {
     return side.file().applications().routes();
   }
 
-  private static Result audit(HolderBridge bridge) {
+  private static Result audit(TestBridge bridge) {
     return mallard("audit", bridge.a.path, bridge.b.path).succeeds();
   }
 
   @Test
   void aRouteFollowsItsBridgeToNewContractsOnceNoTransferIsOpen() throws Exception {
-    try (HolderBridge old = new HolderBridge(chains, false);
-        HolderBridge next = new HolderBridge(chains, false)) {
+    try (TestBridge old = chains.newBridge(2);
+        TestBridge next = chains.newBridge(2)) {
       asIssuer(
               old,
               "route deploy --lock 71=native --new 72 --name N --symbol RT --limit 4 --guardian "
@@ -103,7 +103,7 @@ final class RouteReplaceTest {
 
   @Test
   void aSuccessorRepairsAUsedLinkWithWrongDecimals() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false);
+    try (TestBridge bridge = chains.newBridge(2);
         TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
             TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
@@ -131,7 +131,7 @@ final class RouteReplaceTest {
 
   @Test
   void aSuccessorRepairsAUsedLinkWithAWrongPeer() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false);
+    try (TestBridge bridge = chains.newBridge(2);
         TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
             TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
@@ -153,7 +153,7 @@ final class RouteReplaceTest {
 
   @Test
   void eachIssuerTakesItsTurnOnceTheSuccessorCanMint() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (TestBridge bridge = chains.newBridge(2)) {
       var token = IssuerTokens.erc7802(bridge.b.path, 18);
       asIssuer(
               bridge,
@@ -184,7 +184,7 @@ final class RouteReplaceTest {
 
   @Test
   void noRefundIsRequestedForAnAbandonedTransfer() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (TestBridge bridge = chains.newBridge(2)) {
       asIssuer(bridge, "route deploy --lock 71=native --new 72 --name N --symbol RT --limit 4")
           .succeeds();
       String route = listed(bridge.a).getFirst().toHex() + " --at 71";
@@ -206,7 +206,7 @@ final class RouteReplaceTest {
 
   @Test
   void anAbortedReplacementOpensTheRouteAgain() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (TestBridge bridge = chains.newBridge(2)) {
       asIssuer(bridge, "route deploy --lock 71=native --reserve 72=5 --limit 4").succeeds();
       List<BridgeAddress> before = listed(bridge.a);
       String replace = "route replace " + before.getFirst().toHex() + " --at 71";

@@ -1,15 +1,15 @@
 package dev.mallard.testnet.commands.token;
 
+import static dev.mallard.testnet.harness.ChainPair.ADMIN;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.ADMIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.ReleasedContracts;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.signer.TestSafe;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -30,12 +30,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("system")
 final class ArrivalGasCommandTest {
-  @AutoClose private static HolderChains chains;
+  @AutoClose private static ChainPair chains;
   private static String admin;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
-    chains = new HolderChains(folder, 0);
+    chains = new ChainPair(folder, 0);
     admin = Accounts.keystore(folder, "admin", ADMIN);
   }
 
@@ -47,7 +47,7 @@ final class ArrivalGasCommandTest {
   @ParameterizedTest
   @MethodSource("released")
   void setsTheGasOnReleasedContractsOnce(ContractsVersion version) throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, version, version, HolderBridge.GWEI)) {
+    try (TestBridge bridge = chains.newBridge(version, version)) {
       asAdmin(bridge, "token arrival-gas 600000 --to 72").succeeds();
       BigInteger nonce = chains.a.nonce(ADMIN);
       asAdmin(bridge, "token arrival-gas 600000 --to 72").succeeds();
@@ -60,7 +60,7 @@ final class ArrivalGasCommandTest {
 
   @Test
   void refusesBadInputAndExportsForASafe(@TempDir Path batches) throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (TestBridge bridge = chains.newBridge(2)) {
       for (String bad :
           List.of("149999 --to 72", "600001 --to 72", "600000", "--to 73", "--from 72 --to 72")) {
         asAdmin(bridge, "token arrival-gas " + bad).expect(2);
@@ -82,11 +82,11 @@ final class ArrivalGasCommandTest {
     }
   }
 
-  private static Result asAdmin(HolderBridge bridge, String line) {
+  private static Result asAdmin(TestBridge bridge, String line) {
     return chains.runWithKey(admin, line, bridge.files("--chain"));
   }
 
-  private static List<Integer> gas(HolderBridge bridge) throws Exception {
+  private static List<Integer> gas(TestBridge bridge) throws Exception {
     return List.of(
         bridge.a.bridge().arrivalGas(chains.b.id).send().intValueExact(),
         bridge.b.bridge().arrivalGas(chains.a.id).send().intValueExact());

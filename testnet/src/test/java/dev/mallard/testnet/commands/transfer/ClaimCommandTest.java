@@ -3,9 +3,9 @@ package dev.mallard.testnet.commands.transfer;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,11 +22,10 @@ import dev.mallard.picsou.internal.c3b.stream.CertifiedBundle;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
 import dev.mallard.testnet.harness.HolderTestBase;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.process.FreePorts;
-import dev.mallard.testnet.harness.server.CertifyingNode;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import dev.mallard.testnet.harness.server.DialectRules;
 import java.io.IOException;
@@ -377,9 +376,9 @@ final class ClaimCommandTest extends HolderTestBase {
   void reportsAndLeavesTheClaimOfAForgedTransfer() throws Exception {
     String id = v2.transfer("--amount 1");
     pause(v2.b, v2.a, true);
-    v2.node.bundleFilter = bundle -> Optional.of(forged(bundle, sent -> sent));
+    v2.node().bundleFilter = bundle -> Optional.of(forged(bundle, sent -> sent));
     v2.deliver(id).succeeds();
-    v2.node.bundleFilter = Optional::of;
+    v2.node().bundleFilter = Optional::of;
     cancelLast(v2.b);
     v2.deliver(v2.b.lastMessageId(v2.a)).succeeds();
     BigInteger nonce = chains.a.nonce(HOLDER);
@@ -408,9 +407,9 @@ final class ClaimCommandTest extends HolderTestBase {
           value.copyTo(payload, isAmount ? 28 : 8);
           return payload;
         };
-    v2.node.bundleFilter = bundle -> Optional.of(forged(bundle, change));
+    v2.node().bundleFilter = bundle -> Optional.of(forged(bundle, change));
     v2.deliver(id).succeeds();
-    v2.node.bundleFilter = Optional::of;
+    v2.node().bundleFilter = Optional::of;
     pause(v2.b, v2.a, false);
     BigInteger nonce = chains.b.nonce(HOLDER);
 
@@ -437,13 +436,13 @@ final class ClaimCommandTest extends HolderTestBase {
     BundleHeader header =
         new BundleHeader(real.stream(), 1, real.epoch(), 1, Hash32.ZERO, 1, 1, Hash32.ZERO, acc);
     return new CertifiedBundle(
-        header, EntriesCodec.encode(List.of(entry)), CertifyingNode.certificate(header, v2.b));
+        header, EntriesCodec.encode(List.of(entry)), v2.node().certificate(header, v2.b));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void releasesADelayedPayoutOnceItIsReady(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     String token = bridge.b.wrapped(bridge.a, NATIVE);
     TokenBridge limited = bridge.b.bridge();
     chains.b.send(limited, limited.setLimit(token, chains.a.id, tokens(1), BigInteger.TEN.pow(13)));

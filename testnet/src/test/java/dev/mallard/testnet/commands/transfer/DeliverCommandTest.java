@@ -3,8 +3,8 @@ package dev.mallard.testnet.commands.transfer;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,9 +27,9 @@ import dev.mallard.picsou.internal.c3b.stream.EncodedEntries;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
 import dev.mallard.testnet.harness.HolderTestBase;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -52,7 +52,7 @@ final class DeliverCommandTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void deliversUpToTheMessageAcrossAChangeOfTheValidatorSet(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     bridge.transfer("--amount 1");
     chains.a.advanceTime(Duration.ofDays(2));
     StakeRegistry registry = bridge.a.registry();
@@ -90,7 +90,7 @@ final class DeliverCommandTest extends HolderTestBase {
     }
 
     chains
-        .run("deliver 71-72-20 --node " + v2.node.url(), List.of("--chain", v2.b.path.toString()))
+        .run("deliver 71-72-20 --node " + v2.node().url(), List.of("--chain", v2.b.path.toString()))
         .succeeds();
 
     assertEquals(20, v2.b.delivered(v2.a));
@@ -102,19 +102,19 @@ final class DeliverCommandTest extends HolderTestBase {
     String id = v2.transfer("--amount 1");
     v1.transfer("--amount 5");
     String offline = " --node http://127.0.0.1:" + FreePorts.pick(1).getFirst();
-    String useless = "deliver " + id + offline + " --node " + v1.node.url();
+    String useless = "deliver " + id + offline + " --node " + v1.node().url();
 
     v2.run(useless).fails("does not respond", "serves bundles that the Inbox refuses");
     assertEquals(BigInteger.ZERO, chains.b.nonce(HOLDER));
 
-    v2.run(useless + " --node " + v2.node.url()).succeeds();
+    v2.run(useless + " --node " + v2.node().url()).succeeds();
     assertEquals(tokens(1), wrappedBalance(v2));
   }
 
   @Test
   void refusesEntriesThatDoNotMatchTheirHeader() throws Exception {
     String id = v2.transfer("--amount 1");
-    v2.node.bundleFilter =
+    v2.node().bundleFilter =
         bundle ->
             Optional.of(
                 new CertifiedBundle(
@@ -139,7 +139,7 @@ final class DeliverCommandTest extends HolderTestBase {
     String id = v2.transfer("--amount 1");
     ChainClient chain = chains.b.client;
     WritableChain end = new WritableChain(v2.b.file(), chain, Wallet.open(chain, OTHER));
-    NodeApi node = new NodeApi(v2.node.url());
+    NodeApi node = new NodeApi(v2.node().url());
     AtomicInteger requests = new AtomicInteger();
     BundleSource overtaken =
         new BundleSource() {
@@ -178,9 +178,9 @@ final class DeliverCommandTest extends HolderTestBase {
     v2.run("deliver " + id).fails("--node URL");
     v2.run("deliver " + id + " --node localhost").expect(2, "expected a URL like");
 
-    v2.node.bundleFilter = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
+    v2.node().bundleFilter = bundle -> Optional.of(bundle).filter(one -> one.sequence() == 1);
     v2.deliver(id).fails("has no certificate for message " + id + " yet");
-    v2.node.quacked = 2;
+    v2.node().quacked = 2;
     v2.deliver(id).fails("has pruned message " + id);
 
     chains.b.send(v2.b.inbox(), v2.b.inbox().setPaused(chains.a.id, true));
@@ -201,7 +201,7 @@ final class DeliverCommandTest extends HolderTestBase {
   @ValueSource(ints = {1, 2})
   void aDepositTowardsAnExpiredSetIsRefusedEvenIfTheOtherChainIsOffline(int major)
       throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     chains.a.advanceTime(Duration.ofDays(31));
     String refusal = "The validator set of chain 72 expired on chain 71";
     bridge.run("transfer --amount 1").fails(refusal, "Deposit nothing");

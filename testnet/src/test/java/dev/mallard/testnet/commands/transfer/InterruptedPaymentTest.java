@@ -2,8 +2,8 @@ package dev.mallard.testnet.commands.transfer;
 
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,9 +15,9 @@ import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.contract.ListedContracts;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import dev.mallard.testnet.harness.node.JavaCommand;
@@ -54,7 +54,7 @@ final class InterruptedPaymentTest {
   private static final String KEY = " --idempotency-key order-1";
 
   @TempDir private Path folder;
-  @AutoClose private HolderChains chains;
+  @AutoClose private ChainPair chains;
   @AutoClose private Interrupter interrupter;
   private ObservedChain.Evm node;
   private String payer;
@@ -62,7 +62,7 @@ final class InterruptedPaymentTest {
 
   @BeforeEach
   void start() throws IOException {
-    chains = new HolderChains(folder, 0);
+    chains = new ChainPair(folder, 0);
     interrupter = new Interrupter(folder);
     node = new ObservedChain.Evm(chains.a.rpcUrl(), chains.a.client);
     interrupter.observe(node);
@@ -106,7 +106,7 @@ final class InterruptedPaymentTest {
 
   @Test
   void aRepeatAfterATimeoutWaitsForTheFirstTransfer() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (TestBridge bridge = chains.newBridge(2)) {
       String transfer = "transfer --amount 1 " + String.join(" ", bridge.files("--chain")) + payer;
       for (int attempt = 0; attempt < 2; attempt++) {
         assertContains(run(transfer + " --wait --timeout 1 --json").fails().out(), "71-72-1");
@@ -120,7 +120,7 @@ final class InterruptedPaymentTest {
 
   @Test
   void aRepeatDoesNotPayAgainWhileARoutesRefundNeedsAClaim() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false);
+    try (TestBridge bridge = chains.newBridge(2);
         TestRoute lock = TestRoute.deploy(bridge.a.path, RouteMode.LOCK, BridgeAddress.ZERO, 18);
         TestRoute mint =
             TestRoute.deploy(bridge.b.path, RouteMode.ERC7802, BridgeAddress.ZERO, 18)) {
@@ -181,7 +181,7 @@ final class InterruptedPaymentTest {
   void aKeyReportsItsFirstResultAndRejectsAnotherPayment() throws Exception {
     String first = run(pay + KEY + " --json").succeeds().out();
     run(pay.replace("--amount 1", "--amount 2") + KEY).fails();
-    run(pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER)) + KEY).fails();
+    run(pay.replace(payer, Story.key(folder, "other", ChainPair.OTHER)) + KEY).fails();
     run(pay.replace(chains.a.rpcUrl().toString(), chains.b.rpcUrl().toString()) + KEY).fails();
     chains.a.setBalance(address(HOLDER), BigInteger.ZERO);
     assertEquals(first, run(pay + KEY + " --json").succeeds().out());
@@ -250,7 +250,7 @@ final class InterruptedPaymentTest {
         Files.setLastModifiedTime(
             record(), FileTime.from(Instant.now().minus(Duration.ofDays(31))));
     mallard(
-            pay.replace(payer, Story.key(folder, "other", HolderChains.OTHER))
+            pay.replace(payer, Story.key(folder, "other", ChainPair.OTHER))
                 .replace(address(9), address(8)))
         .succeeds();
     assertFalse(Files.exists(old));
@@ -270,7 +270,7 @@ final class InterruptedPaymentTest {
 
   @Test
   void anUnderpricedTransferIsReplacedAndFollowedByItsFirstHash() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (TestBridge bridge = chains.newBridge(2)) {
       String files = " " + String.join(" ", bridge.files("--chain"));
       String transfer = "transfer --amount 1" + files + payer + KEY;
       String first =
@@ -287,7 +287,7 @@ final class InterruptedPaymentTest {
 
   @Test
   void aTransfersKeyOutlivesItsReceipt() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
+    try (TestBridge bridge = chains.newBridge(2)) {
       String transfer =
           "transfer --amount 1 " + String.join(" ", bridge.files("--chain")) + payer + KEY;
       run(transfer).succeeds();
@@ -300,8 +300,8 @@ final class InterruptedPaymentTest {
 
   @Test
   void aPauseWarnsOfARecentPaymentAndWaitsForIt() throws Exception {
-    try (HolderBridge bridge = new HolderBridge(chains, false)) {
-      String admin = Story.key(folder, "admin", HolderChains.ADMIN);
+    try (TestBridge bridge = chains.newBridge(2)) {
+      String admin = Story.key(folder, "admin", ChainPair.ADMIN);
       kill(pay.replace(payer, admin), Point.WHILE_PENDING);
       String pause = "pause --at 71 " + String.join(" ", bridge.files("--chain")) + admin;
       assertContains(

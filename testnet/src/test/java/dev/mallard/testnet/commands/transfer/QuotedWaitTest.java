@@ -17,9 +17,9 @@ import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.testnet.harness.HolderBridge;
 import dev.mallard.testnet.harness.HolderTestBase;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import dev.mallard.testnet.harness.server.DialectRules;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class QuotedWaitTest extends HolderTestBase {
   private static final BigInteger PER_SECOND = BigInteger.TEN.pow(15);
 
   /** Sets a rate limit with a capacity of one token on chain B's payouts. */
-  private void limit(HolderBridge bridge, BigInteger perSecond) throws Exception {
+  private void limit(TestBridge bridge, BigInteger perSecond) throws Exception {
     // A quote uses the later of chain time and wall-clock time, and the chain's clock starts an
     // hour in the past. Moving it well ahead makes the quote independent of the wall clock.
     chains.b.advanceTime(Duration.ofHours(6));
@@ -50,7 +50,7 @@ final class QuotedWaitTest extends HolderTestBase {
             bridge.b.wrapped(bridge.a, NATIVE), chains.a.id, tokens(1), perSecond));
   }
 
-  private static long quotedSeconds(HolderBridge bridge, long amount) throws IOException {
+  private static long quotedSeconds(TestBridge bridge, long amount) throws IOException {
     ChainFile from = bridge.a.file();
     ChainFile to = bridge.b.file();
     try (ChainGuide quotes = ChainGuide.open(List.of(from, to))) {
@@ -64,7 +64,7 @@ final class QuotedWaitTest extends HolderTestBase {
    * Quotes, sends and delivers a transfer, and asserts that the payout can be released after
    * exactly the quoted delay.
    */
-  private Result sendAsQuoted(HolderBridge bridge, long amount) throws Exception {
+  private Result sendAsQuoted(TestBridge bridge, long amount) throws Exception {
     long before = ChainTime.newest(chains.b.client).longValueExact();
     long quoted = quotedSeconds(bridge, amount);
     Result sent = bridge.run("transfer --amount " + amount).succeeds();
@@ -89,12 +89,12 @@ final class QuotedWaitTest extends HolderTestBase {
   @Test
   void inOlderContractsASmallPayoutWaitsBehindALargeOne() throws Exception {
     assertOneBucket(v1);
-    try (HolderBridge v21 = new HolderBridge(chains, VERSION_2_1, VERSION_2_1, HolderBridge.GWEI)) {
+    try (TestBridge v21 = chains.newBridge(VERSION_2_1, VERSION_2_1)) {
       assertOneBucket(v21);
     }
   }
 
-  private void assertOneBucket(HolderBridge bridge) throws Exception {
+  private void assertOneBucket(TestBridge bridge) throws Exception {
     limit(bridge, PER_SECOND);
     assertEquals(0, quotedSeconds(bridge, 1));
     assertWait(sendAsQuoted(bridge, 11), 2, 47);

@@ -3,11 +3,11 @@ package dev.mallard.testnet.commands.transfer;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.ADMIN;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
-import static dev.mallard.testnet.harness.HolderChains.ADMIN;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,9 +16,8 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
 import dev.mallard.testnet.harness.HolderTestBase;
-import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.process.FreePorts;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -49,7 +48,7 @@ final class RemedyCommandsTest extends HolderTestBase {
 
   private static final String APP = "0x" + "a9".repeat(20);
 
-  private static String[] arguments(HolderBridge bridge, String line) {
+  private static String[] arguments(TestBridge bridge, String line) {
     return words(line, bridge.files("--chain"));
   }
 
@@ -58,10 +57,6 @@ final class RemedyCommandsTest extends HolderTestBase {
     return Files.exists(key)
         ? key.toString()
         : Accounts.keystore(chains.folder, "" + account, account);
-  }
-
-  private Result runAs(int account, HolderBridge bridge, String line) throws IOException {
-    return mallard(arguments(bridge, line + " --yes --key " + key(account)));
   }
 
   /**
@@ -79,18 +74,19 @@ final class RemedyCommandsTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void payoutsWaitBehindAPauseUntilTheyAreReleased(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     String first = bridge.transfer("--amount 1.5 --recipient " + address(OTHER));
     bridge.transfer("--amount 2");
     String last = bridge.transfer("--amount 3");
-    runAs(ADMIN, bridge, "pause --at 72 --dry-run").succeeds("pause the TokenBridge for chain 71");
+    bridge.runAs(ADMIN, "pause --at 72 --dry-run").succeeds("pause the TokenBridge for chain 71");
     assertEquals(List.of(false, false, false), paused(bridge.b, bridge.a));
-    runAs(ADMIN, bridge, "pause --at 72")
+    bridge
+        .runAs(ADMIN, "pause --at 72")
         .succeeds("is paused for chain 71" + (major == 1 ? ", for at most" : " until 20"));
     assertEquals(List.of(true, false, false), paused(bridge.b, bridge.a));
     assertEquals(List.of(false, false, false), paused(bridge.a, bridge.b));
     BigInteger nonce = chains.b.nonce(ADMIN);
-    runAs(ADMIN, bridge, "pause --with 71").succeeds("is paused for chain 71");
+    bridge.runAs(ADMIN, "pause --with 71").succeeds("is paused for chain 71");
     assertEquals(nonce, chains.b.nonce(ADMIN));
 
     bridge.deliver(last).succeeds();
@@ -104,7 +100,8 @@ final class RemedyCommandsTest extends HolderTestBase {
             "/payouts/0/recipient='" + address(OTHER) + "'",
             "/payouts/0/ready=false",
             "/payouts/2/number='3'");
-    runAs(ADMIN, bridge, "resume --accept no-evidence")
+    bridge
+        .runAs(ADMIN, "resume --accept no-evidence")
         .succeeds("no pause to end on chain 71", "is not paused for chain 71");
     mallard(arguments(bridge, "release --list"))
         .succeeds("from chain 71: 1.5 W (token 0x", "  ready");
@@ -116,24 +113,26 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(tokens(5), wrappedBalance(bridge));
     bridge.run("release").succeeds("No payout is waiting.");
     bridge.run("release " + last).fails("was paid or cancelled");
-    runAs(ADMIN, bridge, "pause --at 72")
+    bridge
+        .runAs(ADMIN, "pause --at 72")
         .fails("the last pause was too recent: the next may begin at 20");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void pausesEveryContractThatTheKeyGuards(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     bridge.run("pause").fails("the guardian of the TokenBridge of chain 71 is " + address(ADMIN));
     chains.b.send(
         bridge.b.inbox(), bridge.b.inbox().setGuardian(bridge.b.registry().getContractAddress()));
-    runAs(ADMIN, bridge, "pause --at 72 --contract inbox").fails("a contract: have it call");
-    runAs(ADMIN, bridge, "pause --contract Outbox,inbox,token-bridge")
+    bridge.runAs(ADMIN, "pause --at 72 --contract inbox").fails("a contract: have it call");
+    bridge
+        .runAs(ADMIN, "pause --contract Outbox,inbox,token-bridge")
         .succeeds("Not paused for chain 71");
     assertEquals(List.of(true, true, true), paused(bridge.a, bridge.b));
     assertEquals(List.of(true, false, true), paused(bridge.b, bridge.a));
     bridge.run("resume").fails("give its keystore");
-    runAs(ADMIN, bridge, "resume --contract Outbox").succeeds();
+    bridge.runAs(ADMIN, "resume --contract Outbox").succeeds();
     assertEquals(List.of(true, true, false), paused(bridge.a, bridge.b));
   }
 
@@ -152,12 +151,12 @@ final class RemedyCommandsTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void anIdleChainThatStillShowsAnOldPauseIsPausedAgain(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     Instant now = Instant.now();
     chains.b.rpc.order("evm_setTime", now.minus(Duration.ofDays(100)).getEpochSecond());
     chains.b.send(bridge.b.outbox(), bridge.b.outbox().setPaused(chains.a.id, true));
     chains.b.rpc.order("evm_setTime", now.getEpochSecond());
-    runAs(ADMIN, bridge, "pause --at 72 --contract Outbox").succeeds("the chain is idle");
+    bridge.runAs(ADMIN, "pause --at 72 --contract Outbox").succeeds("the chain is idle");
     chains.b.advanceTime(Duration.ofDays(1));
     assertEquals(List.of(false, false, true), paused(bridge.b, bridge.a));
   }
@@ -165,7 +164,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void recipientRedirectsAPayoutDelayedByARateLimit(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     String token = bridge.b.wrapped(bridge.a, NATIVE);
     chains.b.send(
         bridge.b.bridge(),
@@ -174,7 +173,8 @@ final class RemedyCommandsTest extends HolderTestBase {
     bridge.run("release").succeeds("the rate limit delays the payout until 20");
     chains.b.advanceTime(Duration.ofDays(7));
     String redirect = "release 1 --at 72 --to " + address(OTHER);
-    runAs(OTHER, bridge, redirect)
+    bridge
+        .runAs(OTHER, redirect)
         .fails("only the recipient may redirect the payout to another account");
     String registry = bridge.b.file().registry().toHex();
     bridge.run("release 1 --at 72 --to " + registry).fails("--accept recipient-not-allowed");
@@ -249,7 +249,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   }
 
   /** Sends a message from the account {@code OTHER} to {@link #APP}, and returns its id. */
-  private String send(HolderBridge bridge, int flags) throws Exception {
+  private String send(TestBridge bridge, int flags) throws Exception {
     Outbox outbox = bridge.a.outbox();
     BigInteger none = BigInteger.ZERO;
     chains.a.send(
@@ -275,7 +275,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void aKeptMessageRunsOnceItsRecipientWorks(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     chains.b.rpc.order("anvil_setCode", APP, REVERTING_CODE);
     String kept = send(bridge, OutboxEntry.KEEP);
     String late = send(bridge, OutboxEntry.KEEP);
@@ -296,7 +296,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     bridge.run("retry " + kept).succeeds("nothing to retry");
     assertEquals(1, calls(bridge.b, APP));
 
-    runAs(ADMIN, bridge, "pause --at 72 --contract Inbox").succeeds();
+    bridge.runAs(ADMIN, "pause --at 72 --contract Inbox").succeeds();
     bridge.run("retry " + late).fails("the bridge is paused");
     chains.b.advanceTime(Duration.ofDays(31));
     bridge.run("retry " + late).fails("the Inbox kept it only until 20");
@@ -305,7 +305,7 @@ final class RemedyCommandsTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void failedResponseIsRetriedByItsMessageId(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     String id = sendWithFailedResponse(bridge);
     bridge.run("retry " + id).fails("the response to " + id, "cannot be retried");
     chains.a.rpc.order("anvil_setCode", address(OTHER), COUNTING_CODE);
@@ -314,7 +314,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(1, calls(bridge.a, address(OTHER)));
   }
 
-  private String sendWithFailedResponse(HolderBridge bridge) throws Exception {
+  private String sendWithFailedResponse(TestBridge bridge) throws Exception {
     chains.b.rpc.order("anvil_setCode", APP, COUNTING_CODE);
     String id = send(bridge, OutboxEntry.RECEIPT | OutboxEntry.ANSWER);
     chains.a.rpc.order("anvil_setCode", address(OTHER), REVERTING_CODE);
@@ -353,7 +353,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     String one = "0x" + "b1".repeat(20);
     String two = "0x" + "b2".repeat(20);
     String send = "key send " + one + " " + two + " --amount 1.000001";
-    runAs(ADMIN, v2, send + " --dry-run").succeeds("send 1.000001 native tokens to 0x");
+    v2.runAs(ADMIN, send + " --dry-run").succeeds("send 1.000001 native tokens to 0x");
     assertEquals(BigInteger.ZERO, chains.a.client.balance(one));
 
     JsonNode report =
@@ -381,20 +381,20 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
     assertEquals(amount, chains.b.client.balance(one));
 
-    runAs(ADMIN, v2, send + rpc).fails("chain 71 is named twice");
-    runAs(ADMIN, v2, "key send " + one + " --amount 99999999999").fails("and needs about");
-    runAs(ADMIN, v2, "key send " + one + " " + v2.a.bridge().getContractAddress() + " --amount 1")
+    v2.runAs(ADMIN, send + rpc).fails("chain 71 is named twice");
+    v2.runAs(ADMIN, "key send " + one + " --amount 99999999999").fails("and needs about");
+    v2.runAs(ADMIN, "key send " + one + " " + v2.a.bridge().getContractAddress() + " --amount 1")
         .fails("is a contract");
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
   }
 
   @Test
   void badInputGetsAClearErrorMessage() throws Exception {
-    runAs(ADMIN, v2, "pause --at 73").fails("--at 73 is not one of the known chains: 71, 72");
-    runAs(ADMIN, v2, "pause --at 72 --with 73").fails("not connected to chain 73");
-    runAs(ADMIN, v2, "pause --at 72 --with 72").expect(2, "the same chain");
-    runAs(ADMIN, v2, "pause --contract Registry").expect(2, "write TokenBridge, Inbox or Outbox");
-    runAs(ADMIN, v2, "pause --chain " + v1.a.path).fails("a second deployment on chain 71");
+    v2.runAs(ADMIN, "pause --at 73").fails("--at 73 is not one of the known chains: 71, 72");
+    v2.runAs(ADMIN, "pause --at 72 --with 73").fails("not connected to chain 73");
+    v2.runAs(ADMIN, "pause --at 72 --with 72").expect(2, "the same chain");
+    v2.runAs(ADMIN, "pause --contract Registry").expect(2, "write TokenBridge, Inbox or Outbox");
+    v2.runAs(ADMIN, "pause --chain " + v1.a.path).fails("a second deployment on chain 71");
     mallard(arguments(v2, "pause --key " + key(ADMIN))).fails("add --yes");
     assertEquals(List.of(false, false, false), paused(v2.a, v2.b));
     v2.run("release 1").expect(2, "name one with --at");

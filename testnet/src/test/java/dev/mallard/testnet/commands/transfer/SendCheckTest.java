@@ -3,7 +3,7 @@ package dev.mallard.testnet.commands.transfer;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

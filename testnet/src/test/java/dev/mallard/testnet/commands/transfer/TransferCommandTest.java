@@ -4,9 +4,9 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.harness.Accounts.address;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
+import static dev.mallard.testnet.harness.ChainPair.HOLDER;
+import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.HolderChains.HOLDER;
-import static dev.mallard.testnet.harness.HolderChains.OTHER;
 import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,10 +19,10 @@ import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
-import dev.mallard.testnet.harness.HolderChains;
+import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.HolderTestBase;
 import dev.mallard.testnet.harness.Result;
+import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.contract.TokenFixtures;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import io.vertx.core.json.JsonArray;
@@ -61,8 +61,8 @@ final class TransferCommandTest extends HolderTestBase {
    * Deploys a token on chain A, mints a large balance for the holder, registers the token on both
    * chains, and returns its address.
    */
-  private String deployRegisteredToken(
-      HolderBridge bridge, String name, String holder, int decimals) throws Exception {
+  private String deployRegisteredToken(TestBridge bridge, String name, String holder, int decimals)
+      throws Exception {
     String token = TokenFixtures.deploy(chains.folder, chains.a.client, name);
     TokenFixtures.mint(chains.a.client, token, holder, tokens(100));
     TokenBridge destination = bridge.b.bridge();
@@ -73,7 +73,7 @@ final class TransferCommandTest extends HolderTestBase {
     return token;
   }
 
-  private static String line(HolderBridge bridge, String options) {
+  private static String line(TestBridge bridge, String options) {
     return "transfer " + options + " " + String.join(" ", bridge.files("--chain"));
   }
 
@@ -132,7 +132,7 @@ final class TransferCommandTest extends HolderTestBase {
   @ValueSource(ints = {1, 2})
   void smartAccountsMakeThePrintedCallsAndAreFollowedFromTheOuterTransaction(int major)
       throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     ChainClient chain = chains.a.client;
     String account = TokenFixtures.deploy(chains.folder, chain, "SmartAccount");
     String entryPoint = TokenFixtures.deploy(chains.folder, chain, "SmartAccount");
@@ -246,7 +246,7 @@ final class TransferCommandTest extends HolderTestBase {
     side.send(side.bridge(), side.bridge().setPaused(other.id, isPaused));
   }
 
-  private static boolean isLocked(HolderBridge bridge) {
+  private static boolean isLocked(TestBridge bridge) {
     try {
       return bridge.a.client.balance(bridge.a.bridge().getContractAddress()).signum() > 0;
     } catch (IOException unreachable) {
@@ -254,7 +254,7 @@ final class TransferCommandTest extends HolderTestBase {
     }
   }
 
-  private static String state(HolderBridge bridge, int exitCode, String hash) {
+  private static String state(TestBridge bridge, int exitCode, String hash) {
     return new JsonObject(
             mallard(line(bridge, "--wait --follow " + hash), "--json").expect(exitCode).out())
         .getJsonArray("transfers")
@@ -265,7 +265,7 @@ final class TransferCommandTest extends HolderTestBase {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void waitingSucceedsOnlyOnceAPausedPayoutIsReleased(int major) throws Exception {
-    HolderBridge bridge = version(major);
+    TestBridge bridge = version(major);
     pause(bridge.b, bridge.a, true);
     Result waited;
     try (ExecutorService holder = Executors.newSingleThreadExecutor()) {
@@ -327,13 +327,13 @@ final class TransferCommandTest extends HolderTestBase {
         "https://scan.example/tx/" + sent.find(HASH));
     chains
         .run(
-            "key send " + address(HolderChains.ADMIN) + " --amount 1200 --dry-run",
+            "key send " + address(ChainPair.ADMIN) + " --amount 1200 --dry-run",
             files.subList(0, 2))
         .succeeds("It pays 1200 DUCK, plus about 0.0");
     mallard("message", sent.find("sent ([0-9-]+)"), "--chain=" + a, "--chain=" + b)
         .succeeds("transfer: 1.5 DUCK (the native token of chain 71), from ");
 
-    String admin = Accounts.keystore(chains.folder, "administrator", HolderChains.ADMIN);
+    String admin = Accounts.keystore(chains.folder, "administrator", ChainPair.ADMIN);
     String call = "council call --dry-run --key " + admin + " " + String.join(" ", files);
     String limit = call + " TokenBridge.setLimit native Lake " + tokens(5) + " " + tokens(1);
     mallard(limit).succeeds(" 72 5", "(5 DUCK at once, then 1 DUCK a second)");

@@ -15,7 +15,6 @@ import dev.mallard.contracts.SonicStake;
 import dev.mallard.operations.evm.deploy.DeploymentCheck;
 import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.operations.family.model.guide.StakeSource;
-import dev.mallard.testnet.commands.validator.BareDeployment.Home;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.ReleasedContracts;

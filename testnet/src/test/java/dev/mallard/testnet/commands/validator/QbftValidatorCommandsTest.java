@@ -23,7 +23,6 @@ import dev.mallard.operations.flow.send.EarlierRuns;
 import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.commands.validator.BareDeployment.Home;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.Result;

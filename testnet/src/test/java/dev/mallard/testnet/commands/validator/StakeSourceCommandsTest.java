@@ -39,7 +39,6 @@ import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.operations.family.model.validator.Authorization;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.commands.validator.BareDeployment.Home;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.Choices;
 import dev.mallard.testnet.harness.ReleasedContracts;

@@ -20,8 +20,8 @@ import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.Validator;
 import dev.mallard.stake.registry.Endpoint;
-import dev.mallard.testnet.commands.validator.BareDeployment.Home;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.process.FreePorts;
@@ -54,7 +54,7 @@ final class ValidatorFeesTest {
   @AutoClose private static DevChain chain;
   private static String payer = "";
 
-  private BareDeployment remote;
+  private BridgedChain remote;
   private Home node;
   private int version;
 
@@ -71,24 +71,25 @@ final class ValidatorFeesTest {
    */
   private void connect(int contractsVersion) throws IOException {
     version = contractsVersion;
-    remote = new BareDeployment(chain, version);
+    remote = BridgedChain.deployWithoutTokens(chain, folder, version);
     node = Home.create(folder);
     useRemoteRpc(chain.rpcUrl());
     chain.send(
-        remote.inbox, remote.inbox.addSource(LOCAL_ID, encodeValidatorSet(1, 1, 2, node.key())));
+        remote.inbox(),
+        remote.inbox().addSource(LOCAL_ID, encodeValidatorSet(1, 1, 2, node.key())));
     BigInteger gas = BigInteger.valueOf(990_000);
-    chain.send(remote.outbox, remote.outbox.setPrice(LOCAL_ID, BigInteger.TEN.pow(14), gas));
+    chain.send(remote.outbox(), remote.outbox().setPrice(LOCAL_ID, BigInteger.TEN.pow(14), gas));
     BigInteger none = BigInteger.ZERO;
     BigInteger limit = BigInteger.valueOf(10_000);
     chain.send(
         0,
-        remote.outbox,
+        remote.outbox(),
         tokens(100),
-        remote.outbox.send(LOCAL_ID, node.key(), limit, none, none, new byte[0], tokens(100)));
+        remote.outbox().send(LOCAL_ID, node.key(), limit, none, none, new byte[0], tokens(100)));
   }
 
   private void useRemoteRpc(URI rpc) throws IOException {
-    node.configure(remote.file(LOCAL, closedPort()), remote.file(REMOTE, rpc));
+    node.configure(remote.fileAs(LOCAL, closedPort()), remote.fileAs(REMOTE, rpc));
   }
 
   private static URI closedPort() throws IOException {
@@ -121,12 +122,12 @@ final class ValidatorFeesTest {
   private void installValidatorSet(long epoch, int before, int after, String key)
       throws IOException {
     if (version == 2) {
-      chain.send(remote.outbox, remote.outbox.announceReplacement(LOCAL_ID));
+      chain.send(remote.outbox(), remote.outbox().announceReplacement(LOCAL_ID));
     }
     chain.advanceTime(Duration.ofDays(31));
     chain.send(
-        remote.inbox,
-        remote.inbox.renewTable(LOCAL_ID, encodeValidatorSet(epoch, before, after, key)));
+        remote.inbox(),
+        remote.inbox().renewTable(LOCAL_ID, encodeValidatorSet(epoch, before, after, key)));
   }
 
   /**
@@ -136,9 +137,9 @@ final class ValidatorFeesTest {
    */
   private void credit(long epoch, BigInteger wei) throws IOException {
     chain.sendAs(
-        remote.inbox.getContractAddress(),
-        remote.outbox,
-        remote.outbox.creditFees(LOCAL_ID, BigInteger.valueOf(epoch), wei));
+        remote.inbox().getContractAddress(),
+        remote.outbox(),
+        remote.outbox().creditFees(LOCAL_ID, BigInteger.valueOf(epoch), wei));
   }
 
   private String[] fees(String... more) {
@@ -160,9 +161,9 @@ final class ValidatorFeesTest {
     mallard(fees()).succeeds("as a validator of chain 31422, epoch 1: nothing earned");
     credit(1, tokens(4));
     chain.sendAs(
-        remote.inbox.getContractAddress(),
-        remote.outbox,
-        remote.outbox.creditDelivery(LOCAL_ID, BigInteger.ONE, tokens(64), node.key()));
+        remote.inbox().getContractAddress(),
+        remote.outbox(),
+        remote.outbox().creditDelivery(LOCAL_ID, BigInteger.ONE, tokens(64), node.key()));
     assertRow(mallard(fees()).succeeds().text(), "1 2 60 0 62");
 
     claim("--dry-run").prints("claim the fees of epoch 1");
@@ -193,7 +194,7 @@ final class ValidatorFeesTest {
     connect(2);
     node.configure(
         AlgorandSetupCommandsTest.algorand(LOCAL.value(), closedPort()),
-        remote.file(REMOTE, chain.rpcUrl()));
+        remote.fileAs(REMOTE, chain.rpcUrl()));
     credit(1, tokens(4));
 
     claim().prints("Claimed 1 native token for");
@@ -281,8 +282,8 @@ final class ValidatorFeesTest {
     Files.writeString(Path.of(node.config()), ledger, StandardOpenOption.APPEND);
     mallard(fees()).succeeds("Chain 9 has no contracts", "add --claim");
 
-    ChainFile other = remote.file(new RsmId(31423), chain.rpcUrl());
-    node.configure(remote.file(LOCAL, closedPort()), other);
+    ChainFile other = remote.fileAs(new RsmId(31423), chain.rpcUrl());
+    node.configure(remote.fileAs(LOCAL, closedPort()), other);
     mallard(fees()).fails("chain 31423: its RPC serves chain 31421");
     useRemoteRpc(closedPort());
     mallard(fees()).fails("chain 31421: could not reach the RPC endpoint").omits("nothing earned");

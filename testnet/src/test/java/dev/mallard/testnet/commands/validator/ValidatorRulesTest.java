@@ -11,8 +11,8 @@ import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.commands.validator.BareDeployment.Home;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.Result;
 import dev.mallard.testnet.harness.server.DialectProxy;
@@ -61,19 +61,19 @@ final class ValidatorRulesTest {
     chain.rpc.order("evm_increaseTime", Duration.ofDays(1).toSeconds());
   }
 
-  private static BareDeployment deploy(int version) throws IOException {
-    return new BareDeployment(chain, version);
+  private static BridgedChain deploy(int version) throws IOException {
+    return BridgedChain.deployWithoutTokens(chain, folder, version);
   }
 
-  private static Home configure(BareDeployment contracts, Home node, URI rpc) throws IOException {
-    return node.configure(contracts.file(CHAIN, rpc), contracts.file(OTHER, rpc));
+  private static Home configure(BridgedChain contracts, Home node, URI rpc) throws IOException {
+    return node.configure(contracts.fileAs(CHAIN, rpc), contracts.fileAs(OTHER, rpc));
   }
 
-  private static Home configure(BareDeployment contracts, Home node) throws IOException {
+  private static Home configure(BridgedChain contracts, Home node) throws IOException {
     return configure(contracts, node, chain.rpcUrl());
   }
 
-  private static Home node(BareDeployment contracts) throws IOException {
+  private static Home node(BridgedChain contracts) throws IOException {
     return configure(contracts, Home.create(folder));
   }
 
@@ -114,7 +114,7 @@ final class ValidatorRulesTest {
   }
 
   /** Registers one validator for each bond, given in native tokens, and starts the first epoch. */
-  private static List<Home> activate(BareDeployment contracts, int... bonds) throws IOException {
+  private static List<Home> activate(BridgedChain contracts, int... bonds) throws IOException {
     List<Home> nodes = new ArrayList<>();
     BigInteger total = BigInteger.ZERO;
     for (int bond : bonds) {
@@ -123,27 +123,28 @@ final class ValidatorRulesTest {
       total = total.add(tokens(bond));
     }
     chain.send(
-        contracts.registry, contracts.registry.activate(BigInteger.valueOf(bonds.length), total));
+        contracts.registry(),
+        contracts.registry().activate(BigInteger.valueOf(bonds.length), total));
     return nodes;
   }
 
-  private static BigInteger bond(BareDeployment contracts, Home node) throws Exception {
-    return contracts.registry.links(node.key()).send().component2();
+  private static BigInteger bond(BridgedChain contracts, Home node) throws Exception {
+    return contracts.registry().links(node.key()).send().component2();
   }
 
-  private static void sendHeartbeat(BareDeployment contracts, Home node) throws IOException {
-    chain.sendAs(node.key(), contracts.registry, contracts.registry.awake());
+  private static void sendHeartbeat(BridgedChain contracts, Home node) throws IOException {
+    chain.sendAs(node.key(), contracts.registry(), contracts.registry().awake());
   }
 
-  private static void open(BareDeployment contracts, RsmId to, String outbox) throws IOException {
+  private static void open(BridgedChain contracts, RsmId to, String outbox) throws IOException {
     chain.send(
-        contracts.outbox,
-        contracts.outbox.open(BigInteger.valueOf(to.value()), outbox, DUMMY_ADDRESS));
+        contracts.outbox(),
+        contracts.outbox().open(BigInteger.valueOf(to.value()), outbox, DUMMY_ADDRESS));
   }
 
   @Test
   void joinBondsUpToTheAllowanceAndTopsUpLater() throws Exception {
-    BareDeployment contracts = deploy(2);
+    BridgedChain contracts = deploy(2);
     Home first = activate(contracts, 100).getFirst();
     status(first)
         .prints("less than 50 native tokens", "10 native tokens in 7 days", "now covers 10 ");
@@ -163,7 +164,7 @@ final class ValidatorRulesTest {
 
   @Test
   void minimumBondMayExceedAnUnusedAllowance() throws Exception {
-    BareDeployment contracts = deploy(2);
+    BridgedChain contracts = deploy(2);
     activate(contracts, 2);
     Home late = node(contracts);
     run(late, "join", "--bond", "3").prints("capped at 0.2 ", "brings the bond to 1 native");
@@ -172,12 +173,13 @@ final class ValidatorRulesTest {
 
   @Test
   void joinWithoutAdmissionNamesTheCallToRequest() throws Exception {
-    BareDeployment contracts = deploy(2);
+    BridgedChain contracts = deploy(2);
     chain.send(
-        contracts.registry, contracts.registry.setRules(BigInteger.ZERO, BigInteger.ZERO, true));
+        contracts.registry(),
+        contracts.registry().setRules(BigInteger.ZERO, BigInteger.ZERO, true));
     Home first = activate(contracts, 10).getFirst();
     status(first).prints("admits each new owner", "New stake is not capped");
-    chain.send(contracts.registry, contracts.registry.admit(account, false));
+    chain.send(contracts.registry(), contracts.registry().admit(account, false));
     run(first, "leave");
     run(first, "join");
     refused(first, "join", "--bond", "11")
@@ -185,21 +187,21 @@ final class ValidatorRulesTest {
 
     Home late = node(contracts);
     refused(late, "join", "--fund", "1").prints("StakeRegistry.admit " + account + " true");
-    chain.send(contracts.registry, contracts.registry.admit(account, true));
+    chain.send(contracts.registry(), contracts.registry().admit(account, true));
     run(late, "join", "--bond", "50");
     assertEquals(tokens(50), bond(contracts, late));
 
-    chain.send(contracts.registry, contracts.registry.admit(account, false));
-    Address registry = new Address(contracts.registry.getContractAddress());
+    chain.send(contracts.registry(), contracts.registry().admit(account, false));
+    Address registry = new Address(contracts.registry().getContractAddress());
     String council =
         chain.client.deploy(Wallet.open(chain.client, 0), Council.BINARY, List.of(registry));
-    chain.send(contracts.outbox, contracts.outbox.setAdmin(council));
+    chain.send(contracts.outbox(), contracts.outbox().setAdmin(council));
     refused(late, "join", "--bond", "60").prints("`mallard council propose StakeRegistry.admit");
   }
 
   @Test
   void leaveWarnsOfTheStakeFloor() throws Exception {
-    BareDeployment contracts = deploy(2);
+    BridgedChain contracts = deploy(2);
     List<Home> nodes = activate(contracts, 30, 30, 40);
     run(nodes.get(0), "leave").omits("stake floor");
     run(nodes.get(1), "leave", "--dry-run")
@@ -211,16 +213,16 @@ final class ValidatorRulesTest {
 
     run(nodes.get(1), "join");
     sendHeartbeat(contracts, nodes.get(1));
-    chain.send(contracts.registry, contracts.registry.endEpoch());
+    chain.send(contracts.registry(), contracts.registry().endEpoch());
     refused(nodes.get(0), "join").prints("withdraw it after the unbonding period");
   }
 
   @Test
   void statusDistinguishesALargeExitFromOfflineNodes() throws Exception {
     for (int version : List.of(1, 2)) {
-      BareDeployment contracts = deploy(version);
+      BridgedChain contracts = deploy(version);
       List<Home> nodes = activate(contracts, 60, 40);
-      long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
+      long began = contracts.registry().epochs(BigInteger.ONE).send().component2().longValueExact();
       Instant latest = Instant.ofEpochSecond(began).plus(Duration.ofDays(7));
       run(nodes.get(1), "leave");
       chain.advanceTime(Duration.ofHours(7));
@@ -237,9 +239,9 @@ final class ValidatorRulesTest {
 
   @Test
   void statusSaysWhenTheEpochCanEndWithoutASilentThird() throws Exception {
-    BareDeployment contracts = deploy(2);
+    BridgedChain contracts = deploy(2);
     Home stays = activate(contracts, 60, 40).getFirst();
-    long began = contracts.registry.epochs(BigInteger.ONE).send().component2().longValueExact();
+    long began = contracts.registry().epochs(BigInteger.ONE).send().component2().longValueExact();
     Instant silent = Instant.ofEpochSecond(began).plus(Duration.ofDays(30));
     chain.advanceTime(Duration.ofDays(29));
     sendHeartbeat(contracts, stays);
@@ -255,14 +257,14 @@ final class ValidatorRulesTest {
 
   @Test
   void anOldKeyIsLiableUntilTheTimeThatIsShown() throws Exception {
-    BareDeployment contracts = deploy(2);
+    BridgedChain contracts = deploy(2);
     Home old = activate(contracts, 25).getFirst();
     Home next = node(contracts);
     run(old, "rotate-key", "--new-key", next.keystore(), "--fund", "1")
         .prints(liability(contracts, old) + ", or, if that is sooner, until 7 days after");
 
     chain.advanceTime(Duration.ofHours(7));
-    chain.send(contracts.registry, contracts.registry.endEpoch());
+    chain.send(contracts.registry(), contracts.registry().endEpoch());
     chain.advanceTime(Duration.ofDays(6));
     api.hold(old.key(), 0);
     status(old).prints("may be stopped", liability(contracts, old) + ": keep it secret");
@@ -271,8 +273,8 @@ final class ValidatorRulesTest {
     status(next).omits(old.key());
   }
 
-  private static String liability(BareDeployment contracts, Home node) throws Exception {
-    long until = contracts.registry.bondFreeAt(node.key()).send().longValueExact();
+  private static String liability(BridgedChain contracts, Home node) throws Exception {
+    long until = contracts.registry().bondFreeAt(node.key()).send().longValueExact();
     return "Key "
         + node.key()
         + " can get the whole bond slashed until "
@@ -281,8 +283,8 @@ final class ValidatorRulesTest {
 
   @Test
   void aKeyThatServedAnotherDeploymentIsRefusedOnVersion1() throws Exception {
-    BareDeployment first = deploy(1);
-    BareDeployment second = deploy(1);
+    BridgedChain first = deploy(1);
+    BridgedChain second = deploy(1);
     Home registered = node(first);
     run(registered, "join");
     status(registered).prints("Warning: chain 31431 has contracts version 1.");
@@ -291,7 +293,7 @@ final class ValidatorRulesTest {
     run(registered, "rotate-key", "--new-key", rotatedIn.keystore(), "--fund", "1");
     run(registered, "withdraw");
 
-    String firstRegistry = first.registry.getContractAddress();
+    String firstRegistry = first.registry().getContractAddress();
     refused(configure(second, registered), "join", "--fund", "1").prints(REUSED, firstRegistry);
     refused(configure(second, rotatedIn), "join").prints(REUSED, firstRegistry);
     Home fresh = node(second);
@@ -304,7 +306,7 @@ final class ValidatorRulesTest {
   void onVersion2AUsedKeyIsRefusedUnlessAllAttestationsNameTheOutbox() throws Exception {
     Home veteran = node(deploy(1));
     run(veteran, "join");
-    BareDeployment contracts = deploy(2);
+    BridgedChain contracts = deploy(2);
     refused(configure(contracts, veteran), "join").prints(REUSED);
     Home modern = node(deploy(2));
     run(modern, "join");
@@ -319,10 +321,10 @@ final class ValidatorRulesTest {
 
   @Test
   void logsOfAContractThatIsNoRegistryAreIgnored() throws Exception {
-    BareDeployment contracts = deploy(1);
+    BridgedChain contracts = deploy(1);
     Home node = node(contracts);
     String topic = EventEncoder.encode(StakeRegistry.REGISTERED_EVENT).substring(2);
-    String outbox = contracts.outbox.getContractAddress().substring(2);
+    String outbox = contracts.outbox().getContractAddress().substring(2);
     // This bytecode imitates a StakeRegistry: on every call it emits a Registered event for the
     // node's key, and returns the address of a real Outbox.
     String code =
@@ -345,7 +347,7 @@ final class ValidatorRulesTest {
     Home used = node(deploy(1));
     run(used, "join");
     chain.mine(60);
-    BareDeployment contracts = deploy(1);
+    BridgedChain contracts = deploy(1);
     try (DialectProxy proxy = new DialectProxy(chain.rpcUrl())) {
       URI rpc = URI.create(proxy.url());
       proxy.setRules(List.of(DialectRules.http(DialectRules.rangeOver(20), 400, "range too wide")));

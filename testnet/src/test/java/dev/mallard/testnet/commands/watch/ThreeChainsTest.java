@@ -109,7 +109,7 @@ final class ThreeChainsTest {
       assertEquals(Set.of("unwatched/31453/"), poll(three, "unwatched"));
       assertEquals(Set.of("31451-31452", "31452-31451"), three.streams());
 
-      cb = new TestBridge(c, b);
+      cb = TestBridge.connect(c, b);
 
       assertEquals(Set.of("unwatched/31452/31453"), poll(two, "unwatched"));
       assertContains(two.alerts().get("unwatched"), "is connected to chain 31453");

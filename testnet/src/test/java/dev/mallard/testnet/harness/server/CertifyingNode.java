@@ -20,7 +20,8 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.BridgedChain;
-import dev.mallard.testnet.harness.HolderBridge;
+import dev.mallard.testnet.harness.SetupChain;
+import dev.mallard.testnet.harness.TestBridge;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -41,16 +42,16 @@ import org.web3j.protocol.core.methods.response.Log;
 /**
  * A fake node that runs the real REST server without a store. On each request for bundles it groups
  * the source chain's entries into bundles, and certifies them with the key of the only validator of
- * a {@link HolderBridge}.
+ * a {@link TestBridge}.
  */
 public final class CertifyingNode extends FakeBundleNode {
-  private final Map<StreamId, List<BridgedChain>> streams = new LinkedHashMap<>();
+  private final Map<StreamId, List<SetupChain>> streams = new LinkedHashMap<>();
   private final Map<StreamId, List<BuiltBundle>> built = new ConcurrentHashMap<>();
 
   /** Applied to each bundle before it is served, so that a test can drop or alter bundles. */
   public volatile Function<CertifiedBundle, Optional<CertifiedBundle>> bundleFilter = Optional::of;
 
-  public CertifyingNode(BridgedChain a, BridgedChain b) throws IOException {
+  public CertifyingNode(SetupChain a, SetupChain b) throws IOException {
     super(StreamId.parse(a.id + "-" + b.id));
     streams.put(StreamId.parse(a.id + "-" + b.id), List.of(a, b));
     streams.put(StreamId.parse(b.id + "-" + a.id), List.of(b, a));
@@ -68,7 +69,7 @@ public final class CertifyingNode extends FakeBundleNode {
 
   @Override
   public Optional<CertifiedBundle> bundle(StreamId stream, long sequence) {
-    List<BridgedChain> sides = Objects.requireNonNull(streams.get(stream));
+    List<SetupChain> sides = Objects.requireNonNull(streams.get(stream));
     return built.computeIfAbsent(stream, unread -> build(stream, sides.getFirst())).stream()
         .skip(sequence - 1)
         .findFirst()
@@ -114,16 +115,16 @@ public final class CertifyingNode extends FakeBundleNode {
         .build(0, Hash32.ZERO, blocks);
   }
 
-  private static CertifiedBundle certify(BuiltBundle bundle, BridgedChain destination) {
+  private CertifiedBundle certify(BuiltBundle bundle, BridgedChain destination) {
     return new CertifiedBundle(
         bundle.header(), bundle.body(), certificate(bundle.header(), destination));
   }
 
   /**
-   * Returns a certificate for the given header, signed with {@link HolderBridge#VALIDATOR}, whether
-   * or not the header is genuine.
+   * Returns a certificate for the given header, signed with the key of the source's validator,
+   * whether or not the header is genuine.
    */
-  public static Certificate certificate(BundleHeader header, BridgedChain destination) {
+  public Certificate certificate(BundleHeader header, BridgedChain destination) {
     Attestation attestation = Attestations.of(header);
     try {
       byte[] digest =
@@ -137,7 +138,8 @@ public final class CertifyingNode extends FakeBundleNode {
                   attestation.acc().toBytes(),
                   attestation.header().toBytes())
               .send();
-      Signature signature = HolderBridge.VALIDATOR.sign(Hash32.of(digest));
+      SetupChain source = Objects.requireNonNull(streams.get(header.stream())).getFirst();
+      Signature signature = source.validator.sign(Hash32.of(digest));
       return new Certificate(attestation, BitSet.valueOf(new long[] {1}), List.of(signature));
     } catch (Exception failure) { // The web3j call declares Exception.
       throw new IllegalStateException(failure);
