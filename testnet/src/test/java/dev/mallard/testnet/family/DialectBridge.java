@@ -3,7 +3,6 @@ package dev.mallard.testnet.family;
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.harness.Cli.mallard;
-import static dev.mallard.testnet.harness.Cli.words;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,8 +13,8 @@ import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Choices;
-import dev.mallard.testnet.harness.DevChain;
 import dev.mallard.testnet.harness.ValidatorNode;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import dev.mallard.testnet.harness.server.DialectProxy.Rule;
@@ -23,13 +22,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
@@ -44,30 +40,27 @@ import org.web3j.abi.datatypes.generated.Uint8;
  * validator on each chain. It is set up only through the operator's commands.
  */
 public final class DialectBridge implements AutoCloseable {
-  public static final int A = 0;
-  public static final int B = 1;
+  public static final long A = 7_001;
+  public static final long B = 7_002;
 
-  private static final long FIRST_ID = 7_001;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String BURNER = "0x" + "b0".repeat(20);
 
-  private final Path folder;
-  private final List<DevChain> chains = new ArrayList<>();
-  private final ValidatorNode[] nodes = new ValidatorNode[2];
-  private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
-  private final String key;
+  private final ChainNetwork network;
+  private final Map<Long, ValidatorNode> nodes = new HashMap<>();
   private DialectProxy proxy;
-  private boolean hasEmptyBlocks = true;
 
   public DialectBridge(Path folder) throws IOException {
-    this.folder = folder;
-    this.key = Accounts.keystore(folder, "admin", 0);
+    this.network = new ChainNetwork(folder);
   }
 
+  /** Starts both chains, which mine no empty blocks until the bridge is set up. */
   public void startChains(List<String> flagsOfB, List<Rule> dialect) throws Exception {
-    chains.add(DevChain.startPlain(folder, FIRST_ID + A, List.of()));
-    chains.add(DevChain.startPlain(folder, FIRST_ID + B, flagsOfB));
-    proxy = new DialectProxy(chains.get(B).rpcUrl());
+    for (long side : List.of(A, B)) {
+      network.setEmptyBlocks(side, false);
+      network.start(side, side == A ? List.of() : flagsOfB);
+    }
+    proxy = network.newRpc(B);
     proxy.setRules(dialect);
     mine(B, 1);
   }
@@ -76,29 +69,30 @@ public final class DialectBridge implements AutoCloseable {
     return proxy;
   }
 
-  public Path file(int side) {
-    return folder.resolve(side + ".toml");
+  public Path file(long side) {
+    return network.file(side);
   }
 
-  public Path config(int side) {
-    return folder.resolve("node" + side).resolve("node.toml");
+  public Path config(long side) {
+    return nodes.get(side).config();
   }
 
   /** Adds the options that pay with the administrator's key without a prompt. */
   String[] withAdminKey(Object... arguments) {
-    return words(arguments, "--key", key, "--yes");
+    return network.withAdminKey(arguments);
   }
 
-  public String[] deploy(int side, String... flags) {
-    Object rpc = side == A ? chains.get(A).rpcUrl() : proxy.url();
+  public String[] deploy(long side, String... flags) {
+    Object rpc = side == A ? network.url(A) : proxy.url();
     return withAdminKey("deploy", "--rpc", rpc, "--out", file(side), flags);
   }
 
-  public void init(int side) throws IOException {
-    nodes[side] = ValidatorNode.init(config(side).getParent(), file(side), file(1 - side));
+  public void init(long side) throws IOException {
+    String rpc = ChainFile.read(file(side)).rpc().toString();
+    nodes.put(side, network.init(side, other(side), rpc));
   }
 
-  public String[] join(int side) {
+  public String[] join(long side) {
     return withAdminKey("validator", "join", "--config", config(side), "--bond=40", "--fund=500");
   }
 
@@ -109,78 +103,66 @@ public final class DialectBridge implements AutoCloseable {
   void setUp() throws IOException {
     mallard(deploy(B)).succeeds();
     mallard(deploy(A)).succeeds();
-    for (int side = A; side <= B; side++) {
+    for (long side : List.of(A, B)) {
       init(side);
       mallard(join(side)).succeeds();
     }
     mallard(connect()).succeeds();
-    var _ = miner.scheduleWithFixedDelay(this::mineEmptyBlocks, 0, 500, TimeUnit.MILLISECONDS);
+    network.setEmptyBlocks(A, true);
+    network.setEmptyBlocks(B, true);
     start(A);
     start(B);
   }
 
-  private synchronized void mineEmptyBlocks() {
-    try {
-      mine(A, 1);
-      if (hasEmptyBlocks) {
-        mine(B, 1);
-      }
-    } catch (IOException stopped) {
-      throw new UncheckedIOException(stopped);
-    }
+  void stopEmptyBlocks() {
+    network.setEmptyBlocks(B, false);
   }
 
-  synchronized void stopEmptyBlocks() {
-    hasEmptyBlocks = false;
+  public void mine(long side, int blocks) throws IOException {
+    network.rpc(side).order("anvil_mine", blocks, 0);
   }
 
-  public void mine(int side, int blocks) throws IOException {
-    chains.get(side).rpc.order("anvil_mine", blocks, 0);
+  void start(long side, String... settings) {
+    assertDoesNotThrow(() -> nodes.get(side).start(settings));
   }
 
-  void start(int side, String... settings) {
-    assertDoesNotThrow(() -> nodes[side].start(settings));
+  void stop(long side) {
+    nodes.get(side).stop();
   }
 
-  void stop(int side) {
-    if (nodes[side] != null) {
-      nodes[side].stop();
-    }
+  public NodeApi api(long side) {
+    return new NodeApi("http://127.0.0.1:" + nodes.get(side).apiPort);
   }
 
-  public NodeApi api(int side) {
-    return new NodeApi("http://127.0.0.1:" + nodes[side].apiPort);
-  }
-
-  String[] transfer(int from, boolean isAwaited) {
+  String[] transfer(long from, boolean isAwaited) {
     return withAdminKey(
         "transfer",
         "--amount=0.001",
         "--chain",
         file(from),
         "--chain",
-        file(1 - from),
+        file(other(from)),
         "--wait=" + isAwaited);
   }
 
   /** Returns the number of the administrator's transactions that chain B has mined. */
   public long transactionsOnB() throws IOException {
     return Long.decode(
-        chains.get(B).rpc.ask("eth_getTransactionCount", Accounts.address(0), "latest"));
+        network.rpc(B).ask("eth_getTransactionCount", Accounts.address(0), "latest"));
   }
 
   /**
    * Sends messages from chain A in one block, to a contract that consumes all the gas that it is
    * given.
    */
-  synchronized void sendHeavy(int messages, long gas, int payloadBytes) throws IOException {
-    chains.get(B).rpc.order("anvil_setCode", BURNER, "0x5b600056");
+  void sendHeavy(int messages, long gas, int payloadBytes) throws IOException {
+    network.rpc(B).order("anvil_setCode", BURNER, "0x5b600056");
     String data =
         FunctionEncoder.encode(
             new Function(
                 "send",
                 List.of(
-                    new Uint64(FIRST_ID + B),
+                    new Uint64(B),
                     new Address(BURNER),
                     new Uint32(gas),
                     new Uint8(0),
@@ -188,7 +170,8 @@ public final class DialectBridge implements AutoCloseable {
                     new DynamicBytes(new byte[payloadBytes])),
                 List.of()));
     long before = count(A).sent();
-    EvmNode rpc = chains.get(A).rpc;
+    EvmNode rpc = network.rpc(A);
+    network.setEmptyBlocks(A, false);
     rpc.order("evm_setAutomine", false);
     for (int i = 0; i < messages; i++) {
       rpc.order(
@@ -207,11 +190,12 @@ public final class DialectBridge implements AutoCloseable {
     }
     mine(A, 1);
     rpc.order("evm_setAutomine", true);
+    network.setEmptyBlocks(A, true);
     assertEquals(before + messages, count(A).sent());
   }
 
   /** Returns how many entries from a side the other chain has executed. */
-  long arrivedFrom(int side) {
+  long arrivedFrom(long side) {
     return count(side).arrived();
   }
 
@@ -244,12 +228,16 @@ public final class DialectBridge implements AutoCloseable {
         condition);
   }
 
+  private static long other(long side) {
+    return side == A ? B : A;
+  }
+
   private record Count(long sent, long arrived) {}
 
-  private Count count(int from) {
+  private Count count(long from) {
     try (Chains opened = new Chains(Access.COMMAND)) {
       Deployment source = opened.open(unproxiedChainFile(from));
-      Deployment destination = opened.open(unproxiedChainFile(1 - from));
+      Deployment destination = opened.open(unproxiedChainFile(other(from)));
       return new Count(
           source.outbox().stream(destination.id()).last(),
           destination.inbox().stream(source.id()).accepted().last());
@@ -258,18 +246,12 @@ public final class DialectBridge implements AutoCloseable {
     }
   }
 
-  private ChainFile unproxiedChainFile(int side) throws IOException {
-    return ChainFile.read(file(side)).withRpc(chains.get(side).rpcUrl());
+  private ChainFile unproxiedChainFile(long side) throws IOException {
+    return ChainFile.read(file(side)).withRpc(network.url(side));
   }
 
   @Override
   public void close() {
-    miner.shutdownNow();
-    stop(A);
-    stop(B);
-    chains.forEach(DevChain::close);
-    if (proxy != null) {
-      proxy.close();
-    }
+    network.close();
   }
 }

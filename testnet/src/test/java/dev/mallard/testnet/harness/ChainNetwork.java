@@ -1,15 +1,26 @@
 package dev.mallard.testnet.harness;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
+import static dev.mallard.testnet.harness.Accounts.key;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
+import static java.math.BigInteger.ZERO;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Outbox;
+import dev.mallard.keys.BridgeKey;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.route.RouteMode;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.contract.TestRoute;
+import dev.mallard.testnet.harness.node.ValidatorKeys;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,12 +33,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Any number of anvil chains and their validators, set up and run through the commands. */
+/**
+ * Any number of anvil chains and their validators, set up and run through the commands. Each chain
+ * mines a block twice a second. A test starts the nodes, or delivers entries in their place.
+ */
 public final class ChainNetwork implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChainNetwork.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -36,7 +52,10 @@ public final class ChainNetwork implements AutoCloseable {
   private final String key;
   private final Map<Long, DevChain> chains = new ConcurrentHashMap<>();
   private final Map<Long, Long> baseFees = new ConcurrentHashMap<>();
+  private final Set<Long> idle = ConcurrentHashMap.newKeySet();
   private final List<ValidatorNode> nodes = new ArrayList<>();
+  private final Map<Long, BridgeKey> meshKeys = new HashMap<>();
+  private final List<TestRoute> routes = new ArrayList<>();
   private final List<DialectProxy> proxies = new ArrayList<>();
   private final ScheduledExecutorService miner = Executors.newSingleThreadScheduledExecutor();
 
@@ -49,11 +68,26 @@ public final class ChainNetwork implements AutoCloseable {
   private void mine() {
     for (long id : chains.keySet()) {
       try {
-        mine(id);
+        mineUnlessIdle(id);
       } catch (IOException failure) {
         // An exception would cancel all later blocks, on every chain.
         LOG.warn("chain {} did not mine a block: {}", id, failure.toString());
       }
+    }
+  }
+
+  private synchronized void mineUnlessIdle(long id) throws IOException {
+    if (!idle.contains(id)) {
+      mine(id);
+    }
+  }
+
+  /** Sets whether a chain, which need not have started yet, mines blocks without transactions. */
+  public synchronized void setEmptyBlocks(long chain, boolean hasEmptyBlocks) {
+    if (hasEmptyBlocks) {
+      idle.remove(chain);
+    } else {
+      idle.add(chain);
     }
   }
 
@@ -122,11 +156,32 @@ public final class ChainNetwork implements AutoCloseable {
     }
   }
 
+  /** Starts a chain without contracts, with further options for anvil. */
+  public void start(long id, List<String> flags) throws IOException {
+    chains.put(id, DevChain.startPlain(folder, id, flags));
+  }
+
   public void deploy(long... ids) throws IOException {
     for (long id : ids) {
-      DevChain chain = DevChain.startPlain(folder, id, List.of());
-      chains.put(id, chain);
-      asAdmin("deploy", "--rpc", chain.rpcUrl(), "--out", file(id));
+      start(id, List.of());
+      asAdmin("deploy", "--rpc", url(id), "--out", file(id));
+    }
+  }
+
+  /**
+   * Deploys chains with one validator each, and connects every pair. The test takes the place of
+   * the nodes, with {@link #deliver} and {@link #forge}.
+   */
+  public void deployMesh(long... ids) throws IOException {
+    deploy(ids);
+    for (int i = 0; i < ids.length; i++) {
+      Path home = join(ids[i], ids[(i + 1) % ids.length]).home;
+      meshKeys.put(ids[i], ValidatorKeys.load(home).bridge());
+    }
+    for (int i = 0; i < ids.length; i++) {
+      for (int j = i + 1; j < ids.length; j++) {
+        connect(ids[i], ids[j]);
+      }
     }
   }
 
@@ -155,6 +210,11 @@ public final class ChainNetwork implements AutoCloseable {
     return folder.resolve(chain + ".toml");
   }
 
+  /** Returns a deployed chain with its contracts. */
+  public BridgedChain chain(long id) throws IOException {
+    return BridgedChain.on(chains.get(id), file(id));
+  }
+
   public URI url(long chain) {
     return chains.get(chain).rpcUrl();
   }
@@ -174,7 +234,12 @@ public final class ChainNetwork implements AutoCloseable {
   }
 
   public Result asAdmin(Object[] words, Object... more) {
-    return mallard(words, more, "--key", key, "--yes").succeeds();
+    return mallard(withAdminKey(words, more)).succeeds();
+  }
+
+  /** Adds the options that pay with the administrator's key without a prompt. */
+  public String[] withAdminKey(Object... arguments) {
+    return words(arguments, "--key", key, "--yes");
   }
 
   /** Sends native tokens, and returns the message's id. */
@@ -225,8 +290,82 @@ public final class ChainNetwork implements AutoCloseable {
     return join(chain, remote, chains.get(chain).rpcUrl().toString());
   }
 
+  /** Deploys a lock of the native token, or a route with a new token of these decimals. */
+  public TestRoute deployRoute(long chain, RouteMode mode, int decimals) throws IOException {
+    routes.add(TestRoute.deploy(file(chain), mode, BridgeAddress.ZERO, decimals));
+    return routes.getLast();
+  }
+
+  /** Like {@link #deployRoute}, with the contract of release 0.5.0. */
+  public TestRoute deployRoute050(long chain, RouteMode mode, int decimals) throws IOException {
+    routes.add(TestRoute.deploy050(file(chain), mode, BridgeAddress.ZERO, decimals));
+    return routes.getLast();
+  }
+
+  /** Returns a chain's file, which lists only those of the routes that are on that chain. */
+  public ChainFile fileListing(long chain, TestRoute... listed) throws IOException {
+    List<BridgeAddress> addresses =
+        Stream.of(listed)
+            .filter(route -> route.chainId() == chain)
+            .map(TestRoute::address)
+            .toList();
+    return ChainFile.read(file(chain)).with(new ListedApplications(addresses, List.of()));
+  }
+
+  private Forger forger(long source, long destination) throws IOException {
+    return new Forger(chain(source), chain(destination), List.of(meshKeys.get(source)));
+  }
+
+  /** Delivers the entries that a source has sent, in one bundle with the right number. */
+  public void deliver(long source, long destination) throws Exception {
+    Forger forger = forger(source, destination);
+    List<Inbox.Entry> pending = forger.pending();
+    BridgedChain from = chain(source);
+    long bundles =
+        from.client.logs(from.outbox().getContractAddress(), Outbox.SENT_EVENT, 0).stream()
+            .filter(log -> Outbox.getSentEventFromLog(log).destination.longValue() == destination)
+            .map(log -> log.getBlockNumber())
+            .distinct()
+            .count();
+    if (!pending.isEmpty()) {
+      forger.deliver(pending, bundles);
+    }
+  }
+
+  /** Delivers messages that a route has never sent, as the stream's next entries. */
+  public void forge(TestRoute from, TestRoute to, List<Bytes> payloads) throws Exception {
+    var stream = chain(to.chainId()).inbox().stream(from.chain().number()).send();
+    List<Inbox.Entry> entries = new ArrayList<>();
+    for (Bytes payload : payloads) {
+      entries.add(
+          new Inbox.Entry(
+              stream.component1().add(BigInteger.valueOf(entries.size() + 1)),
+              from.address().toHex(),
+              to.address().toHex(),
+              BigInteger.valueOf(400_000),
+              ZERO,
+              ZERO,
+              ZERO,
+              payload.toArray()));
+    }
+    forger(from.chainId(), to.chainId()).deliver(entries, stream.component2().longValue() + 1);
+  }
+
+  /** Lets a notice pass, and begins to rewind a stream to its start, with the source's next set. */
+  public void reanchor(long source, long destination) throws Exception {
+    BridgedChain from = chain(source);
+    BridgedChain to = chain(destination);
+    to.send(key(0), to.outbox(), to.outbox().announceReplacement(from.id));
+    advanceTime(Duration.ofDays(31));
+    from.send(meshKeys.get(source), from.registry(), from.registry().awake());
+    from.send(key(0), from.registry(), from.registry().endEpoch());
+    byte[] set = from.registry().tableUpdate(BigInteger.TWO).send();
+    to.send(key(0), to.inbox(), to.inbox().reanchor(from.id, set, ZERO, ZERO));
+  }
+
   @Override
   public void close() {
+    routes.forEach(TestRoute::close);
     miner.shutdownNow();
     nodes.forEach(ValidatorNode::stop);
     chains.values().forEach(DevChain::close);

@@ -3,9 +3,7 @@ package dev.mallard.testnet.commands.audit;
 import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
-import static dev.mallard.testnet.harness.RouteChains.HOLDER;
-import static dev.mallard.testnet.harness.RouteChains.address;
-import static dev.mallard.testnet.harness.RouteChains.send;
+import static dev.mallard.testnet.harness.contract.TestRoute.HOLDER;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.TWO;
@@ -32,9 +30,9 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Forger;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.harness.RouteChains;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import dev.mallard.watcher.SteppedWatcher;
@@ -75,7 +73,7 @@ final class RouteAuditTest {
   private static final BigInteger MILLION = TEN.pow(6);
   private static final String ISSUER = Accounts.key(0).address().toHex();
 
-  @AutoClose private static RouteChains net;
+  @AutoClose private static ChainNetwork net;
 
   @TempDir Path folder;
   private final Chains chains = new Chains(Access.COMMAND);
@@ -86,12 +84,13 @@ final class RouteAuditTest {
 
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
-    net = new RouteChains(home, A, B, C);
+    net = new ChainNetwork(home);
+    net.deployMesh(A, B, C);
   }
 
   @BeforeEach
   void deploy() throws IOException {
-    snapshots = net.network.snapshot();
+    snapshots = net.snapshot();
     lock = deploy(A, RouteMode.LOCK, 18);
     six = deploy(B, RouteMode.ERC7802, 6);
   }
@@ -99,11 +98,11 @@ final class RouteAuditTest {
   @AfterEach
   void revert() throws IOException {
     chains.close();
-    net.network.revert(snapshots);
+    net.revert(snapshots);
   }
 
   private TestRoute deploy(long chain, RouteMode mode, int decimals) throws IOException {
-    listed.add(net.deploy(chain, mode, decimals));
+    listed.add(net.deployRoute(chain, mode, decimals));
     return listed.getLast();
   }
 
@@ -116,7 +115,7 @@ final class RouteAuditTest {
   }
 
   private ChainFile file(long chain) throws IOException {
-    return net.file(chain, listed.toArray(TestRoute[]::new));
+    return net.fileListing(chain, listed.toArray(TestRoute[]::new));
   }
 
   private AuditReport audit(long first, long second) throws IOException {
@@ -146,17 +145,15 @@ final class RouteAuditTest {
   }
 
   private void setBalance(TestRoute route, BigInteger wei) throws IOException {
-    long chain = RouteChains.id(route);
-    net.network
-        .rpc(chain)
-        .order("anvil_setBalance", address(route).toHex(), "0x" + wei.toString(16));
+    long chain = route.chainId();
+    net.rpc(chain).order("anvil_setBalance", route.address().toHex(), "0x" + wei.toString(16));
     net.chain(chain).advanceTime(Duration.ofSeconds(1), 3);
   }
 
   /** Audits through an RPC of the second chain that fails the calls which contain some text. */
   private AuditReport auditFailingOn(String text, Acknowledgement... acknowledged)
       throws IOException {
-    DialectProxy rpc = net.network.newRpc(B);
+    DialectProxy rpc = net.newRpc(B);
     rpc.setRules(
         List.of(call ->
             call.is("eth_call") && call.params().encode().contains(text)
@@ -185,19 +182,19 @@ final class RouteAuditTest {
     link(lock, six);
     link(six, third);
     link(third, lock);
-    send(lock, six, ISSUER, COIN.multiply(TEN).subtract(ONE));
+    lock.transfer(six, ISSUER, COIN.multiply(TEN).subtract(ONE));
     assertHonest();
     net.deliver(A, B);
-    send(six, third, ISSUER, MILLION.multiply(TWO));
+    six.transfer(third, ISSUER, MILLION.multiply(TWO));
     net.deliver(B, C);
-    send(third, lock, HOLDER, COIN);
+    third.transfer(lock, HOLDER, COIN);
     assertHonest();
     net.deliver(C, A);
 
     // The first fails, because no token may go to its own contract. The second exceeds the limit.
     String refused = six.custody().token().toHex();
-    BigInteger failed = send(lock, six, refused, COIN);
-    send(lock, six, HOLDER, COIN.multiply(TEN));
+    BigInteger failed = lock.transfer(six, refused, COIN);
+    lock.transfer(six, HOLDER, COIN.multiply(TEN));
     net.deliver(A, B);
     assertHonest();
     command("audit")
@@ -219,30 +216,28 @@ final class RouteAuditTest {
     command("audit", "--json").prints("awaitingRejection", "\"forged\"");
 
     // Any account can reject a transfer that was never sent.
-    RouteChains.reject(six, lock, failed, refused, TWO);
+    six.reject(lock, failed, refused, TWO);
     assertEquals(1, audit(A, B).routes().getFirst().awaitingRejection().size());
-    RouteChains.reject(six, lock, failed, refused, COIN);
+    six.reject(lock, failed, refused, COIN);
     assertEquals(List.of(), audit(A, B).routes().getFirst().awaitingRejection());
-    BigInteger before = RouteChains.balance(lock, HOLDER);
+    BigInteger before = lock.balanceOf(HOLDER);
     net.deliver(B, A);
     net.chain(B).advanceTime(Duration.ofHours(1), 3);
     six.send(ZERO, six.wrapper().release(ONE));
     assertHonest();
-    assertEquals(before.add(COIN), RouteChains.balance(lock, HOLDER));
+    assertEquals(before.add(COIN), lock.balanceOf(HOLDER));
     command("recover status").prints("the Inbox agrees with the Outbox").omits("Next:", "issuer");
   }
 
   @Test
   void forgedPaymentsAreNamed() throws Exception {
     link(lock, six);
-    BigInteger paid = send(lock, six, ISSUER, COIN);
+    BigInteger paid = lock.transfer(six, ISSUER, COIN);
     net.deliver(A, B);
     net.deliver(B, A);
     net.forge(
-        lock,
-        six,
-        List.of(RouteChains.transfer(lock, COIN), RouteChains.transfer(lock, COIN.multiply(TEN))));
-    net.forge(six, lock, List.of(RouteChains.rejection(paid, COIN, ISSUER)));
+        lock, six, List.of(lock.transferPayload(COIN), lock.transferPayload(COIN.multiply(TEN))));
+    net.forge(six, lock, List.of(TestRoute.rejectionPayload(paid, COIN, ISSUER)));
 
     assertContains(
         String.join("\n", audit(A, B).mismatches()),
@@ -255,7 +250,7 @@ final class RouteAuditTest {
     command("recover status")
         .prints(
             "Route "
-                + address(six).toHex()
+                + six.address().toHex()
                 + " on chain "
                 + B
                 + " needs its issuer: pause its link",
@@ -268,11 +263,11 @@ final class RouteAuditTest {
   @Test
   void aReplacedRouteNeedsNoIssuerInARecovery() throws Exception {
     link(lock, six);
-    try (TestRoute next = six.deploySuccessor(net.network.file(B))) {
+    try (TestRoute next = six.deploySuccessor(net.file(B))) {
       six.send(ZERO, six.wrapper().setOpen(lock.chain().number(), false));
-      six.send(ZERO, six.wrapper().handOver(address(next).toHex()));
+      six.send(ZERO, six.wrapper().handOver(next.address().toHex()));
     }
-    net.forge(lock, six, List.of(RouteChains.transfer(lock, COIN)));
+    net.forge(lock, six, List.of(lock.transferPayload(COIN)));
     assertFalse(
         mallard(words("recover status", "--from=" + A), "--json").fails().json().has("routes"));
   }
@@ -283,10 +278,10 @@ final class RouteAuditTest {
     String[] status = words("recover status");
     mallard(status).succeeds();
 
-    DialectProxy rpc = net.network.newRpc(B);
+    DialectProxy rpc = net.newRpc(B);
     rpc.setRules(
         List.of(call ->
-            call.is("eth_call") && call.params().encode().contains(address(six).toHex())
+            call.is("eth_call") && call.params().encode().contains(six.address().toHex())
                 ? DialectProxy.error(-32_000, "no such data")
                 : null));
     file(B).withRpc(URI.create(rpc.url())).write(folder.resolve(B + ".toml"));
@@ -296,9 +291,9 @@ final class RouteAuditTest {
   @Test
   void aLockMustHoldWhatItOwesUnlessTheShortfallIsAcknowledged() throws Exception {
     link(lock, six);
-    send(lock, six, ISSUER, COIN);
+    lock.transfer(six, ISSUER, COIN);
     setBalance(lock, COIN.subtract(TEN));
-    String value = A + ":" + address(lock).toHex() + ":10@" + B;
+    String value = A + ":" + lock.address().toHex() + ":10@" + B;
 
     command("audit").prints("MISMATCH: route", "but owes 1 ", value);
     command("audit", "--acknowledge-shortfall=" + value)
@@ -309,14 +304,14 @@ final class RouteAuditTest {
   void aReserveMustHoldItsFundsLessWhatCirculates() throws Exception {
     TestRoute reserve = deploy(B, RouteMode.RESERVE, 18);
     link(lock, reserve);
-    String account = address(reserve).toHex();
+    String account = reserve.address().toHex();
     ChainClient chain = reserve.chain().chain();
     var _ = chain.transact(Wallet.open(chain, 0), account, COIN.multiply(TEN), "0x");
-    send(lock, reserve, HOLDER, COIN.multiply(TWO));
+    lock.transfer(reserve, HOLDER, COIN.multiply(TWO));
     net.deliver(A, B);
-    send(reserve, lock, HOLDER, COIN);
+    reserve.transfer(lock, HOLDER, COIN);
     // This one exceeds both the rate limit and the reserve.
-    BigInteger delayed = send(lock, reserve, HOLDER, COIN.multiply(TEN).subtract(ONE));
+    BigInteger delayed = lock.transfer(reserve, HOLDER, COIN.multiply(TEN).subtract(ONE));
     net.deliver(A, B);
     net.deliver(B, A);
 
@@ -336,12 +331,12 @@ final class RouteAuditTest {
   @Test
   void aRouteWithTooManyRecordsIsUnverifiedButShowsItsShortfall() throws Exception {
     link(lock, six);
-    send(lock, six, ISSUER, COIN);
-    send(lock, six, ISSUER, COIN);
+    lock.transfer(six, ISSUER, COIN);
+    lock.transfer(six, ISSUER, COIN);
     net.deliver(A, B);
     auditExiting(69, "--route-records=1")
         .prints(
-            "UNVERIFIED: route " + address(lock).toHex(),
+            "UNVERIFIED: route " + lock.address().toHex(),
             "--route-records all",
             "Verdict: none for the token routes named above",
             "TokenBridge's tokens are fully backed");
@@ -349,7 +344,7 @@ final class RouteAuditTest {
     mallard(words("audit", "--route-records=0")).expect(2);
 
     // An acknowledged loss may be among the unchecked records.
-    String acknowledgement = "--acknowledge-shortfall=" + A + ":" + address(lock).toHex() + ":20";
+    String acknowledgement = "--acknowledge-shortfall=" + A + ":" + lock.address().toHex() + ":20";
     auditExiting(69, "--route-records=1", acknowledgement);
     setBalance(lock, COIN);
     auditExiting(1, "--route-records=1")
@@ -361,10 +356,10 @@ final class RouteAuditTest {
   @Test
   void dustPayoutsCannotMakeAForgedPayoutPass() throws Exception {
     link(lock, six);
-    RouteChains.setRoles(six, BridgeAddress.ZERO, Accounts.key(5).address());
+    six.setRoles(BridgeAddress.ZERO, Accounts.key(5).address());
     six.send(ZERO, six.wrapper().setLimit(lock.chain().number(), ZERO, ZERO));
-    Bytes dust = RouteChains.transfer(lock, MILLION.pow(2));
-    net.forge(lock, six, List.of(RouteChains.transfer(lock, COIN), dust));
+    Bytes dust = lock.transferPayload(MILLION.pow(2));
+    net.forge(lock, six, List.of(lock.transferPayload(COIN), dust));
     RouteBounds bounds = new RouteBounds(10, 1);
     AuditReport report =
         Audit.run(
@@ -375,7 +370,8 @@ final class RouteAuditTest {
     assertEquals(
         List.of(2L),
         report.routes().getLast().waiting().stream().map(RouteReport.Waiting::id).toList());
-    assertContains(String.join("\n", report.unverified()), address(six).toHex(), "--route-records");
+    assertContains(
+        String.join("\n", report.unverified()), six.address().toHex(), "--route-records");
     command("audit", "--route-records=all").prints("FORGED payout 1 of");
   }
 
@@ -384,13 +380,14 @@ final class RouteAuditTest {
     TestRoute reserve = deploy(B, RouteMode.RESERVE, 18);
     link(lock, reserve);
     ChainClient chain = reserve.chain().chain();
-    var _ = chain.transact(Wallet.open(chain, 0), address(reserve).toHex(), COIN, "0x");
+    var _ = chain.transact(Wallet.open(chain, 0), reserve.address().toHex(), COIN, "0x");
     reserve.send(ZERO, reserve.wrapper().setPaused(lock.chain().number(), true));
-    send(lock, reserve, HOLDER, COIN);
+    lock.transfer(reserve, HOLDER, COIN);
     net.deliver(A, B);
     setBalance(reserve, TEN);
     AuditReport report = auditFailingOn(reserve.wrapper().causeOf(ONE).encodeFunctionCall());
-    assertContains(String.join("\n", report.mismatches()), address(reserve).toHex(), "but owes 1 ");
+    assertContains(
+        String.join("\n", report.mismatches()), reserve.address().toHex(), "but owes 1 ");
     assertContains(String.join("\n", report.unverified()), "waiting payouts", "no such data");
     assertEquals(List.of(), report.routes().getFirst().awaitingRejection());
   }
@@ -398,16 +395,16 @@ final class RouteAuditTest {
   @Test
   void aLockIsCheckedAlthoughItsPeerIsUnreadable() throws Exception {
     link(lock, six);
-    send(lock, six, ISSUER, COIN);
+    lock.transfer(six, ISSUER, COIN);
     setBalance(lock, COIN.subtract(TEN));
-    String peer = address(six).toHex();
+    String peer = six.address().toHex();
     AuditReport report = auditFailingOn(peer);
-    assertContains(String.join("\n", report.mismatches()), address(lock).toHex(), "but owes 1 ");
+    assertContains(String.join("\n", report.mismatches()), lock.address().toHex(), "but owes 1 ");
     assertContains(String.join("\n", report.unverified()), peer, "could not be read");
     assertFalse(report.unverified().toString().contains("not a listed route"));
     assertEquals(Optional.empty(), report.shortfalls().getFirst().value());
 
-    String value = A + ":" + address(lock).toHex();
+    String value = A + ":" + lock.address().toHex();
     assertEquals(
         List.of(), auditFailingOn(peer, Acknowledgement.parse(value + ":11")).mismatches());
     assertEquals(1, auditFailingOn(peer, Acknowledgement.parse(value + ":9")).mismatches().size());
@@ -422,14 +419,14 @@ final class RouteAuditTest {
             issuer, TestToken.BINARY, List.of(new Utf8String("T"), new Utf8String("T")));
     TestToken token = origin.client.load(TestToken::load, address);
     try (TestRoute locking =
-        TestRoute.deploy(net.network.file(A), RouteMode.LOCK, BridgeAddress.fromHex(address), 18)) {
+        TestRoute.deploy(net.file(A), RouteMode.LOCK, BridgeAddress.fromHex(address), 18)) {
       listed.add(locking);
       link(locking, six);
       String bridge = origin.bridge().getContractAddress();
       transact(origin, address, ZERO, token.mint(ISSUER, COIN.multiply(TWO)));
-      transact(origin, address, ZERO, token.approve(address(locking).toHex(), COIN));
+      transact(origin, address, ZERO, token.approve(locking.address().toHex(), COIN));
       transact(origin, address, ZERO, token.approve(bridge, COIN));
-      send(locking, six, HOLDER, COIN);
+      locking.transfer(six, HOLDER, COIN);
       transact(origin, bridge, ZERO, origin.bridge().registerHome(address));
       BigInteger to = six.chain().number();
       BigInteger fee = origin.bridge().quote(to, ZERO, ZERO).send();
@@ -453,7 +450,7 @@ final class RouteAuditTest {
       assertContains(
           watcherAlerts().getOrDefault("unaudited", "no alert"),
           "the TokenBridge",
-          address(locking).toHex(),
+          locking.address().toHex(),
           "deadbeef");
 
       // A token that never recovers can be written off, so that the audit passes again.
@@ -489,8 +486,8 @@ final class RouteAuditTest {
     link(lock, six);
     TestRoute other = deploy(A, RouteMode.ERC7802, 6);
     other.link(six, TEN, ONE);
-    String broken = address(lock).toHex();
-    DialectProxy rpc = net.network.newRpc(A);
+    String broken = lock.address().toHex();
+    DialectProxy rpc = net.newRpc(A);
     for (String method : List.of("eth_call", "eth_getLogs")) {
       rpc.setRules(
           List.of(call ->
@@ -514,9 +511,9 @@ final class RouteAuditTest {
   @Test
   void wrongLinksCodeAndRolesAreNamed() throws Exception {
     lock.link(six, TEN, ONE);
-    String peer = address(lock).toHex();
+    String peer = lock.address().toHex();
     six.send(ZERO, six.wrapper().link(lock.chain().number(), peer, TEN, true, TEN, ONE));
-    RouteChains.setRoles(lock, BridgeAddress.ZERO, Accounts.key(5).address());
+    lock.setRoles(BridgeAddress.ZERO, Accounts.key(5).address());
     TestRoute firstLock = deploy(A, RouteMode.LOCK, 18);
     TestRoute secondLock = deploy(B, RouteMode.LOCK, 18);
     BigInteger decimals = BigInteger.valueOf(18);
@@ -524,9 +521,9 @@ final class RouteAuditTest {
         ZERO,
         firstLock
             .wrapper()
-            .link(six.chain().number(), address(secondLock).toHex(), decimals, false, TEN, ONE));
+            .link(six.chain().number(), secondLock.address().toHex(), decimals, false, TEN, ONE));
     deploy(A, RouteMode.ERC7802, 6).link(six, TEN, ONE);
-    deploy(A, RouteMode.ERC7802, 6).link(net.deploy(B, RouteMode.ERC7802, 6), TEN, ONE);
+    deploy(A, RouteMode.ERC7802, 6).link(net.deployRoute(B, RouteMode.ERC7802, 6), TEN, ONE);
     ChainFile file = file(B);
 
     AuditReport report =
@@ -545,7 +542,7 @@ final class RouteAuditTest {
     assertContains(
         String.join("\n", report.warnings()),
         "does not link it yet",
-        address(six).toHex() + " on chain " + B + " has no verifier");
+        six.address().toHex() + " on chain " + B + " has no verifier");
     assertContains(String.join("\n", report.unverified()), "is not a listed route there");
     command("audit").prints("the audit failed for the token routes named above");
   }
@@ -553,10 +550,10 @@ final class RouteAuditTest {
   @Test
   void aRepeatedAuditReadsOnlyTheNewLogsOfARoute() throws Exception {
     link(lock, six);
-    send(lock, six, ISSUER, COIN);
+    lock.transfer(six, ISSUER, COIN);
     List<Long> starts = new CopyOnWriteArrayList<>();
-    DialectProxy rpc = net.network.newRpc(A);
-    String route = address(lock).toHex().substring(2);
+    DialectProxy rpc = net.newRpc(A);
+    String route = lock.address().toHex().substring(2);
     rpc.setRules(
         List.of(call -> {
           if (call.is("eth_getLogs") && call.params().encode().contains(route)) {
@@ -569,7 +566,7 @@ final class RouteAuditTest {
     var second = new SnapshotSeries(chains.open(file(B)), new RsmId(A));
     long block = Audit.run(first, second, Optional.empty(), List.of()).chains().getFirst().block();
     starts.clear();
-    send(lock, six, ISSUER, COIN);
+    lock.transfer(six, ISSUER, COIN);
     net.deliver(A, B);
 
     AuditReport report = Audit.run(first, second, Optional.empty(), List.of());

@@ -24,7 +24,6 @@ import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.BridgedChain;
 import dev.mallard.testnet.harness.ChainPair;
 import dev.mallard.testnet.harness.Result;
-import dev.mallard.testnet.harness.RouteChains;
 import dev.mallard.testnet.harness.TestBridge;
 import dev.mallard.testnet.harness.contract.IssuerTokens;
 import dev.mallard.testnet.harness.contract.ListedContracts;
@@ -108,7 +107,7 @@ final class RouteLinkingTest {
     asIssuer("route deploy --route RT --dry-run").succeeds("- correct the link with chain 71");
     asIssuer("route deploy --route RT").succeeds("The route is linked");
     bridge.deliver(sent).succeeds();
-    assertEquals(BigInteger.valueOf(2_000_000), RouteChains.balance(mint, address(HOLDER)));
+    assertEquals(BigInteger.valueOf(2_000_000), mint.balanceOf(address(HOLDER)));
     bridge.read("route status").succeeds();
   }
 
@@ -119,13 +118,13 @@ final class RouteLinkingTest {
     TestRoute otherMint = deploy(bridge.a, RouteMode.ERC7802);
     TestRoute otherLock = deploy(bridge.b, RouteMode.LOCK);
     ListedContracts.link(otherMint, otherLock);
-    link(lock, mint, RouteChains.address(otherLock).toHex(), 18, false);
+    link(lock, mint, otherLock.address().toHex(), 18, false);
     link(mint, lock, TYPO, 18, false);
 
     asIssuer(DEPLOY).succeeds("correct the link with chain 72", "The route is linked");
-    assertEquals(RouteChains.address(mint), peerOf(lock));
-    assertEquals(RouteChains.address(lock), peerOf(mint));
-    assertEquals(RouteChains.address(otherMint), peerOf(otherLock));
+    assertEquals(mint.address(), peerOf(lock));
+    assertEquals(lock.address(), peerOf(mint));
+    assertEquals(otherMint.address(), peerOf(otherLock));
     bridge.read("route status").succeeds();
   }
 
@@ -133,11 +132,11 @@ final class RouteLinkingTest {
   void wrongDecimalsAreCorrectedUnlessThePeerHasSent() throws Exception {
     TestRoute lock = deploy(bridge.a, RouteMode.LOCK);
     TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
-    String peer = RouteChains.address(lock).toHex();
+    String peer = lock.address().toHex();
     String error = "assumes 10 decimals instead of 18";
     link(mint, lock, peer, 10, true);
     bridge.read("route status").fails(error, "is not linked with chain 72");
-    bridge.read("route list " + RouteChains.address(mint).toHex() + " --at 72").fails(error);
+    bridge.read("route list " + mint.address().toHex() + " --at 72").fails(error);
     asIssuer(DEPLOY).succeeds("correct the link with chain 71", "The route is linked");
     bridge.read("route status").succeeds();
 
@@ -175,12 +174,12 @@ final class RouteLinkingTest {
             : TestRoute.deploy(file, RouteMode.LOCK, NATIVE, 18);
     ends.add(lock);
     TestRoute reserve = deploy(bridge.b, RouteMode.RESERVE);
-    link(reserve, lock, RouteChains.address(lock).toHex(), 18, true);
+    link(reserve, lock, lock.address().toHex(), 18, true);
     if (!isOf050) {
       lock.linkClosed(reserve, tokens(10), ONE);
     }
     String limit = isOf050 ? " --limit 72=10" : "";
-    asIssuer("route deploy --route " + RouteChains.address(reserve).toHex() + limit)
+    asIssuer("route deploy --route " + reserve.address().toHex() + limit)
         .fails("--reserve 72=AMOUNT");
     String deploy = "route deploy --lock 71=native --reserve 72=5" + limit;
     assertEquals(
@@ -196,7 +195,7 @@ final class RouteLinkingTest {
     ends.add(lock);
     TestRoute mint = deploy(bridge.b, RouteMode.ERC7802);
     lock.link(mint, tokens(10), ONE);
-    link(mint, lock, RouteChains.address(lock).toHex(), 18, false);
+    link(mint, lock, lock.address().toHex(), 18, false);
     bridge.read("route status").fails("whether that chain locks", "corrects it by repeating");
     bridge.sendByRoute(tokens(1));
     asIssuer("route deploy --route RT").fails("release 0.5.0 cannot correct it");

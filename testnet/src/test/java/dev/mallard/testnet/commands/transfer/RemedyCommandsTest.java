@@ -52,13 +52,6 @@ final class RemedyCommandsTest extends HolderTestBase {
     return words(line, bridge.files("--chain"));
   }
 
-  private String key(int account) throws IOException {
-    Path key = chains.folder.resolve(account + ".json");
-    return Files.exists(key)
-        ? key.toString()
-        : Accounts.keystore(chains.folder, "" + account, account);
-  }
-
   /**
    * Returns whether the TokenBridge, the Inbox and the Outbox, in that order, are paused for the
    * other chain.
@@ -143,7 +136,15 @@ final class RemedyCommandsTest extends HolderTestBase {
         .file()
         .withRpc(URI.create("http://127.0.0.1:" + FreePorts.pick(1).getFirst()))
         .write(unreachable);
-    mallard("pause", "--chain", unreachable, "--chain", v2.b.path, "--yes", "--key", key(ADMIN))
+    mallard(
+            "pause",
+            "--chain",
+            unreachable,
+            "--chain",
+            v2.b.path,
+            "--yes",
+            "--key",
+            Accounts.keystore(chains.folder, ADMIN))
         .fails("chain 71: could not reach the RPC endpoint");
     assertEquals(List.of(true, false, false), paused(v2.b, v2.a));
   }
@@ -340,7 +341,9 @@ final class RemedyCommandsTest extends HolderTestBase {
   @Test
   void noCommandChoosesBetweenTwoDeployments() throws Exception {
     String both = " --chain " + v2.a.path + " --chain " + v1.a.path + " --chain " + v2.b.path;
-    String transfer = "transfer --amount 1 --from 71 --to 72 --yes --key " + key(ADMIN);
+    String transfer =
+        "transfer --amount 1 --from 71 --to 72 --yes --key "
+            + Accounts.keystore(chains.folder, ADMIN);
     for (String line :
         List.of(transfer, "status", "validator status", "council show", "message 71-72-1")) {
       mallard(line + both).fails("a second deployment on chain 71");
@@ -357,7 +360,11 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(BigInteger.ZERO, chains.a.client.balance(one));
 
     JsonNode report =
-        mallard(arguments(v2, send + " --yes --key " + key(ADMIN)), "--json").succeeds().json();
+        mallard(
+                arguments(v2, send + " --yes --key " + Accounts.keystore(chains.folder, ADMIN)),
+                "--json")
+            .succeeds()
+            .json();
     assertHas(
         report,
         "/transfers/0/chain=71",
@@ -377,7 +384,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     assertEquals(amount, chains.b.client.balance(one));
 
     String rpc = " --rpc " + v2.a.file().rpc();
-    mallard(send + rpc + " --yes --key " + key(ADMIN)).succeeds();
+    mallard(send + rpc + " --yes --key " + Accounts.keystore(chains.folder, ADMIN)).succeeds();
     assertEquals(amount.shiftLeft(1), chains.a.client.balance(one));
     assertEquals(amount, chains.b.client.balance(one));
 
@@ -395,7 +402,8 @@ final class RemedyCommandsTest extends HolderTestBase {
     v2.runAs(ADMIN, "pause --at 72 --with 72").expect(2, "the same chain");
     v2.runAs(ADMIN, "pause --contract Registry").expect(2, "write TokenBridge, Inbox or Outbox");
     v2.runAs(ADMIN, "pause --chain " + v1.a.path).fails("a second deployment on chain 71");
-    mallard(arguments(v2, "pause --key " + key(ADMIN))).fails("add --yes");
+    mallard(arguments(v2, "pause --key " + Accounts.keystore(chains.folder, ADMIN)))
+        .fails("add --yes");
     assertEquals(List.of(false, false, false), paused(v2.a, v2.b));
     v2.run("release 1").expect(2, "name one with --at");
     v2.run("release one").expect(2, "is not a valid message ID");
@@ -427,7 +435,7 @@ final class RemedyCommandsTest extends HolderTestBase {
     mallard("probe", "--rpc", chains.a.rpcUrl(), "--json")
         .succeeds()
         .has("/ok=true", "/chain=71", "/profile/finality/value='node'");
-    mallard("key show", key(OTHER), "--chain", v2.b.path, "--json")
+    mallard("key show", Accounts.keystore(chains.folder, OTHER), "--chain", v2.b.path, "--json")
         .succeeds()
         .has("/balances/0/balance='" + chains.b.client.balance(address(OTHER)) + "'");
   }

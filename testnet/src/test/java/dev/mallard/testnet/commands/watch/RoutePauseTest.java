@@ -6,7 +6,6 @@ import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Accounts.key;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
-import static dev.mallard.testnet.harness.RouteChains.address;
 import static java.math.BigInteger.ONE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,7 +32,7 @@ import dev.mallard.operations.flow.audit.SnapshotSeries;
 import dev.mallard.operations.flow.send.StuckNonceCheck;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.harness.RouteChains;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import dev.mallard.testnet.harness.server.DialectProxy;
 import dev.mallard.watcher.key.ChainKey;
@@ -80,7 +79,7 @@ final class RoutePauseTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String ACCOUNT = key(0).address().toHex();
 
-  @AutoClose private static RouteChains net;
+  @AutoClose private static ChainNetwork net;
   private static String issuer;
 
   @TempDir Path folder;
@@ -94,20 +93,21 @@ final class RoutePauseTest {
 
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
-    net = new RouteChains(home, A, B);
+    net = new ChainNetwork(home);
+    net.deployMesh(A, B);
     issuer = Accounts.keystore(home, "issuer", 0);
   }
 
   @BeforeEach
   void deploy() throws Exception {
-    snapshots = net.network.snapshot();
-    TestRoute lock = net.deploy(A, RouteMode.LOCK, 18);
+    snapshots = net.snapshot();
+    TestRoute lock = net.deployRoute(A, RouteMode.LOCK, 18);
     for (int i = 0; i < 3; i++) {
-      routes.add(net.deploy(B, ERC7802, 18));
+      routes.add(net.deployRoute(B, ERC7802, 18));
       routes.getLast().link(lock, COIN, ONE);
     }
     chain = routes.getFirst().chain().chain();
-    sendThrough(net.file(B));
+    sendThrough(net.fileListing(B));
   }
 
   @AfterEach
@@ -115,7 +115,7 @@ final class RoutePauseTest {
     threads.shutdownNow(); // After a failure, they would wait for a block.
     threads.close();
     chain.node().order("anvil_dropAllTransactions");
-    net.network.revert(snapshots);
+    net.revert(snapshots);
   }
 
   private void sendThrough(ChainFile file) {
@@ -124,7 +124,7 @@ final class RoutePauseTest {
 
   private Guardian routeGuardian(int index) {
     Path records = folder.resolve("route-" + index);
-    return new RouteKey(key, address(routes.get(index)), new RsmId(A), records, nonces, roles);
+    return new RouteKey(key, routes.get(index).address(), new RsmId(A), records, nonces, roles);
   }
 
   private Guardian bridgeGuardian(long source) {
@@ -140,7 +140,7 @@ final class RoutePauseTest {
 
   /** The network mines no block while its lock is held. */
   private void withoutMining(Callable<?> work) throws Exception {
-    synchronized (net.network) {
+    synchronized (net) {
       chain.node().order("evm_setAutomine", false);
       try {
         var _ = work.call();
@@ -155,7 +155,7 @@ final class RoutePauseTest {
   private static Map<Long, String> pool() throws IOException {
     String request = "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"txpool_content\",\"params\":[]}";
     byte[] response =
-        new HttpEndpoint(net.file(B).rpc(), TIMEOUT, 1 << 20).post(request.getBytes(UTF_8));
+        new HttpEndpoint(net.fileListing(B).rpc(), TIMEOUT, 1 << 20).post(request.getBytes(UTF_8));
     JsonObject content = new JsonObject(new String(response, UTF_8)).getJsonObject("result");
     Map<Long, String> recipients = new HashMap<>();
     for (String part : List.of("pending", "queued")) {
@@ -180,13 +180,13 @@ final class RoutePauseTest {
   private void setFundsFor(long gas) throws IOException {
     chain.refresh(); // A cached price may be older than the last blocks.
     BigInteger funds = chain.feePerGas().multiply(BigInteger.valueOf(gas));
-    net.network.rpc(B).order("anvil_setBalance", ACCOUNT, Numeric.encodeQuantity(funds));
+    net.rpc(B).order("anvil_setBalance", ACCOUNT, Numeric.encodeQuantity(funds));
   }
 
   @Test
   void pausesOfRoutesShareABlockAndTheTokenBridgesPauseGoesFirst() throws Exception {
     long first = chain.nonce(ACCOUNT).longValueExact();
-    String bridge = net.file(B).bridge().toHex();
+    String bridge = net.fileListing(B).bridge().toHex();
     List<Future<?>> attempts = new ArrayList<>();
     withoutMining(() -> {
       for (int i = 0; i < routes.size(); i++) {
@@ -196,7 +196,7 @@ final class RoutePauseTest {
       Map<Long, String> expected = pool();
       assertEquals(Set.of(first, first + 1, first + 2), expected.keySet());
       assertEquals(
-          routes.stream().map(route -> address(route).toHex()).collect(Collectors.toSet()),
+          routes.stream().map(route -> route.address().toHex()).collect(Collectors.toSet()),
           Set.copyOf(expected.values()));
 
       attempts.add(startPause(bridgeGuardian(A)));
@@ -223,10 +223,10 @@ final class RoutePauseTest {
   @Test
   void aPauseBehindARefusedOneTakesItsNonce() throws Exception {
     long first = chain.nonce(ACCOUNT).longValueExact();
-    String refusedRoute = Numeric.cleanHexPrefix(address(routes.getFirst()).toHex());
+    String refusedRoute = Numeric.cleanHexPrefix(routes.getFirst().address().toHex());
     CompletableFuture<Void> isBroadcast = new CompletableFuture<>();
     CompletableFuture<Void> mayRefuse = new CompletableFuture<>();
-    DialectProxy rpc = net.network.newRpc(B);
+    DialectProxy rpc = net.newRpc(B);
     rpc.setRules(
         List.of(call -> {
           if (!call.is("eth_sendRawTransaction")
@@ -237,7 +237,7 @@ final class RoutePauseTest {
           mayRefuse.join();
           return DialectProxy.error(-32_000, "insufficient funds for gas * price + value");
         }));
-    sendThrough(net.file(B).withRpc(URI.create(rpc.url())));
+    sendThrough(net.fileListing(B).withRpc(URI.create(rpc.url())));
 
     Future<?> refused = startPause(routeGuardian(0));
     Future<?> next;
@@ -264,7 +264,7 @@ final class RoutePauseTest {
     assertKeepsReserve();
 
     setFundsFor(10_000_000);
-    String bridge = net.file(B).bridge().toHex();
+    String bridge = net.fileListing(B).bridge().toHex();
     TokenBridge contract = chain.load(TokenBridge::load, bridge);
     var _ =
         Wallet.open(chain, 0)
@@ -277,9 +277,9 @@ final class RoutePauseTest {
   @Test
   void pausesInFlightCountAgainstTheTokenBridgesReserve() throws Exception {
     bridgeGuardian(A).requireReady();
-    WritableChain guardian = new WritableChain(net.file(B), chain, Wallet.open(chain, 0));
+    WritableChain guardian = new WritableChain(net.fileListing(B), chain, Wallet.open(chain, 0));
     long pause =
-        new RouteGuard(guardian, address(routes.getFirst()), new RsmId(A)).planPause().cost();
+        new RouteGuard(guardian, routes.getFirst().address(), new RsmId(A)).planPause().cost();
     withoutMining(() -> {
       setFundsFor(250_000 + pause * 3 / 2); // The reserve, and one and a half pauses of a route.
       Future<?> affordable = startPause(routeGuardian(0));
@@ -295,8 +295,10 @@ final class RoutePauseTest {
 
   @Test
   void aLinkResumesOnlyOnceNoForgedPayoutCouldRevive() throws Exception {
-    Link old = new Link(net.deploy050(A, RouteMode.LOCK, 18), net.deploy050(B, ERC7802, 18));
-    Link current = new Link(net.deploy(A, RouteMode.LOCK, 18), net.deploy(B, ERC7802, 18));
+    Link old =
+        new Link(net.deployRoute050(A, RouteMode.LOCK, 18), net.deployRoute050(B, ERC7802, 18));
+    Link current =
+        new Link(net.deployRoute(A, RouteMode.LOCK, 18), net.deployRoute(B, ERC7802, 18));
     List<String> files = open(old, current);
     old.send();
     String genuine = current.send();
@@ -336,7 +338,9 @@ final class RoutePauseTest {
   @Test
   void theStatusAsksForNoTopUpOfForgedOrVoidPayouts() throws Exception {
     Link old =
-        new Link(net.deploy050(A, RouteMode.LOCK, 18), net.deploy050(B, RouteMode.RESERVE, 18));
+        new Link(
+            net.deployRoute050(A, RouteMode.LOCK, 18),
+            net.deployRoute050(B, RouteMode.RESERVE, 18));
     List<String> files = open(old);
     old.forge();
     String status = "route status --json";
@@ -354,7 +358,7 @@ final class RoutePauseTest {
 
   @Test
   void oneTransactionCancelsAllPayoutsOfALink() throws Exception {
-    Link link = new Link(net.deploy(A, RouteMode.LOCK, 18), net.deploy(B, ERC7802, 18));
+    Link link = new Link(net.deployRoute(A, RouteMode.LOCK, 18), net.deployRoute(B, ERC7802, 18));
     List<String> files = open(link);
     String[] cancel = asIssuer("route cancel --all-from " + A, files);
     for (int round = 0; round < 2; round++) {
@@ -371,8 +375,8 @@ final class RoutePauseTest {
       RouteBounds bounds = new RouteBounds(100, 1);
       AuditReport audit =
           Audit.run(
-              new SnapshotSeries(chains.open(net.file(A, link.lock)), new RsmId(B), bounds),
-              new SnapshotSeries(chains.open(net.file(B, link.mint)), new RsmId(A), bounds),
+              new SnapshotSeries(chains.open(net.fileListing(A, link.lock)), new RsmId(B), bounds),
+              new SnapshotSeries(chains.open(net.fileListing(B, link.mint)), new RsmId(A), bounds),
               Optional.empty(),
               List.of());
       assertEquals(List.of(), audit.unverified());
@@ -383,15 +387,15 @@ final class RoutePauseTest {
   /** A route from a lock on the first chain to its own token on the second. */
   private record Link(TestRoute lock, TestRoute mint) {
     String send() throws Exception {
-      return A + "-" + B + "-" + RouteChains.send(lock, mint, RouteChains.HOLDER, COIN);
+      return A + "-" + B + "-" + lock.transfer(mint, TestRoute.HOLDER, COIN);
     }
 
     void forge() throws Exception {
-      net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+      net.forge(lock, mint, List.of(lock.transferPayload(COIN)));
     }
 
     String options() {
-      return "--at " + B + " --route " + address(mint).toHex();
+      return "--at " + B + " --route " + mint.address().toHex();
     }
   }
 
@@ -406,7 +410,7 @@ final class RoutePauseTest {
     }
     List<String> options = new ArrayList<>();
     for (long id : List.of(A, B)) {
-      net.file(id, listed.toArray(TestRoute[]::new)).write(folder.resolve(id + ".toml"));
+      net.fileListing(id, listed.toArray(TestRoute[]::new)).write(folder.resolve(id + ".toml"));
       options.add("--chain=" + folder.resolve(id + ".toml"));
     }
     return options;
@@ -428,7 +432,7 @@ final class RoutePauseTest {
 
   /** Holds the mining lock, because each empty block lowers the base fee. */
   private void assertKeepsReserve() throws IOException {
-    synchronized (net.network) {
+    synchronized (net) {
       setFundsFor(200_000);
       IOException refused =
           assertThrows(IOException.class, () -> routeGuardian(0).pause(Part.TOKEN_BRIDGE, 0));

@@ -4,12 +4,7 @@ import static dev.mallard.fixture.Waiter.waitForProcess;
 import static dev.mallard.testnet.harness.Accounts.COIN;
 import static dev.mallard.testnet.harness.Accounts.key;
 import static dev.mallard.testnet.harness.Result.assertContains;
-import static dev.mallard.testnet.harness.RouteChains.HOLDER;
-import static dev.mallard.testnet.harness.RouteChains.address;
-import static dev.mallard.testnet.harness.RouteChains.balance;
-import static dev.mallard.testnet.harness.RouteChains.id;
-import static dev.mallard.testnet.harness.RouteChains.send;
-import static dev.mallard.testnet.harness.RouteChains.setRoles;
+import static dev.mallard.testnet.harness.contract.TestRoute.HOLDER;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TWO;
 import static java.math.BigInteger.ZERO;
@@ -34,8 +29,8 @@ import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.Accounts;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.Forger;
-import dev.mallard.testnet.harness.RouteChains;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import dev.mallard.testnet.harness.process.ChildProcess;
 import dev.mallard.testnet.harness.server.DialectProxy;
@@ -78,7 +73,7 @@ final class RouteWatchTest {
   private static final BridgeKey KEY = key(5);
   private static final String RECIPIENT = "0x" + "c0".repeat(20);
 
-  @AutoClose private static RouteChains net;
+  @AutoClose private static ChainNetwork net;
 
   @TempDir Path folder;
   private final Chains chains = new Chains(Access.COMMAND);
@@ -91,20 +86,21 @@ final class RouteWatchTest {
 
   @BeforeAll
   static void connect(@TempDir Path home) throws IOException {
-    net = new RouteChains(home, A, B);
+    net = new ChainNetwork(home);
+    net.deployMesh(A, B);
   }
 
   /** Each test forges entries, so each begins with the chains as they were connected. */
   @BeforeEach
   void deploy() throws Exception {
-    snapshots = net.network.snapshot();
+    snapshots = net.snapshot();
     for (long chain : List.of(A, B)) {
       fund(chain, "0x" + "1".repeat(17));
     }
     net.deliver(A, B);
     net.deliver(B, A);
-    lock = net.deploy(A, RouteMode.LOCK, 18);
-    mint = net.deploy(B, RouteMode.ERC7802, 18);
+    lock = net.deployRoute(A, RouteMode.LOCK, 18);
+    mint = net.deployRoute(B, RouteMode.ERC7802, 18);
     listed = List.of(lock, mint);
     now = time();
   }
@@ -115,21 +111,21 @@ final class RouteWatchTest {
       watcher.close();
     }
     chains.close();
-    net.network.revert(snapshots);
+    net.revert(snapshots);
   }
 
   private static void fund(long chain, String wei) throws IOException {
-    net.network.rpc(chain).order("anvil_setBalance", KEY.address().toHex(), wei);
+    net.rpc(chain).order("anvil_setBalance", KEY.address().toHex(), wei);
   }
 
   private Instant time() throws IOException {
-    return chains.open(net.file(B)).time();
+    return chains.open(net.fileListing(B)).time();
   }
 
   private void useVerifier() throws IOException {
     for (TestRoute route : List.of(lock, mint)) {
       route.link(route.equals(lock) ? mint : lock, ZERO, ZERO);
-      setRoles(route, BridgeAddress.ZERO, KEY.address());
+      route.setRoles(BridgeAddress.ZERO, KEY.address());
     }
   }
 
@@ -140,7 +136,7 @@ final class RouteWatchTest {
     }
     List<WatchedEndpoints> sides = new ArrayList<>();
     for (long chain : List.of(A, B)) {
-      ChainFile file = net.file(chain, listed.toArray(TestRoute[]::new));
+      ChainFile file = net.fileListing(chain, listed.toArray(TestRoute[]::new));
       file.write(pathOf(chain));
       List<URI> rpcs = chain == A ? ofA : ofB;
       sides.add(
@@ -174,7 +170,7 @@ final class RouteWatchTest {
   }
 
   private static boolean isConfirmed(TestRoute route, long payout) throws IOException {
-    RsmId remote = new RsmId(id(route) == A ? B : A);
+    RsmId remote = new RsmId(route.chainId() == A ? B : A);
     return !route.contract().held(remote, payout).orElseThrow().awaitsVerifier();
   }
 
@@ -186,36 +182,36 @@ final class RouteWatchTest {
   void genuinePayoutsAndRefundsArePaidAndForgedOnesTakeNothing() throws Exception {
     useVerifier();
     startVerifier();
-    BigInteger paid = send(lock, mint, RECIPIENT, COIN);
-    BigInteger cancelled = send(lock, mint, RECIPIENT, COIN.multiply(TWO));
+    BigInteger paid = lock.transfer(mint, RECIPIENT, COIN);
+    BigInteger cancelled = lock.transfer(mint, RECIPIENT, COIN.multiply(TWO));
     net.deliver(A, B);
     mint.send(ZERO, mint.wrapper().cancel(TWO));
-    RouteChains.reject(mint, lock, cancelled, RECIPIENT, COIN.multiply(TWO));
+    mint.reject(lock, cancelled, RECIPIENT, COIN.multiply(TWO));
     net.deliver(B, A);
     assertFalse(isConfirmed(mint, 1));
 
     Map<String, String> alerts = pollAfter(Duration.ofSeconds(1));
     release(mint, 1);
     release(lock, 1);
-    assertEquals(COIN, balance(mint, RECIPIENT));
-    assertEquals(COIN.multiply(TWO), balance(lock, HOLDER));
+    assertEquals(COIN, mint.balanceOf(RECIPIENT));
+    assertEquals(COIN.multiply(TWO), lock.balanceOf(HOLDER));
     assertFalse(alerts.containsKey("guardian") || alerts.containsKey("verifier"), alerts::toString);
 
-    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
-    net.forge(mint, lock, List.of(RouteChains.rejection(paid, COIN, RECIPIENT)));
+    net.forge(lock, mint, List.of(lock.transferPayload(COIN)));
+    net.forge(mint, lock, List.of(TestRoute.rejectionPayload(paid, COIN, RECIPIENT)));
     pollAfter(Duration.ofSeconds(1));
     pollAfter(Duration.ofMinutes(5));
     alerts = pollAfter(Duration.ofDays(8));
     assertThrows(IOException.class, () -> release(mint, 3));
     assertThrows(IOException.class, () -> release(lock, 2));
     assertFalse(isConfirmed(mint, 3) || isConfirmed(lock, 2));
-    assertEquals(ZERO, balance(mint, Forger.ACCOUNT));
-    assertEquals(COIN, balance(lock, address(lock).toHex()));
+    assertEquals(ZERO, mint.balanceOf(Forger.ACCOUNT));
+    assertEquals(COIN, lock.balanceOf(lock.address().toHex()));
     assertContains(
         alerts.get("forged_payouts"),
-        address(mint).toHex(),
+        mint.address().toHex(),
         "3 (transfer " + A + "-" + B,
-        address(lock).toHex(),
+        lock.address().toHex(),
         "2 (transfer " + A + "-" + B + "-" + paid + ")");
     assertContains(alerts.get("not_paused"), "does not have its guardian's key");
     assertContains(watcher.metrics(), "mallard_watch_route_refuted_payouts{route=");
@@ -226,15 +222,15 @@ final class RouteWatchTest {
   void aRestartedVerifierFindsAnOldPayoutBehindForgedOnesAndConfirmsABatch() throws Exception {
     useVerifier();
     for (int i = 0; i < 3; i++) {
-      send(lock, mint, RECIPIENT, COIN);
+      lock.transfer(mint, RECIPIENT, COIN);
     }
     net.deliver(A, B);
-    setRoles(mint, BridgeAddress.ZERO, key(6).address());
+    mint.setRoles(BridgeAddress.ZERO, key(6).address());
     startVerifier();
     pollAfter(Duration.ofSeconds(1));
-    setRoles(mint, BridgeAddress.ZERO, KEY.address());
+    mint.setRoles(BridgeAddress.ZERO, KEY.address());
     for (int bundle = 0; bundle < 3; bundle++) {
-      net.forge(lock, mint, Collections.nCopies(25, RouteChains.transfer(lock, ONE)));
+      net.forge(lock, mint, Collections.nCopies(25, lock.transferPayload(ONE)));
     }
     BigInteger nonce = mint.chain().chain().nonce(KEY.address().toHex());
     startVerifier();
@@ -251,16 +247,16 @@ final class RouteWatchTest {
   @Test
   void aByzantineDestinationRpcObtainsNoConfirmationOfAForgedHash() throws Exception {
     useVerifier();
-    BigInteger genuine = send(lock, mint, RECIPIENT, COIN);
+    BigInteger genuine = lock.transfer(mint, RECIPIENT, COIN);
     net.deliver(A, B);
     List<String> sent = new CopyOnWriteArrayList<>();
-    DialectProxy rpc = net.network.newRpc(B);
+    DialectProxy rpc = net.newRpc(B);
     rpc.setRules(
         List.of(call -> {
           if (call.is("eth_sendRawTransaction")) {
             sent.add(call.params().getString(0));
           }
-          if (!call.is("eth_getLogs") || !call.params().encode().contains(address(mint).toHex())) {
+          if (!call.is("eth_getLogs") || !call.params().encode().contains(mint.address().toHex())) {
             return null;
           }
           // The forged payout's log names the genuine entry.
@@ -270,7 +266,7 @@ final class RouteWatchTest {
         }));
     start(1, List.of(), List.of(URI.create(rpc.url())), /* hasPausePolicy= */ false);
     pollAfter(Duration.ofSeconds(1));
-    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+    net.forge(lock, mint, List.of(lock.transferPayload(COIN)));
     String forgedHash = Numeric.toHexStringNoPrefix(mint.wrapper().causeOf(TWO).send());
 
     Map<String, String> alerts = pollAfter(Duration.ofSeconds(1));
@@ -286,15 +282,15 @@ final class RouteWatchTest {
   void nothingIsConfirmedOnceTheSourceHasReplacedAFinalizedTransfer() throws Exception {
     useVerifier();
     startVerifier();
-    String fork = net.network.rpc(A).ask("evm_snapshot");
-    send(lock, mint, RECIPIENT, COIN);
+    String fork = net.rpc(A).ask("evm_snapshot");
+    lock.transfer(mint, RECIPIENT, COIN);
     net.deliver(A, B);
     pollAfter(Duration.ofSeconds(1));
     assertTrue(isConfirmed(mint, 1));
 
-    net.network.revert(Map.of(A, fork));
-    send(lock, mint, RECIPIENT, ONE);
-    send(lock, mint, RECIPIENT, COIN);
+    net.revert(Map.of(A, fork));
+    lock.transfer(mint, RECIPIENT, ONE);
+    lock.transfer(mint, RECIPIENT, COIN);
     net.deliver(A, B);
     assertTrue(pollAfter(Duration.ofSeconds(1)).containsKey("forgery"));
     assertFalse(isConfirmed(mint, 2));
@@ -307,10 +303,10 @@ final class RouteWatchTest {
   @Test
   void aPayoutWaitsUntilAQuorumOfTheSourceHasFinalizedItsEntry() throws Exception {
     useVerifier();
-    String before = "0x" + Long.toHexString(net.network.height(A));
-    send(lock, mint, RECIPIENT, COIN);
+    String before = "0x" + Long.toHexString(net.height(A));
+    lock.transfer(mint, RECIPIENT, COIN);
     net.deliver(A, B);
-    DialectProxy lagging = net.network.newRpc(A);
+    DialectProxy lagging = net.newRpc(A);
     lagging.setRules(
         List.of(call ->
             call.params().contains("finalized")
@@ -319,8 +315,8 @@ final class RouteWatchTest {
                 : null));
     start(
         2,
-        List.of(net.file(A).rpc(), URI.create(lagging.url())),
-        List.of(net.file(B).rpc(), URI.create(net.network.newRpc(B).url())),
+        List.of(net.fileListing(A).rpc(), URI.create(lagging.url())),
+        List.of(net.fileListing(B).rpc(), URI.create(net.newRpc(B).url())),
         /* hasPausePolicy= */ false);
 
     pollAfter(Duration.ofSeconds(1));
@@ -339,12 +335,12 @@ final class RouteWatchTest {
     useVerifier();
     List<String> arguments = new ArrayList<>();
     for (long chain : List.of(A, B)) {
-      net.file(chain, lock).write(pathOf(chain));
+      net.fileListing(chain, lock).write(pathOf(chain));
       arguments.add(pathOf(chain).toString());
     }
     arguments.addAll(
         List.of("--key", Accounts.keystore(folder, "verifier", 5), "--head-age-max=0"));
-    arguments.add("--daily-allowance=" + address(lock).toHex() + "=1");
+    arguments.add("--daily-allowance=" + lock.address().toHex() + "=1");
     try (WatcherProcess process =
         WatcherProcess.start(
             folder,
@@ -356,8 +352,8 @@ final class RouteWatchTest {
           Duration.ofMinutes(3),
           Duration.ofMillis(300),
           process::isUpToDate);
-      net.file(B, mint).write(pathOf(B));
-      send(lock, mint, RECIPIENT, COIN);
+      net.fileListing(B, mint).write(pathOf(B));
+      lock.transfer(mint, RECIPIENT, COIN);
       net.deliver(A, B);
       waitForProcess(
           process.process()::logTail,
@@ -375,40 +371,40 @@ final class RouteWatchTest {
   @Test
   void aRouteIsVerifiedGuardedAndAuditedWhileItIsListed() throws Exception {
     useVerifier();
-    setRoles(mint, KEY.address(), KEY.address());
+    mint.setRoles(KEY.address(), KEY.address());
     listed = List.of();
     start(1, List.of(), List.of(), /* hasPausePolicy= */ true);
-    send(lock, mint, RECIPIENT, COIN);
+    lock.transfer(mint, RECIPIENT, COIN);
     net.deliver(A, B);
     pollAfter(Duration.ofSeconds(1));
 
-    new ListingFile(pathOf(A)).write(ListedApplications.NONE.withRoute(address(lock)));
-    BridgeAddress unlinked = address(net.deploy(B, RouteMode.ERC7802, 18));
+    new ListingFile(pathOf(A)).write(ListedApplications.NONE.withRoute(lock.address()));
+    BridgeAddress unlinked = net.deployRoute(B, RouteMode.ERC7802, 18).address();
     new ListingFile(pathOf(B))
-        .write(ListedApplications.NONE.withRoute(address(mint)).withRoute(unlinked));
+        .write(ListedApplications.NONE.withRoute(mint.address()).withRoute(unlinked));
     pollAfter(Duration.ofSeconds(1));
     assertFalse(isConfirmed(mint, 1), "the file has not settled");
     pollAfter(Duration.ofSeconds(10));
     Map<String, String> alerts = pollAfter(Duration.ofHours(2));
     assertTrue(isConfirmed(mint, 1));
-    assertContains(alerts.get("change"), "the verifier of route " + address(mint).toHex());
+    assertContains(alerts.get("change"), "the verifier of route " + mint.address().toHex());
     assertEquals(Set.of("change"), alerts.keySet(), alerts::toString);
     assertFalse(alerts.toString().contains(unlinked.toHex()), alerts::toString);
 
-    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN)));
+    net.forge(lock, mint, List.of(lock.transferPayload(COIN)));
     pollAfter(Duration.ofSeconds(1));
     alerts = pollAfter(Duration.ofMinutes(2));
     assertTrue(isPaused());
-    assertContains(alerts.get("forged_payouts"), address(mint).toHex());
+    assertContains(alerts.get("forged_payouts"), mint.address().toHex());
 
     new ListingFile(pathOf(B)).write(ListedApplications.NONE);
     pollAfter(Duration.ofSeconds(1));
     alerts = pollAfter(Duration.ofSeconds(10));
     assertContains(
-        alerts.get("change"), address(mint).toHex() + " on chain " + B + " is no longer watched");
+        alerts.get("change"), mint.address().toHex() + " on chain " + B + " is no longer watched");
     assertFalse(alerts.containsKey("forged_payouts"), alerts::toString);
     assertFalse(
-        watcher.metrics().contains("{route=\"" + address(mint).toHex() + "\",stream=\"" + A));
+        watcher.metrics().contains("{route=\"" + mint.address().toHex() + "\",stream=\"" + A));
   }
 
   /** Changes a chain's listing, and returns the alerts after the next audit. */
@@ -422,12 +418,12 @@ final class RouteWatchTest {
   @Test
   void anAcknowledgedShortfallIsNoMismatchAfterAnUnlisting() throws Exception {
     useVerifier();
-    send(lock, mint, RECIPIENT, COIN);
-    String contract = address(lock).toHex();
-    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.subtract(TWO).toString(16));
+    lock.transfer(mint, RECIPIENT, COIN);
+    String contract = lock.address().toHex();
+    net.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.subtract(TWO).toString(16));
     List<WatchedEndpoints> sides = new ArrayList<>();
     for (long chain : List.of(A, B)) {
-      ChainFile file = net.file(chain, lock, mint);
+      ChainFile file = net.fileListing(chain, lock, mint);
       file.write(pathOf(chain));
       sides.add(
           new WatchedEndpoints(
@@ -441,36 +437,36 @@ final class RouteWatchTest {
     assertNull(pollAfter(Duration.ofSeconds(1)).get("mismatch"));
 
     // Without its peer, a contract's forged payments are unknown, and with them its shortfall.
-    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
+    net.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
     assertNull(relist(B, ListedApplications.NONE).get("mismatch"));
     assertNull(relist(A, ListedApplications.NONE).get("mismatch"));
 
-    relist(B, ListedApplications.NONE.withRoute(address(mint)));
+    relist(B, ListedApplications.NONE.withRoute(mint.address()));
     assertContains(
-        relist(A, ListedApplications.NONE.withRoute(address(lock))).get("mismatch"),
+        relist(A, ListedApplications.NONE.withRoute(lock.address())).get("mismatch"),
         "names a route without a shortfall");
   }
 
   @Test
   void aRoutesMismatchEndsOnceItsOwnChecksAreDecided() throws Exception {
     useVerifier();
-    send(lock, mint, RECIPIENT, COIN);
-    TestRoute unverified = net.deploy(B, RouteMode.ERC7802, 18);
-    unverified.link(net.deploy(A, RouteMode.LOCK, 18), COIN, COIN);
+    lock.transfer(mint, RECIPIENT, COIN);
+    TestRoute unverified = net.deployRoute(B, RouteMode.ERC7802, 18);
+    unverified.link(net.deployRoute(A, RouteMode.LOCK, 18), COIN, COIN);
     listed = List.of(lock, mint, unverified);
-    String contract = address(lock).toHex();
-    net.network.rpc(A).order("anvil_setBalance", contract, "0x1");
+    String contract = lock.address().toHex();
+    net.rpc(A).order("anvil_setBalance", contract, "0x1");
     startVerifier();
     assertContains(pollAfter(Duration.ofHours(2)).get("mismatch"), contract);
 
-    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
+    net.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
     assertNull(pollAfter(Duration.ofHours(2)).get("mismatch"));
 
-    net.network.rpc(A).order("anvil_setBalance", contract, "0x1");
+    net.rpc(A).order("anvil_setBalance", contract, "0x1");
     pollAfter(Duration.ofHours(2));
     String key = "mismatch/" + A + "/route-" + contract;
     assertTrue(watcher.alertKeys().contains(key));
-    net.network.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
+    net.rpc(A).order("anvil_setBalance", contract, "0x" + COIN.toString(16));
     relist(B, ListedApplications.NONE);
     assertTrue(watcher.alertKeys().contains(key), "without its peer, the lock is unverified");
   }
@@ -480,20 +476,20 @@ final class RouteWatchTest {
     useVerifier();
     listed = List.of(lock);
     startVerifier();
-    ListedApplications first = ListedApplications.NONE.withRoute(address(mint));
+    ListedApplications first = ListedApplications.NONE.withRoute(mint.address());
     relist(B, first);
-    Deployment earlier = chains.open(net.file(B, mint));
+    Deployment earlier = chains.open(net.fileListing(B, mint));
     pollAfter(Duration.ofHours(2));
-    assertSame(earlier, chains.open(net.file(B, mint)));
+    assertSame(earlier, chains.open(net.fileListing(B, mint)));
 
-    relist(B, first.withRoute(address(net.deploy(B, RouteMode.ERC7802, 18))));
-    Deployment reopened = chains.open(net.file(B, mint));
+    relist(B, first.withRoute(net.deployRoute(B, RouteMode.ERC7802, 18).address()));
+    Deployment reopened = chains.open(net.fileListing(B, mint));
     assertNotSame(earlier, reopened);
-    send(lock, mint, RECIPIENT, COIN);
+    lock.transfer(mint, RECIPIENT, COIN);
     net.deliver(A, B);
     pollAfter(Duration.ofSeconds(1));
     assertTrue(isConfirmed(mint, 1));
-    assertNotSame(reopened, chains.open(net.file(B, mint)));
+    assertNotSame(reopened, chains.open(net.fileListing(B, mint)));
   }
 
   @Test
@@ -515,7 +511,7 @@ final class RouteWatchTest {
       Files.writeString(pathOf(B), damaged.getKey());
       pollAfter(Duration.ofSeconds(1));
       assertContains(pollAfter(Duration.ofSeconds(10)).get("unwatched"), damaged.getValue());
-      send(lock, mint, RECIPIENT, COIN);
+      lock.transfer(mint, RECIPIENT, COIN);
       net.deliver(A, B);
       pollAfter(Duration.ofSeconds(1));
       assertTrue(isConfirmed(mint, ++payout), damaged.getKey());
@@ -536,9 +532,9 @@ final class RouteWatchTest {
     }
     List<WatchedEndpoints> sides =
         List.of(
-            new WatchedEndpoints(List.of(net.file(A)), Optional.empty()),
+            new WatchedEndpoints(List.of(net.fileListing(A)), Optional.empty()),
             new WatchedEndpoints(
-                List.of(net.file(B)),
+                List.of(net.fileListing(B)),
                 Optional.empty(),
                 /* hasPausePolicy= */ true,
                 Optional.of(unreadable)));
@@ -551,7 +547,7 @@ final class RouteWatchTest {
   void aVerifierWithoutFundsAlertsAndConfirmsOnceItIsFunded() throws Exception {
     useVerifier();
     fund(B, "0x1");
-    send(lock, mint, RECIPIENT, COIN);
+    lock.transfer(mint, RECIPIENT, COIN);
     net.deliver(A, B);
     startVerifier();
 
@@ -571,18 +567,18 @@ final class RouteWatchTest {
   void aGuardianPausesTheLinkBeforeAForgedPayoutIsDue() throws Exception {
     lock.link(mint, COIN, ONE);
     mint.link(lock, COIN, COIN.divide(BigInteger.valueOf(3_600)));
-    setRoles(mint, KEY.address(), BridgeAddress.ZERO);
+    mint.setRoles(KEY.address(), BridgeAddress.ZERO);
     start(1, List.of(), List.of(), /* hasPausePolicy= */ true);
     assertFalse(pollAfter(Duration.ofSeconds(1)).containsKey("guardian"));
 
-    net.forge(lock, mint, List.of(RouteChains.transfer(lock, COIN.multiply(TWO))));
+    net.forge(lock, mint, List.of(lock.transferPayload(COIN.multiply(TWO))));
     pollAfter(Duration.ofSeconds(1));
     assertFalse(isPaused());
     Map<String, String> alerts = pollAfter(Duration.ofMinutes(2));
 
     assertTrue(isPaused(), alerts::toString);
-    assertContains(alerts.get("forged_payouts"), address(mint).toHex(), "1 (transfer");
-    assertFalse(alerts.get("not_paused").contains(address(mint).toHex()), alerts::toString);
+    assertContains(alerts.get("forged_payouts"), mint.address().toHex(), "1 (transfer");
+    assertFalse(alerts.get("not_paused").contains(mint.address().toHex()), alerts::toString);
 
     mint.send(ZERO, mint.wrapper().setPaused(lock.chain().number(), false));
     pollAfter(Duration.ofSeconds(20));

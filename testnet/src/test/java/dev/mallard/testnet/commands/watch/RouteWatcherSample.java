@@ -9,7 +9,7 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.Accounts;
-import dev.mallard.testnet.harness.RouteChains;
+import dev.mallard.testnet.harness.ChainNetwork;
 import dev.mallard.testnet.harness.contract.TestRoute;
 import dev.mallard.testnet.scenarios.demo.forgery.WatcherProcess;
 import dev.mallard.watcher.evidence.DataFolder;
@@ -33,23 +33,24 @@ final class RouteWatcherSample {
   /** Writes three chain files and the watcher's folder {@code data} into the given empty folder. */
   public static void main(String[] args) throws Exception {
     Path folder = Path.of(args[0]);
-    try (RouteChains net = new RouteChains(Files.createDirectory(folder.resolve("net")), A, B, C);
+    try (ChainNetwork net = new ChainNetwork(Files.createDirectory(folder.resolve("net")));
         StubHttpServer webhook = WatcherSample.unavailableServer()) {
       BridgeAddress verifier = Accounts.key(5).address();
-      TestRoute lock = net.deploy(A, RouteMode.LOCK, 18);
-      TestRoute mint = net.deploy(B, RouteMode.ERC7802, 18);
-      TestRoute other = net.deploy(C, RouteMode.ERC7802, 18);
+      net.deployMesh(A, B, C);
+      TestRoute lock = net.deployRoute(A, RouteMode.LOCK, 18);
+      TestRoute mint = net.deployRoute(B, RouteMode.ERC7802, 18);
+      TestRoute other = net.deployRoute(C, RouteMode.ERC7802, 18);
       for (TestRoute route : List.of(mint, other)) {
         route.link(lock, ZERO, ZERO);
         lock.link(route, ZERO, ZERO);
       }
       for (TestRoute route : List.of(lock, mint, other)) {
-        long chain = RouteChains.id(route);
-        RouteChains.setRoles(route, BridgeAddress.ZERO, verifier);
-        net.network.rpc(chain).order("anvil_setBalance", verifier.toHex(), "0x" + "1".repeat(17));
-        net.file(chain, route).write(folder.resolve(chain + ".toml"));
+        long chain = route.chainId();
+        route.setRoles(BridgeAddress.ZERO, verifier);
+        net.rpc(chain).order("anvil_setBalance", verifier.toHex(), "0x" + "1".repeat(17));
+        net.fileListing(chain, route).write(folder.resolve(chain + ".toml"));
       }
-      RouteChains.send(lock, mint, RouteChains.HOLDER, Accounts.COIN);
+      lock.transfer(mint, TestRoute.HOLDER, Accounts.COIN);
       net.deliver(A, B);
       try (WatcherProcess watcher =
           WatcherSample.start(
@@ -64,7 +65,7 @@ final class RouteWatcherSample {
             watcher,
             () -> !mint.contract().held(FORGED.source(), 1).orElseThrow().awaitsVerifier());
         DataFolder data = new DataFolder(folder.resolve("data"));
-        net.forge(lock, mint, List.of(RouteChains.transfer(lock, Accounts.COIN)));
+        net.forge(lock, mint, List.of(lock.transferPayload(Accounts.COIN)));
         await(watcher, () -> watcher.alert("forgery").isPresent());
         data.dismiss(data.evidence(FORGED).getFirst(), Instant.now());
         await(watcher, () -> !data.evidence(FORGED).isEmpty());

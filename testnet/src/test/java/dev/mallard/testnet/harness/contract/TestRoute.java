@@ -11,12 +11,15 @@ import dev.mallard.operations.evm.route.RouteContract;
 import dev.mallard.operations.family.model.route.RouteCustody;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.DevChain;
+import dev.mallard.testnet.harness.Forger;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Function;
@@ -24,9 +27,13 @@ import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
+import org.web3j.utils.Numeric;
 
 /** A token route's contract on an anvil chain, whose issuer is the chain's first account. */
 public record TestRoute(WritableChain chain, RouteContract contract) implements AutoCloseable {
+  /** The refund address of the transfers that {@link #transfer} sends. */
+  public static final String HOLDER = "0x" + "b0".repeat(20);
+
   /**
    * Deploys a route without a guardian or a verifier, and lists it in the chain file.
    *
@@ -123,6 +130,62 @@ public record TestRoute(WritableChain chain, RouteContract contract) implements 
     return chain
         .chain()
         .transact(issuer, contract.address().toHex(), wei, call.encodeFunctionCall());
+  }
+
+  public long chainId() {
+    return chain.id().value();
+  }
+
+  public BridgeAddress address() {
+    return contract.address();
+  }
+
+  public BigInteger balanceOf(String account) throws IOException {
+    return chain.balance(custody().token(), BridgeAddress.fromHex(account));
+  }
+
+  public void setRoles(BridgeAddress guardian, BridgeAddress verifier) throws IOException {
+    String issuer = Accounts.address(0);
+    send(BigInteger.ZERO, wrapper().setRoles(issuer, guardian.toHex(), verifier.toHex()));
+  }
+
+  /** Sends the issuer's tokens, and returns the message's index. */
+  public BigInteger transfer(TestRoute to, String recipient, BigInteger amount) throws Exception {
+    BigInteger fee = wrapper().quote(to.chain.number()).send();
+    var call =
+        wrapper()
+            .send(to.chain.number(), recipient, amount, BigInteger.ZERO, HOLDER, BigInteger.ZERO);
+    TransactionReceipt receipt = send(custody().isNative() ? fee.add(amount) : fee, call);
+    return TokenRoute.getTransferSentEvents(receipt).getFirst().index;
+  }
+
+  /** Rejects a transfer from a source, whether or not the source has sent it. */
+  public void reject(TestRoute source, BigInteger index, String recipient, BigInteger amount)
+      throws Exception {
+    BigInteger from = source.chain.number();
+    send(
+        wrapper().quoteRejection(from).send(),
+        wrapper().reject(from, index, amount, HOLDER, recipient, BigInteger.ZERO));
+  }
+
+  /** Returns the payload of a transfer from this route to {@link Forger#ACCOUNT}. */
+  public Bytes transferPayload(BigInteger amount) throws IOException {
+    return Bytes.concatenate(
+        Bytes.ofUnsignedLong(chainId()),
+        Bytes.wrap(custody().token().toBytes()),
+        terms(amount, Forger.ACCOUNT));
+  }
+
+  /** Returns the payload of a transfer's rejection. */
+  public static Bytes rejectionPayload(BigInteger index, BigInteger amount, String recipient) {
+    return Bytes.concatenate(Bytes.ofUnsignedLong(index.longValue()), terms(amount, recipient));
+  }
+
+  private static Bytes terms(BigInteger amount, String recipient) {
+    return Bytes.concatenate(
+        Bytes.wrap(Numeric.toBytesPadded(amount, 32)),
+        Bytes.fromHexString(HOLDER),
+        Bytes.fromHexString(recipient));
   }
 
   /** Leaves the state of a forged payout of a token that the route has created. */
