@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.cli.common.ExitCode;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -77,6 +79,30 @@ public record Result(String command, int code, String out, String err, String te
     return this;
   }
 
+  /** Asserts that an array of the JSON report has an item with all of the values. */
+  public Result hasItem(String array, String... expected) {
+    assertTrue(
+        isInArray(array, expected),
+        () -> List.of(expected) + " is not in " + array + " of " + this);
+    return this;
+  }
+
+  /** Asserts that an array of the JSON report has no item with all of the values. */
+  public Result lacksItem(String array, String... values) {
+    assertFalse(
+        isInArray(array, values), () -> List.of(values) + " is in " + array + " of " + this);
+    return this;
+  }
+
+  private boolean isInArray(String pointer, String... values) {
+    JsonNode array = json().at(pointer);
+    assertTrue(array.isArray(), () -> pointer + " is not an array in " + this);
+    return array
+        .valueStream()
+        .anyMatch(item ->
+            Stream.of(values).map(Expectation::parse).allMatch(value -> value.holdsIn(item)));
+  }
+
   public boolean isKilled() {
     return code == KILLED;
   }
@@ -116,15 +142,28 @@ public record Result(String command, int code, String out, String err, String te
 
   /**
    * Asserts values in a report. Each expectation has the form {@code /pointer=value}, where the
-   * value is JSON text with single quotes in place of double quotes.
+   * value is JSON text with single quotes in place of double quotes. An empty value asserts that
+   * the field is absent.
    */
   public static void assertHas(JsonNode report, String... expected) {
     for (String pair : expected) {
+      Expectation value = Expectation.parse(pair);
+      assertEquals(value.json(), value.actual(report), () -> value.pointer() + " in " + report);
+    }
+  }
+
+  private record Expectation(String pointer, String json) {
+    static Expectation parse(String pair) {
       String[] parts = pair.split("=", 2);
-      assertEquals(
-          parts[1].replace('\'', '"'),
-          report.at(parts[0]).toString(),
-          () -> parts[0] + " in " + report);
+      return new Expectation(parts[0], parts[1].replace('\'', '"'));
+    }
+
+    String actual(JsonNode report) {
+      return report.at(pointer).toString();
+    }
+
+    boolean holdsIn(JsonNode report) {
+      return json.equals(actual(report));
     }
   }
 }

@@ -168,14 +168,14 @@ final class ContractCodeTest {
   void anInboxWithAnotherSigningDomainIsAMismatch() throws IOException {
     setImmutable("Inbox", chain.file().inbox().toHex(), "domain", "1");
 
-    mallard(bridge.auditCommand()).fails("MISMATCH: the Inbox at");
+    assertAuditLists(ExitCode.FAILED, "/mismatches", chain.file().inbox().toHex());
   }
 
   @Test
   void aTokenWithAnotherMinterIsAMismatch() throws Exception {
     setImmutable("BridgedToken", bridge.token(chain), "bridge", "1");
 
-    mallard(bridge.auditCommand()).fails("MISMATCH: the BridgedToken at");
+    assertAuditLists(ExitCode.FAILED, "/mismatches", bridge.token(chain));
   }
 
   @Test
@@ -195,11 +195,20 @@ final class ContractCodeTest {
 
   @Test
   void aContractThatOnlyRespondsLikeACouncilIsNotTrustedAsOne() throws Exception {
-    mallard(bridge.auditCommand()).succeeds("(council)");
+    mallard(bridge.auditCommand("--json")).succeeds().hasItem("/chains/1/roles", "/isCouncil=true");
     appendByte(chain.inbox().admin().send());
 
-    mallard(bridge.auditCommand()).succeeds().omits("(council)");
+    mallard(bridge.auditCommand("--json"))
+        .succeeds()
+        .lacksItem("/chains/0/roles", "/isCouncil=true")
+        .lacksItem("/chains/1/roles", "/isCouncil=true");
     assertHandOverIsRefused();
+  }
+
+  /** Asserts the audit's exit code, and that a list of its findings names a contract. */
+  private void assertAuditLists(int code, String findings, String address) {
+    JsonNode report = mallard(bridge.auditCommand("--json")).expect(code).json();
+    assertContains(report.at(findings).toString(), address);
   }
 
   private void assertHandOverIsRefused() {
@@ -235,8 +244,7 @@ final class ContractCodeTest {
             call.is("eth_call") && call.params().encode().contains(selector)
                 ? JsonObject.of("result", later)
                 : call.forward())) {
-      mallard(bridge.auditCommand())
-          .expect(ExitCode.UNAVAILABLE, "UNVERIFIED: the StakeRegistry at");
+      assertAuditLists(ExitCode.UNAVAILABLE, "/unverified", chain.file().registry().toHex());
       mallard(sources()).expect(ExitCode.UNAVAILABLE);
     }
   }

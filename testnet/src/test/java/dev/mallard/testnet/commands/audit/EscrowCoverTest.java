@@ -1,5 +1,6 @@
 package dev.mallard.testnet.commands.audit;
 
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.TestBridge.HOLDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -90,11 +91,19 @@ final class EscrowCoverTest {
   @Test
   void theUserMayGiveTheRate() throws Exception {
     bridge.transfer(a, TENTH, HOLDER);
-    mallard(bridge.auditCommand("--coin-value=400"))
-        .succeeds(
-            "worth 40 native tokens of chain 31452",
-            "at a rate of 400 (from --coin-value)",
-            "at a rate of 0.0025 (from --coin-value)");
+    mallard(bridge.auditCommand("--coin-value=400", "--json"))
+        .succeeds()
+        .hasItem(
+            "/connections",
+            "/chain=31451",
+            "/comparison/rate=400",
+            "/comparison/rateSource='given'",
+            "/comparison/escrowValue='" + tokens(40) + "'")
+        .hasItem(
+            "/connections",
+            "/chain=31452",
+            "/comparison/rate=0.0025",
+            "/comparison/rateSource='given'");
     mallard(bridge.auditCommand("--coin-value=33.333333333333"))
         .succeeds(
             "worth 3.333333 native tokens of chain 31452, MORE",
@@ -122,22 +131,22 @@ final class EscrowCoverTest {
   @Test
   void freeMessagesGiveNoRate(@TempDir Path temp) throws Exception {
     auditWith(temp, b.outbox().priceBounds(a.id), 1, 0, 0)
-        .prints("C31451: not compared", "C31452: not compared", "slashable stake: 0.666");
+        .hasItem("/connections", "/chain=31451", "/comparison=", "/slashableStake='" + QUORUM + "'")
+        .hasItem("/connections", "/chain=31452", "/comparison=");
   }
 
   @Test
   void slashedStakeCannotBeLostAgain(@TempDir Path temp) throws Exception {
     auditWith(temp, b.registry().slashed(), 5 * TENTH)
-        .prints("slashable stake: 0.166666 native tokens of chain 31452");
+        .hasItem("/connections", "/remote=31452", "/slashableStake='166666666666666667'");
   }
 
   @Test
   void aStakingModulesStakeIsNotSlashable(@TempDir Path temp) throws Exception {
     bridge.transfer(a, 1, HOLDER);
     auditWith(temp, b.registry().stakeModule(), 0x800)
-        .prints(
-            "slashable stake: none, because the validators post no bonds",
-            "Warning: no stake of chain 31452 can be slashed for the escrow on chain 31451");
+        .hasItem("/connections", "/remote=31452", "/basis='staking_module'", "/slashableStake='0'")
+        .prints("no stake of chain 31452 can be slashed for the escrow on chain 31451");
   }
 
   @Test
@@ -155,7 +164,9 @@ final class EscrowCoverTest {
   @Test
   void version1SlashesNothingInTheFirstEpoch(@TempDir Path temp) throws Exception {
     try (TestBridge old = new TestBridge(temp, 1)) {
-      mallard(old.auditCommand()).succeeds("slashable stake: none until the other chain has");
+      mallard(old.auditCommand("--json"))
+          .succeeds()
+          .has("/connections/0/basis='not_reportable'", "/connections/0/slashableStake='0'");
       old.b.endEpoch();
       old.relay(old.b);
       old.relay(old.a);
@@ -194,8 +205,8 @@ final class EscrowCoverTest {
   }
 
   /**
-   * Runs {@code mallard audit} and returns its output. A proxy for chain B's RPC replaces the
-   * result of the contract call {@code view} with the given ABI words.
+   * Runs {@code mallard audit --json}. A proxy for chain B's RPC replaces the result of the
+   * contract call {@code view} with the given ABI words.
    */
   private Result auditWith(Path folder, RemoteFunctionCall<?> view, long... words)
       throws Exception {
@@ -209,7 +220,7 @@ final class EscrowCoverTest {
       proxy.setRules(List.of(call -> call.json().encode().contains(data) ? response : null));
       Path file = folder.resolve("b.toml");
       Files.writeString(file, b.file().withRpc(URI.create(proxy.url())).toToml());
-      return mallard("audit", a.path, file).succeeds();
+      return mallard("audit --json", a.path, file).succeeds();
     }
   }
 }

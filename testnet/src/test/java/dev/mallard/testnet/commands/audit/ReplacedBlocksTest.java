@@ -159,8 +159,9 @@ final class ReplacedBlocksTest {
     String fork = a.snapshot();
     bridge.transfer(a, 100, HOLDER);
     a.revert(fork);
-    mallard(bridge.auditCommand())
-        .succeeds("Not checked: whether the bridge nodes of chain " + a.id);
+    mallard(bridge.auditCommand("--json"))
+        .succeeds()
+        .hasItem("/chainsWithoutNodeStatus", "=" + a.id);
 
     reportHalt(a, HALT, null);
     assertDepositIsRefused(HALT, "--node", nodeUrl());
@@ -169,7 +170,9 @@ final class ReplacedBlocksTest {
     mallard(bridge.auditCommand("--node", nodeUrl())).fails("MISMATCH", HALT);
 
     reportHalt(a, "", null);
-    mallard(bridge.auditCommand("--node", nodeUrl())).succeeds().omits("nodes of chain " + a.id);
+    mallard(bridge.auditCommand("--node", nodeUrl(), "--json"))
+        .succeeds()
+        .has("/chainsWithoutNodeStatus=[" + b.id + "]");
     mallard(deposit("--node", nodeUrl())).succeeds();
 
     status = "<html>";

@@ -197,23 +197,13 @@ final class RouteAuditTest {
     lock.transfer(six, HOLDER, COIN.multiply(TEN));
     net.deliver(A, B);
     assertHonest();
-    command("audit")
-        .prints(
-            A + "-" + B + "-" + failed + " has failed, and awaits a rejection",
-            "payout 1 of "
-                + A
-                + "-"
-                + B
-                + "-"
-                + failed.add(ONE)
-                + ": 10 RT to "
-                + HOLDER
-                + ", due at",
-            "holds 19.999999 ",
-            "issuer " + ISSUER,
-            "which this audit does not cover",
-            "Verdict: every token is fully backed");
-    command("audit", "--json").prints("awaitingRejection", "\"forged\"");
+    String prefix = "/transfer='" + A + "-" + B + "-";
+    command("audit").prints(": 10 RT to " + HOLDER + ", due at", "holds 19.999999 ");
+    command("audit --json")
+        .has("/ok=true", "/shortfalls=[]", "/routes/0/roles/issuer='" + ISSUER + "'")
+        .hasItem("/routes/0/awaitingRejection", prefix + failed + "'")
+        .hasItem("/routes/1/waiting", "/id=1", prefix + failed.add(ONE) + "'", "/forged=false")
+        .hasItem("/routes/0/links", "/chain=" + C, "/audited=false");
 
     // Any account can reject a transfer that was never sent.
     six.reject(lock, failed, refused, TWO);
@@ -226,7 +216,8 @@ final class RouteAuditTest {
     six.send(ZERO, six.wrapper().release(ONE));
     assertHonest();
     assertEquals(before.add(COIN), lock.balanceOf(HOLDER));
-    command("recover status").prints("the Inbox agrees with the Outbox").omits("Next:", "issuer");
+    command("recover status --json")
+        .has("/ok=true", "/streams/0/steps=[]", "/streams/1/steps=[]", "/routes=");
   }
 
   @Test
@@ -285,7 +276,10 @@ final class RouteAuditTest {
                 ? DialectProxy.error(-32_000, "no such data")
                 : null));
     file(B).withRpc(URI.create(rpc.url())).write(folder.resolve(B + ".toml"));
-    mallard(status).fails("the Inbox agrees with the Outbox", "it could not be read");
+    mallard(status, "--json")
+        .fails("it could not be read")
+        .lacksItem("/streams", "/ok=false")
+        .hasItem("/routes", "/route='" + six.address().toHex() + "'", "/isSafe=false");
   }
 
   @Test
@@ -325,7 +319,12 @@ final class RouteAuditTest {
         A + "-" + B + "-" + delayed, report.routes().getLast().waiting().getFirst().transfer());
 
     setBalance(reserve, rest.subtract(TEN));
-    command("audit").prints("MISMATCH: route " + account, B + ":" + account + ":10@" + A);
+    command("audit --json")
+        .hasItem(
+            "/shortfalls",
+            "/isAcknowledged=false",
+            "/value='" + B + ":" + account + ":10@" + A + "'")
+        .has("/ok=false");
   }
 
   @Test
@@ -372,7 +371,8 @@ final class RouteAuditTest {
         report.routes().getLast().waiting().stream().map(RouteReport.Waiting::id).toList());
     assertContains(
         String.join("\n", report.unverified()), six.address().toHex(), "--route-records");
-    command("audit", "--route-records=all").prints("FORGED payout 1 of");
+    command("audit --json", "--route-records=all")
+        .hasItem("/routes/1/waiting", "/id=1", "/forged=true");
   }
 
   @Test

@@ -46,6 +46,8 @@ import org.web3j.utils.Numeric;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RecoverCommandsTest {
   private static final String REPORT = "recover report --accept reorg";
+  private static final String STATUS = "recover status --from 94 --json";
+  private static final String STEPS = "/streams/0/steps";
   private static final String SAVINGS = "0x0000000000000000000000000000000000005afe";
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -78,11 +80,12 @@ final class RecoverCommandsTest {
   }
 
   @Test
-  void healthyBridgeNeedsNoRecovery() {
-    run("recover status")
-        .prints("Chain 93 to chain 94: the Inbox agrees", "Chain 94 to chain 93: the Inbox agrees");
-    run(REPORT + holder).prints("Chain 94 to chain 93: no signer to slash");
-    run("recover unwind" + holder).prints("Chain 94 to chain 93: nothing to unwind");
+  void healthyBridgeNeedsNoRecovery() throws IOException {
+    run("recover status --json")
+        .hasItem("/streams", "/source=93", "/ok=true", "/hasDiverged=false", "/steps=[]")
+        .hasItem("/streams", "/source=94", "/ok=true", "/hasDiverged=false", "/steps=[]");
+    assertSendsNothing(REPORT + holder);
+    assertSendsNothing("recover unwind" + holder);
     runFailing("recover status --from 7").prints("none of these chains receives from chain 7");
     runFailing("council propose Inbox.reanchor 94" + validator(0)).prints("nothing to rewind");
   }
@@ -100,20 +103,20 @@ final class RecoverCommandsTest {
 
     runFailing("recover status --from 94")
         .prints(
-            "DIVERGED",
-            "last common delivery: count 1, sequence 1",
-            "forged entry 3, in transaction " + first,
             "and 88 more",
             "forged payout 2: 2 native tokens to " + Forger.ACCOUNT,
-            "Next: pause payouts: `mallard pause --at 93 --with 94` (the guardian of chain 93)")
-        .omits("entry 2,", "payout 1:");
+            "Next: pause payouts: `mallard pause --at 93 --with 94` (the guardian of chain 93)");
     mallard(arguments("recover status --from 94"), "--json")
         .fails()
         .has(
             "/ok=false",
+            "/streams/0/hasDiverged=true",
             "/streams/0/anchor/count=1",
+            "/streams/0/anchor/sequence=1",
             "/streams/0/forgedEntries/0/index=3",
+            "/streams/0/forgedEntries/0/transaction='" + first + "'",
             "/streams/0/forgedEntries/137/index=140",
+            "/streams/0/forgedPayouts/0/number='2'",
             "/streams/0/forgedPayouts/0/amount='" + tokens(2) + "'");
     runFailing("recover unwind --from 94" + holder).prints("no rewind has begun");
     run("council call TokenBridge.setPaused 94 true" + admin);
@@ -122,7 +125,7 @@ final class RecoverCommandsTest {
     assertEquals(BigInteger.ZERO, source.registry().slashed().send());
     run(REPORT + holder);
     assertEquals(BigInteger.valueOf(60), source.registry().slashed().send());
-    run("recover report --from 94" + holder).prints("no signer to slash");
+    assertSendsNothing("recover report --from 94" + holder);
     runFailing("recover status").prints("call TokenBridge.cancelRange 94 2 3 --at 93");
     run("council call TokenBridge.cancelRange 94 1 9 --dry-run" + admin)
         .prints(
@@ -151,7 +154,7 @@ final class RecoverCommandsTest {
             "done: unwind entries 12 to 139",
             "done: unwind entries 2 to 11",
             "done: cancel the void payout 3");
-    run("recover unwind --from 94" + holder).prints("nothing to unwind");
+    assertSendsNothing("recover unwind --from 94" + holder);
     assertEquals(tokens(7), origin.bridge().escrowed(NATIVE, source.id).send());
 
     Forger honest = new Forger(source, origin, List.of(successor));
@@ -266,9 +269,15 @@ final class RecoverCommandsTest {
     source.rpc.order("evm_setAutomine", true);
     forger.deliver(forger.pending(), 3);
 
-    runFailing("recover status --from 94")
-        .prints("accepted: count 3, sequence 3", "count 1, sequence 1", "forged sequence");
-    run("recover report --from 94" + holder).prints("no signer to slash");
+    runFailing(STATUS)
+        .hasItem(
+            "/streams",
+            "/hasDiverged=true",
+            "/accepted=3",
+            "/sequence=3",
+            "/anchor={'count':1,'sequence':1}",
+            "/forgedEntries=[]");
+    assertSendsNothing("recover report --from 94" + holder);
   }
 
   @Test
@@ -305,14 +314,16 @@ final class RecoverCommandsTest {
     source.advanceTime(DAY, 3);
     newEpoch(5);
     run("council call Outbox.announceReplacement 94" + admin);
-    runFailing(status).prints("Next: keep payouts held");
+    runFailing(STATUS).has(STEPS + "/0/action='prolong'", STEPS + "/0/chain=93");
     forger.deliver(List.of(forger.payout(3, tokens(1))), 3);
 
     for (int days = 0; days <= 30; days += 6) {
       origin.advanceTime(DAY.multipliedBy(6), 3);
       run(prolong + admin).prints(pauseEnd());
     }
-    runFailing(status).prints("Later: keep payouts held", prolong, "Next: cancel");
+    runFailing(STATUS)
+        .has(STEPS + "/0/action='cancel'")
+        .hasItem(STEPS, "/action='prolong'", "/commands=['mallard " + prolong + " --at 93']");
     run("council call TokenBridge.cancel 2" + admin);
     runFailing(status)
         .prints("`mallard resume --at 93 --with 94`", "Change no rate limit")
@@ -357,7 +368,8 @@ final class RecoverCommandsTest {
         tokens(2),
         deposit.encodeFunctionCall());
     assertEquals(tokens(10), origin.bridge().escrowed(NATIVE, source.id).send());
-    runFailing("audit").prints("short of the wrapped supply");
+    runFailing("audit --json")
+        .hasItem("/tokens", "/symbol='C93'", "/difference='-" + tokens(1) + "'");
   }
 
   @Test
@@ -367,7 +379,9 @@ final class RecoverCommandsTest {
     forger.deliver(List.of(forger.payout(2, tokens(1))), 2);
     run("council call Outbox.announceReplacement 94" + admin);
     origin.advanceTime(DAY.multipliedBy(8), 3);
-    runFailing("recover status --from 94").prints("Next: pause payouts").omits("prolongPause");
+    runFailing(STATUS)
+        .has(STEPS + "/0/action='pause'", STEPS + "/0/chain=93")
+        .lacksItem(STEPS, "/action='prolong'");
     run("council call TokenBridge.cancel 1" + admin);
     runFailing("recover status --from 94")
         .prints("Payouts are not held", "pause payouts, although that restarts the notice");
@@ -400,14 +414,17 @@ final class RecoverCommandsTest {
                 genuine.payload)),
         2);
     String pause = "pause --at 94 --with 93";
-    runFailing("recover status --from 94")
-        .prints("in flight to chain 94: 1", pause, "only after payouts on chain 94 are paused");
+    runFailing(STATUS)
+        .has("/streams/0/refundsInFlight=1")
+        .hasItem(STEPS, "/due=true", "/commands=['mallard " + pause + "']")
+        .hasItem(STEPS, "/action='deliver'", "/due=false", "/deadline=", "/commands=[]")
+        .lacksItem(STEPS, "/action='deliver'", "/due=true");
 
     run(pause + admin);
-    runFailing("recover status --from 94")
-        .prints(
-            "so that they can be cancelled: `mallard deliver 93-94-",
-            "TokenBridge.prolongPause 93 --at 94");
+    runFailing(STATUS)
+        .hasItem(STEPS, "/due=true", "/commands=['mallard deliver 93-94-2 --node URL']")
+        .hasItem(
+            STEPS, "/commands=['mallard council propose TokenBridge.prolongPause 93 --at 94']");
     String snapshot = source.snapshot();
     source.advanceTime(DAY.multipliedBy(8), 3);
     Result lapsed =
@@ -419,8 +436,8 @@ final class RecoverCommandsTest {
     run(stop + admin);
     Instant end =
         Instant.ofEpochSecond(source.inbox().pausedUntil(origin.id).send().longValueExact());
-    runFailing("recover status --from 94")
-        .prints("Deliveries are stopped only until " + end, "Delay forged refunds without a pause");
+    runFailing(STATUS)
+        .hasItem(STEPS, "/action='delay_refunds'", "/due=true", "/deadline='" + end + "'");
     source.revert(snapshot);
     Forger relay = new Forger(origin, source, List.of(origin.key(0), origin.key(1)));
     relay.deliver(relay.pending(), 3);
@@ -462,7 +479,9 @@ final class RecoverCommandsTest {
     assertEquals(BigInteger.ZERO, origin.outbox().replacementOf(source.id).send().component1());
     run("council call Outbox.announceReplacement 94" + admin);
     origin.advanceTime(DAY.multipliedBy(31), 3);
-    runFailing("recover status --from 94").prints("stream is stuck", "call Inbox.renewTable 94");
+    runFailing(STATUS)
+        .has("/streams/0/ok=false", "/streams/0/hasDiverged=false")
+        .hasItem(STEPS, "/commands=['mallard council call Inbox.renewTable 94 --at 93']");
     runFailing("council call Inbox.renewTable 94" + admin).prints("epoch 1, which has expired");
     source.advanceTime(DAY.multipliedBy(31), 3);
     runFailing("recover status --from 93").prints("Outbox.announceReplacement 93 --at 94");
@@ -528,6 +547,12 @@ final class RecoverCommandsTest {
 
   private String validator(int index) {
     return " --yes --key " + origin.keystore(index);
+  }
+
+  private void assertSendsNothing(String command) throws IOException {
+    List<Long> blocks = List.of(origin.rpc.blockNumber(), source.rpc.blockNumber());
+    run(command);
+    assertEquals(blocks, List.of(origin.rpc.blockNumber(), source.rpc.blockNumber()));
   }
 
   private Result run(String command) {

@@ -409,7 +409,11 @@ final class RecoverRunTest {
       assertTrue(poll(watcher).containsKey("forgery"));
       sendMessage();
       run("recover status");
-      mallard(words("recover status" + evidence)).fails("FORGED", "Next: pause payouts");
+      Result status =
+          mallard(words("recover status --json" + evidence))
+              .fails()
+              .has("/streams/1/source=72", "/streams/1/steps/0/action='pause'");
+      assertEquals(1, status.json().at("/streams/1/proofs").size());
 
       run(step).prints("done: pause", "Next: new validators bond");
       for (int week = 0; week < 5; week++) {

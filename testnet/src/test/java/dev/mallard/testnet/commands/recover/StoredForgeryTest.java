@@ -62,7 +62,7 @@ final class StoredForgeryTest {
       bridge.run("recover report --accept reorg").succeeds();
       replaceValidators(chains.b, source);
       chain.send(destination.outbox(), destination.outbox().announceReplacement(source.id));
-      assertContains(nextStep(status), "keep payouts held");
+      mallard(status, "--json").fails().has("/streams/0/steps/0/action='prolong'");
       mallard(status).prints(WARNING, TINY_LIMIT);
 
       for (int i = 0; i < 2; i++) {

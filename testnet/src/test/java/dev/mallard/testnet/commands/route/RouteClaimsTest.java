@@ -123,12 +123,14 @@ final class RouteClaimsTest {
             "--chain",
             network.file(A),
             "--chain",
-            offline)
-        .succeeds("status: unknown");
+            offline,
+            "--json")
+        .succeeds()
+        .has("/status='unknown'");
 
     setPaused(destination, source, false);
     asHolder("release", id);
-    read("message", id).prints("status: delivered", "payout: paid");
+    read("message", id, "--json").has("/status='delivered'", "/payout='paid'");
     assertEquals(TEN.pow(6), destination.chain().balance(destination.custody().token(), BOB));
   }
 
@@ -152,7 +154,7 @@ final class RouteClaimsTest {
 
     setPaused(source, destination, false);
     asHolder("claim");
-    read("message", id).prints("refund: paid");
+    read("message", id, "--json").has("/refund='paid'");
     assertEquals(ZERO, locked());
   }
 
@@ -200,7 +202,7 @@ final class RouteClaimsTest {
   private static Result unfinishedClaim(String id, String key) {
     Result said = mallard(withChains("claim", id, "--key", key, "--yes")).isUnfinished();
     said.prints("Its recipient can cancel it now", "mallard claim " + id);
-    read("message", id).prints("status: payout-delayed");
+    read("message", id, "--json").has("/status='payout-delayed'");
     return said;
   }
 

@@ -6,6 +6,7 @@ import static dev.mallard.testnet.harness.ChainPair.ADMIN;
 import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -225,7 +226,7 @@ final class RouteCommandsTest {
       BridgeAddress route = listed(bridge.b).routes().getFirst();
       String call = grant.getValue().replace("ROUTE", Eip55.checksummed(route));
       deployed.expect(0, call);
-      read("route status").fails("minting rights: missing", call);
+      read("route status --json").fails(call).has("/routes/0/at/1/minting/granted=false");
 
       token.allow(route, tokens(1));
       assertEquals(token.mode().word(), status("route").at("/routes/0/at/1/mode").asString());
@@ -245,7 +246,7 @@ final class RouteCommandsTest {
             + role
             + FunctionEncoder.encodeConstructor(List.of(route));
     chains.b.client.transact(Wallet.open(chains.b.client, ADMIN), token, BigInteger.ZERO, call);
-    read("route status").succeeds("minting rights: granted");
+    assertHas(status("route"), "/routes/0/at/1/minting/granted=true");
   }
 
   @Test
@@ -341,7 +342,7 @@ final class RouteCommandsTest {
     bridge.run("route cancel " + first).fails("cannot be cancelled");
     asIssuer("route roles --guardian " + address(HOLDER)).succeeds("mallard route list 0x");
     bridge.run("route pause --route cn --at 72").succeeds();
-    read("route status").succeeds("chain 72 has paused");
+    assertEquals(List.of("false", "true"), status("route").findValuesAsString("paused"));
     bridge.run("route resume --accept no-evidence").fails("only the issuer");
     bridge.run("route cancel " + first).succeeds();
     bridge.run("route cancel " + first).fails("no payout of");
@@ -380,8 +381,10 @@ final class RouteCommandsTest {
         () -> bridge.run("release 71-72-2").fails("check the ID"));
     for (String resume : List.of("route resume --at 72", "gas-pool resume --at 72")) {
       asIssuer(resume + " --accept no-evidence,stream-unchecked").fails("did not send");
-      asIssuer(resume + " --despite-forgery").succeeds("done: resume");
+      asIssuer(resume + " --despite-forgery").succeeds();
     }
+    read("route status --json").has("/routes/0/at/1/links/0/paused=false");
+    read("gas-pool status --json").has("/pools/1/paused=false");
   }
 
   @Test
@@ -390,8 +393,10 @@ final class RouteCommandsTest {
     String text = Files.readString(bridge.a.path);
     String closed = "http://127.0.0.1:" + FreePorts.pick(1).getFirst();
     Files.writeString(bridge.a.path, text.replaceFirst("http://127[.]0[.]0[.]1:\\d+", closed));
-    asIssuer("route pause").fails("chain 71 could not be read", "done: pause");
-    read("route status").fails("chain 72 has paused", "chain 71 could not be read");
+    asIssuer("route pause").fails("chain 71 could not be read");
+    read("route status --json")
+        .fails("chain 71 could not be read")
+        .hasItem("/routes/0/at", "/chain=72", "/links/0/paused=true");
   }
 
   @Test
@@ -514,18 +519,23 @@ final class RouteCommandsTest {
     asIssuer(SALE.replace("72", "71")).expect(2, "the same chain");
     asIssuer(SALE).succeeds();
     String rate = "gas-pool rate --from 71 --to 72 --rate ";
-    asIssuer(rate + 2).succeeds("has this setting already");
+    List<BigInteger> nonces = nonces();
+    asIssuer(rate + 2).succeeds();
+    assertEquals(nonces, nonces());
     asIssuer(rate + 0.5).fails("--allow-jump");
     asIssuer("gas-pool rate --from 72 --to 71 --rate 2").fails("check --from and --to");
     assertEquals(1, status("gas-pool").at("/pools").findValues("offer").size());
     // The chain's clock begins in the past.
     BigInteger lag = ChainTime.now(chains.a.client).subtract(ChainTime.newest(chains.a.client));
     chains.a.advanceTime(Duration.ofHours(13).plusSeconds(lag.longValue()));
-    asIssuer(rate + 2).succeeds("done: sell");
+    asIssuer(rate + 2).succeeds();
+    assertEquals(nonces.getFirst().add(BigInteger.ONE), chains.a.nonce(ADMIN));
     chains.a.advanceTime(Duration.ofHours(25));
     read("gas-pool status").fails("expired at");
-    asIssuer(rate + "5 --allow-jump").succeeds("done: sell");
-    read("gas-pool status").succeeds("costs more than the cap");
+    asIssuer(rate + "5 --allow-jump").succeeds();
+    read("gas-pool status --json")
+        .succeeds("costs more than the cap")
+        .has("/pools/0/links/0/offer/rate='" + tokens(5) + "'");
     asIssuer("gas-pool caps --at 71 --with 72 --purchase-max 1 --daily-max 10").succeeds();
     assertEquals(0, status("gas-pool").at("/pools/0/warnings").size());
   }

@@ -5,12 +5,13 @@ import static dev.mallard.testnet.harness.ChainPair.ADMIN;
 import static dev.mallard.testnet.harness.ChainPair.HOLDER;
 import static dev.mallard.testnet.harness.ChainPair.OTHER;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Result.assertHas;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenRoute;
@@ -36,7 +37,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +54,7 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.crypto.Keys;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the commands against routes and pools that a third party has made in the user's name. */
 @Tag("system")
@@ -156,21 +157,16 @@ final class RouteCreationTest {
       for (Map.Entry<String, DialectProxy.Rule> pruning : prunings.entrySet()) {
         rpc.setRules(List.of(pruning.getValue()));
         for (String command : List.of("route", "gas-pool")) {
-          List<String> words =
-              new ArrayList<>(
-                  List.of(command, "status", "--chain=" + bridge.a.path, "--chain=" + pruned));
-          mallard(words.toArray(String[]::new))
-              .fails(
-                  ": unverified",
-                  "Unverified: the creation of",
-                  "could not be verified",
-                  pruning.getKey())
-              .omits("broken", "Problem");
-          words.add("--json");
-          JsonObject json = new JsonObject(mallard(words.toArray(String[]::new)).fails().text());
-          assertFalse(json.getBoolean("ok"));
-          JsonArray all = json.getJsonArray(command.equals("route") ? "routes" : "pools");
-          assertEquals(1, all.getJsonObject(all.size() - 1).getJsonArray("unverified").size());
+          Result status =
+              mallard(command, "status", "--chain=" + bridge.a.path, "--chain=" + pruned, "--json")
+                  .fails()
+                  .has("/ok=false", "/problems=[]");
+          String array = command.equals("route") ? "/routes" : "/pools";
+          List<JsonNode> all = status.json().at(array).valueStream().toList();
+          all.forEach(one -> assertHas(one, "/problems=[]"));
+          assertEquals(1, all.getLast().get("unverified").size());
+          assertContains(
+              all.getLast().get("unverified").toString(), "the creation of", pruning.getKey());
         }
       }
       rpc.setRules(List.of(_ -> DialectProxy.error(-32_000, "offline")));
@@ -193,23 +189,16 @@ final class RouteCreationTest {
     asAdmin(SALE).succeeds();
     String payer = bridge.b.file().applications().gasPools().getFirst().toHex();
     asAdmin("gas-pool withdraw --at 72 --amount all").succeeds();
-    failing("gas-pool status")
-        .prints(
-            "on chain 71: ok",
-            "on chain 72: broken",
-            "is empty",
-            "`mallard gas-pool fund --at 72 --pool " + payer + " --amount N`");
+    assertBlames(72, "is empty", "`mallard gas-pool fund --at 72 --pool " + payer + " --amount N`");
     asAdmin(SALE).fails("is empty");
 
     asAdmin("gas-pool fund --at 72 --amount 1").succeeds();
     asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0 --daily-max 0").succeeds();
-    failing("gas-pool status")
-        .prints("on chain 71: ok", "on chain 72: broken", "caps --at 72 --with 71");
+    assertBlames(72, "caps --at 72 --with 71");
 
     asAdmin("gas-pool caps --at 72 --with 71 --purchase-max 0.1 --daily-max 1").succeeds();
     asAdmin("gas-pool caps --at 71 --with 72 --purchase-max 0 --daily-max 0").succeeds();
-    failing("gas-pool status")
-        .prints("on chain 71: broken", "on chain 72: ok", "caps --at 71 --with 72");
+    assertBlames(71, "caps --at 71 --with 72");
   }
 
   @Test
@@ -409,6 +398,19 @@ final class RouteCreationTest {
 
   private static Result asAdmin(String line) {
     return chains.runWithKey(admin, line, bridge.files("--chain"));
+  }
+
+  /** Asserts that only the pool on the given chain has problems, and that they have the parts. */
+  private static void assertBlames(long chain, String... parts) {
+    JsonNode pools = failing("gas-pool status --json").json().get("pools");
+    assertEquals(2, pools.size());
+    for (JsonNode pool : pools) {
+      if (pool.get("chain").asLong() == chain) {
+        assertContains(pool.get("problems").toString(), parts);
+      } else {
+        assertHas(pool, "/problems=[]", "/unverified=[]");
+      }
+    }
   }
 
   private static Result failing(String line) {

@@ -87,10 +87,10 @@ final class RouteLinkingTest {
     chains
         .runWithKey(admin, "route deploy --lock 71=native", List.of("--chain=" + bridge.a.path))
         .isUnfinished("not complete yet");
-    bridge.run(deploy).isUnfinished("done: open the link with chain 71", "set-up on chain 71");
+    bridge.run(deploy).isUnfinished("set-up on chain 71");
     assertEquals(List.of("closed", "open"), stages());
-    bridge.read("route status").fails("link with chain 72 (closed)", "opens it by repeating");
-    asIssuer(deploy).succeeds("The route is linked");
+    bridge.read("route status").fails("opens it by repeating");
+    asIssuer(deploy).succeeds();
     assertEquals(List.of("open", "open"), stages());
   }
 
@@ -215,7 +215,10 @@ final class RouteLinkingTest {
     asIssuer(DEPLOY).fails("is draining", "`mallard route replace --abort ");
     asIssuer("route deploy --route " + successor).fails("awaits its hand-over");
     assertEquals(nonces, nonces());
-    bridge.read("route status").fails("(draining)", "awaits its hand-over");
+    bridge
+        .read("route status --json")
+        .fails()
+        .has("/routes/0/at/0/links/0/stage='draining'", "/routes/1/at/0/awaitsHandOver=true");
 
     bridge.deliver(open).succeeds();
     chains.finalizeBlocks();
@@ -227,7 +230,7 @@ final class RouteLinkingTest {
     bridge.read("route list " + route + " --at 71").fails(listing);
     bridge.read("route list " + successor + " --at 71").succeeds();
     bridge.read("route list " + route + " --at 71").succeeds();
-    bridge.read("route status").succeeds("Route RT: ok");
+    bridge.read("route status --json").succeeds().hasItem("/routes", "/symbol='RT'", "/ok=true");
     bridge.read("route status --route " + route).fails(listing);
     asIssuer(DEPLOY).succeeds();
     asIssuer("route deploy --route " + route).fails(listing);
@@ -304,8 +307,8 @@ final class RouteLinkingTest {
     String created = RouteContract.createdToken(listed(bridge.b).getFirst()).toHex();
     String add = "token add " + token + " --from 71 --limit 5";
     List<BigInteger> nonces = nonces();
-    asIssuer(add).fails("already carries", "--accept second-token");
-    asIssuer("token add " + created + " --from 72 --limit 5").fails("already carries");
+    asIssuer(add).fails("--accept second-token");
+    asIssuer("token add " + created + " --from 72 --limit 5").fails("--accept second-token");
     assertEquals(nonces, nonces());
 
     asIssuer(add + " --accept second-token").succeeds();

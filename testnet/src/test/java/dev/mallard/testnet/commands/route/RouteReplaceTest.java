@@ -124,7 +124,7 @@ final class RouteReplaceTest {
       // A holder's file still lists the predecessor.
       var both = bridge.b.file().applications().withRoute(mint.contract().address());
       new ListingFile(bridge.b.path).write(both);
-      mallard(bridge.readOnlyCommand("route", "status")).succeeds("RT: ok");
+      bridge.read("route status --json").succeeds().hasItem("/routes", "/symbol='RT'", "/ok=true");
       assertEquals(tokens(4), chains.a.client.balance(listed(bridge.a).getFirst().toHex()));
     }
   }
@@ -147,7 +147,7 @@ final class RouteReplaceTest {
       chains.finalizeBlocks();
       asIssuer(bridge, replace + ",audit-incomplete").succeeds();
       asIssuer(bridge, "route deploy --route RT").succeeds();
-      mallard(bridge.readOnlyCommand("route", "status")).succeeds("RT: ok");
+      bridge.read("route status --json").succeeds().hasItem("/routes", "/symbol='RT'", "/ok=true");
     }
   }
 

@@ -159,10 +159,10 @@ final class ClaimCommandTest extends HolderTestBase {
           .prints("there are 3 chains: name two files");
     }
     mallard(v2.readOnlyCommand(("token list" + third).split(" "))).fails("algod at ");
-    mallard(v2.readOnlyCommand(("recover status" + third).split(" ")))
-        .succeeds("it skips that chain");
-    mallard(v2.readOnlyCommand(("message " + id + third).split(" ")))
-        .succeeds(id + ": failed", "payout: cancelled");
+    v2.read("recover status --json" + third).succeeds().has("/skippedChains=[9]");
+    v2.read("message --json " + id + third)
+        .succeeds()
+        .has("/id='" + id + "'", "/state='failed'", "/payout='cancelled'");
   }
 
   private void leaveAReadyPayoutOnB() throws Exception {

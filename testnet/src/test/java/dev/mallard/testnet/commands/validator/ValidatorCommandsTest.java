@@ -1,5 +1,6 @@
 package dev.mallard.testnet.commands.validator;
 
+import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -39,6 +40,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Tag("system")
 final class ValidatorCommandsTest {
+  private static final String VALIDATORS = "/chains/0/validators";
   private static final RsmId CHAIN = new RsmId(31411);
 
   @TempDir private Path folder = Path.of("");
@@ -67,7 +69,7 @@ final class ValidatorCommandsTest {
       first.add(node(i));
       run(first.get(i), "join", "--bond", "25").prints("from the first epoch on");
     }
-    status().prints("the first epoch has not begun");
+    statusJson().has("/chains/0/epoch=0");
     activate(4);
     first.forEach(this::sendHeartbeat);
     Path late = node(4);
@@ -81,7 +83,9 @@ final class ValidatorCommandsTest {
     run(first.getFirst(), "leave").prints("Keep it running");
     sendHeartbeat(late);
     chain.advanceTime(Duration.ofHours(7));
-    status().prints("It can end now", "leaves");
+    statusJson()
+        .has("/chains/0/canEnd=true")
+        .hasItem(VALIDATORS, "/isActive=true", "/isStaying=false");
     call(Wallet.open(chain.client, 0), "endEpoch");
     api.hold(keyOf(first.getFirst()), 0);
     ownStatus(first.getFirst()).prints("epoch 2", "may be stopped; its bond");
@@ -89,7 +93,7 @@ final class ValidatorCommandsTest {
     chain.advanceTime(Duration.ofDays(7));
     status().prints("its bond of 25 native tokens can be withdrawn");
     run(first.getFirst(), "withdraw").prints("is not a validator");
-    status().omits("has left");
+    statusJson().lacksItem(VALIDATORS, "/isActive=false", "/isStaying=false");
     ownStatus(late).prints("validates");
   }
 
@@ -117,13 +121,13 @@ final class ValidatorCommandsTest {
   void joiningAgainTopsUpTheBond() throws IOException {
     Path node = node(0);
     run(node, "join");
-    status().prints("joins with 1");
+    assertJoinsWith(1);
     run(node, "join", "--bond", "30");
-    status().prints("joins with 30");
+    assertJoinsWith(30);
     run(node, "leave");
     ownStatus(node).prints("may be stopped; its bond of 30 native tokens can be withdrawn");
     run(node, "join");
-    status().prints("joins with 30");
+    assertJoinsWith(30);
     runFailing(node, "withdraw").prints("has not left");
     runFailing(node(1), "leave").prints("is not a validator of chain");
   }
@@ -277,6 +281,16 @@ final class ValidatorCommandsTest {
 
   private Result status() {
     return mallard("validator status", "--chain", folder.resolve("a.toml").toString()).succeeds();
+  }
+
+  private Result statusJson() {
+    return mallard("validator status --json --chain", folder.resolve("a.toml")).succeeds();
+  }
+
+  private void assertJoinsWith(int bond) {
+    statusJson()
+        .hasItem(
+            VALIDATORS, "/isActive=false", "/isStaying=true", "/bonded='" + tokens(bond) + "'");
   }
 
   private static Result ownStatus(Path home) {

@@ -158,7 +158,15 @@ final class ValidatorFeesTest {
   @Test
   void showsAndClaimsTheShareByStakeAndTheDeliveries() throws IOException {
     connect(2);
-    mallard(fees()).succeeds("as a validator of chain 31422, epoch 1: nothing earned");
+    mallard(fees(), "--json")
+        .succeeds()
+        .hasItem(
+            "/accounts",
+            "/validatorOf=31422",
+            "/firstEpoch=1",
+            "/lastEpoch=1",
+            "/due='0'",
+            "/epochs=[]");
     credit(1, tokens(4));
     chain.sendAs(
         remote.inbox().getContractAddress(),
@@ -286,7 +294,9 @@ final class ValidatorFeesTest {
     node.configure(remote.fileAs(LOCAL, closedPort()), other);
     mallard(fees()).fails("chain 31423: its RPC serves chain 31421");
     useRemoteRpc(closedPort());
-    mallard(fees()).fails("chain 31421: could not reach the RPC endpoint").omits("nothing earned");
+    mallard(fees(), "--json")
+        .fails("chain 31421: could not reach the RPC endpoint")
+        .has("/accounts=[]");
     Path file = Files.writeString(folder.resolve("reachable.toml"), remote.file().toToml());
     assertRow(mallard(fees("--chain", file.toString())).succeeds().text(), "1 1 0 0 1");
   }

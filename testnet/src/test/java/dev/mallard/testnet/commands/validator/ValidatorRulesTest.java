@@ -109,6 +109,10 @@ final class ValidatorRulesTest {
     return mallard("validator status", "--config", node.config(), apiOption()).succeeds();
   }
 
+  private static Result statusJson(Home node) {
+    return mallard("validator status --json --config", node.config(), apiOption()).succeeds();
+  }
+
   private static String apiOption() {
     return "--set=api.port=" + api.port();
   }
@@ -178,7 +182,7 @@ final class ValidatorRulesTest {
         contracts.registry(),
         contracts.registry().setRules(BigInteger.ZERO, BigInteger.ZERO, true));
     Home first = activate(contracts, 10).getFirst();
-    status(first).prints("admits each new owner", "New stake is not capped");
+    statusJson(first).has("/chains/0/limits/needsAdmission=true", "/chains/0/limits/allowance=");
     chain.send(contracts.registry(), contracts.registry().admit(account, false));
     run(first, "leave");
     run(first, "join");
@@ -233,7 +237,7 @@ final class ValidatorRulesTest {
       chain.advanceTime(Duration.ofDays(7));
       status(nodes.get(1)).prints("It can't end now: too few validators have sent a heartbeat");
       sendHeartbeat(contracts, nodes.get(0));
-      status(nodes.get(1)).prints("It can end now");
+      statusJson(nodes.get(1)).has("/chains/0/canEnd=true");
     }
   }
 
@@ -245,14 +249,14 @@ final class ValidatorRulesTest {
     Instant silent = Instant.ofEpochSecond(began).plus(Duration.ofDays(30));
     chain.advanceTime(Duration.ofDays(29));
     sendHeartbeat(contracts, stays);
-    status(stays)
-        .prints(
-            "It can't end now",
-            "end the epoch without it, but not before " + silent,
-            "excluded if still offline after " + silent);
+    statusJson(stays)
+        .has("/chains/0/canEnd=false", "/chains/0/canEndWithoutSilentAt='" + silent + "'")
+        .hasItem("/chains/0/validators", "/hasHeartbeat=false", "/isStaying=true");
     chain.advanceTime(Duration.ofDays(2));
     sendHeartbeat(contracts, stays);
-    status(stays).prints("It can end now", "is excluded: no heartbeat for 30 days");
+    statusJson(stays)
+        .has("/chains/0/canEnd=true")
+        .hasItem("/chains/0/validators", "/hasHeartbeat=false", "/isStaying=false", "/unbondsAt=");
   }
 
   @Test
@@ -267,7 +271,9 @@ final class ValidatorRulesTest {
     chain.send(contracts.registry(), contracts.registry().endEpoch());
     chain.advanceTime(Duration.ofDays(6));
     api.hold(old.key(), 0);
-    status(old).prints("may be stopped", liability(contracts, old) + ": keep it secret");
+    statusJson(old)
+        .has("/node/mayStop=true")
+        .prints(liability(contracts, old) + ": keep it secret");
     status(next).prints(liability(contracts, old));
     chain.advanceTime(Duration.ofDays(2));
     status(next).omits(old.key());
@@ -288,7 +294,7 @@ final class ValidatorRulesTest {
     Home registered = node(first);
     run(registered, "join");
     status(registered).prints("Warning: chain 31431 has contracts version 1.");
-    status(registered).omits("Stake floor");
+    statusJson(registered).has("/chains/0/contractsVersion='1.0'", "/chains/0/limits=");
     Home rotatedIn = node(first);
     run(registered, "rotate-key", "--new-key", rotatedIn.keystore(), "--fund", "1");
     run(registered, "withdraw");
