@@ -21,7 +21,6 @@ import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.harness.process.CommandResult;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -93,8 +92,7 @@ final class AlgorandSetupCommandsTest {
   }
 
   static void assertUsageError(String[] command, String message) {
-    mallard(command).expect(2);
-    assertContains(CommandResult.mallard((Object[]) command).output(), message);
+    mallard(command).expect(2, message);
   }
 
   @Test
