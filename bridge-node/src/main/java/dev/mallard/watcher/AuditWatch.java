@@ -3,6 +3,9 @@ package dev.mallard.watcher;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.Printable;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.RouteAccounts;
 import dev.mallard.operations.family.model.audit.RouteReport;
@@ -184,17 +187,12 @@ final class AuditWatch {
   }
 
   private static List<String> tokenBridgeMismatches(AuditReport report) {
-    List<String> found = new ArrayList<>(report.mismatches());
-    found.removeAll(report.routeMismatches());
-    return found;
+    return Finding.sentences(report.tokenBridgeFailures(), Severity.ERROR);
   }
 
-  /** An unknown balance has one finding and its own critical alert, and may last forever. */
+  /** An unknown balance has its own critical alert, and may last forever. */
   private static boolean passesTokenBridge(AuditReport report) {
-    long unknown =
-        report.tokens().stream().filter(token -> token.origin().hasUnverifiedBalance()).count();
-    return tokenBridgeMismatches(report).isEmpty()
-        && report.unverified().size() == report.routeUnverified().size() + unknown;
+    return report.tokenBridgeFailures().stream().allMatch(one -> one.is(AuditCode.BALANCE_UNKNOWN));
   }
 
   /** A route that is no longer listed has no verdict in a report, and so passes. */

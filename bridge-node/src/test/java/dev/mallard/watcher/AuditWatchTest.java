@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.RouteVerdict;
 import dev.mallard.stake.BridgeAddress;
@@ -17,6 +19,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class AuditWatchTest extends WatchTestBase {
+  private static final Finding SHORT = AuditCode.BALANCE_SHORT.error("short");
+  private static final Finding UNKNOWN = AuditCode.BALANCE_UNKNOWN.unverified("unknown");
+  private static final Finding GAP = AuditCode.ENTRIES_UNREAD.unverified("a gap");
   private static final AuditReport.Token WITHOUT_BALANCE =
       new AuditReport.Token(
           "T",
@@ -40,7 +45,7 @@ final class AuditWatchTest extends WatchTestBase {
   @Test
   void eachUnknownBalanceBeyondTheBoundIsAnnounced() {
     for (int count = 32; count <= 34; count++) {
-      AuditReport report = report(count, List.of(), Collections.nCopies(count, "unknown"));
+      AuditReport report = report(count, Collections.nCopies(count, UNKNOWN));
       alerts.update("audit", AuditWatch.alerts(new AuditPairs.Result(null, report, List.of())));
       assertEquals(count - 31, alerts.queued());
     }
@@ -49,12 +54,11 @@ final class AuditWatchTest extends WatchTestBase {
   @Test
   void anUnknownBalanceDoesNotKeepTheTokenBridgesMismatchActive() {
     WatchContext context = context(Runnable::run);
-    AuditWatch.reportMismatches(context, List.of(report(1, List.of("short"), List.of("unknown"))));
-    AuditWatch.reportMismatches(
-        context, List.of(report(1, List.of(), List.of("unknown", "a gap"))));
+    AuditWatch.reportMismatches(context, List.of(report(1, List.of(SHORT, UNKNOWN))));
+    AuditWatch.reportMismatches(context, List.of(report(1, List.of(UNKNOWN, GAP))));
     assertEquals(List.of("mismatch//"), alerts.active().stream().map(Alert::key).toList());
 
-    AuditWatch.reportMismatches(context, List.of(report(1, List.of(), List.of("unknown"))));
+    AuditWatch.reportMismatches(context, List.of(report(1, List.of(UNKNOWN))));
     assertAlerts();
   }
 
@@ -62,7 +66,7 @@ final class AuditWatchTest extends WatchTestBase {
   void auditsThatFailOnDifferentThingsHaveNoVerdict() {
     quorum = 2;
     WatchContext context = context(Runnable::run);
-    AuditReport shortBridge = report(0, List.of("short"), List.of());
+    AuditReport shortBridge = report(0, List.of(SHORT));
     AuditReport forgedRoute = withForgedRoute(List.of());
     assertFalse(AuditWatch.hasVerdict(context, List.of(shortBridge, forgedRoute)));
     assertTrue(AuditWatch.hasVerdict(context, List.of(shortBridge, shortBridge)));
@@ -71,35 +75,29 @@ final class AuditWatchTest extends WatchTestBase {
 
   @Test
   void aRoutesMismatchDoesNotHideThatTheTokenBridgeIsUnverified() {
-    AuditReport report = withForgedRoute(List.of("a gap"));
+    AuditReport report = withForgedRoute(List.of(GAP));
     assertFalse(AuditWatch.hasVerdict(context(Runnable::run), List.of(report)));
   }
 
-  private static AuditReport withForgedRoute(List<String> unverified) {
-    List<String> found = List.of("forged");
-    RouteVerdict route = new RouteVerdict(new RsmId(1), BridgeAddress.ZERO, found, List.of(), true);
-    return report(0, found, unverified, List.of(route));
+  private static AuditReport withForgedRoute(List<Finding> others) {
+    List<Finding> found = List.of(AuditCode.FORGED_PAYMENTS.error("forged"));
+    RouteVerdict route = new RouteVerdict(new RsmId(1), BridgeAddress.ZERO, found, true);
+    return report(0, found, List.of(route)).with(others);
+  }
+
+  private static AuditReport report(int unknownBalances, List<Finding> findings) {
+    return report(unknownBalances, findings, List.of());
   }
 
   private static AuditReport report(
-      int unknownBalances, List<String> mismatches, List<String> unverified) {
-    return report(unknownBalances, mismatches, unverified, List.of());
-  }
-
-  private static AuditReport report(
-      int unknownBalances,
-      List<String> mismatches,
-      List<String> unverified,
-      List<RouteVerdict> routes) {
+      int unknownBalances, List<Finding> findings, List<RouteVerdict> routes) {
     return new AuditReport(
         List.of(),
         List.of(),
         Collections.nCopies(unknownBalances, WITHOUT_BALANCE),
         List.of(),
         List.of(),
-        mismatches,
-        unverified,
-        List.of(),
+        findings,
         List.of(),
         routes);
   }

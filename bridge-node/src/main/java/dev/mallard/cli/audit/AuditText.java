@@ -244,8 +244,7 @@ final class AuditText {
           : "both streams are genuine, and nothing is missing beyond the acknowledged shortfall of "
               + String.join(", ", report.shortfalls().stream().map(Shortfall::symbol).toList());
     }
-    if (report.routeMismatches().containsAll(report.mismatches())
-        && report.routeUnverified().containsAll(report.unverified())
+    if (report.tokenBridgeFailures().isEmpty()
         && report.shortfalls().stream().noneMatch(Shortfall::isAcknowledged)) {
       return (report.mismatches().isEmpty()
               ? "none for the token routes named above, whose audit is incomplete."

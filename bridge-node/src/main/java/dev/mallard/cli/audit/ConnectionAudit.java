@@ -44,7 +44,7 @@ record ConnectionAudit(AuditReport audit, List<RsmId> chainsWithoutStatus) {
             acknowledged);
     StreamId stream = new StreamId(first.id(), second.id());
     return new ConnectionAudit(
-        audit.with(halts.reorgs(), halts.warnings()),
+        audit.with(halts.findings()),
         Stream.of(stream, stream.reverse())
             .filter(direction -> !halts.sources().contains(direction))
             .map(StreamId::source)

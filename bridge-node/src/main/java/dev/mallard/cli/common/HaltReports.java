@@ -5,7 +5,9 @@ import dev.mallard.cli.client.NodeApi;
 import dev.mallard.cli.common.NodeUrlOptions.Node;
 import dev.mallard.node.api.json.StreamJson;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.StreamFault;
 import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.stake.StreamId;
@@ -14,6 +16,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -209,7 +212,7 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
 
   private void addHalt(NodeApi node, StreamId stream, String reason, boolean isReorg) {
     String text = name(node) + " has halted stream " + stream + ": " + Printable.of(reason);
-    faults.add(new StreamFault(stream, text, isReorg));
+    faults.add(StreamFault.ofHalt(stream, text, isReorg));
   }
 
   private void addAll(HaltReports other) {
@@ -236,14 +239,11 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     return faults.stream().filter(StreamFault::isReorg).toList();
   }
 
-  /**
-   * Returns a message for each stream halt that no reorg caused, and that may therefore affect only
-   * one node, followed by the messages about nodes that were ignored or could not be queried.
-   */
-  public List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
-    faults.stream().filter(fault -> !fault.isReorg()).forEach(fault -> warnings.add(fault.text()));
-    warnings.addAll(failures);
-    return warnings;
+  /** Returns an audit's findings: the halts, and the nodes that were ignored or gave no status. */
+  public List<Finding> findings() {
+    return Stream.concat(
+            faults.stream().map(StreamFault::finding),
+            failures.stream().map(AuditCode.NODE_UNCHECKED::warning))
+        .toList();
   }
 }

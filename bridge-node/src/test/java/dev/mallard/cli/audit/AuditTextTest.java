@@ -48,8 +48,6 @@ final class AuditTextTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of(),
-            List.of(),
             List.of());
     String text = String.join("\n", AuditText.lines(report, List.of()));
     assertTrue(text.contains("total voting weight " + shown + ", floor " + shown + ";"), text);

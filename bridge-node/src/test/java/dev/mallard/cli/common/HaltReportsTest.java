@@ -8,6 +8,8 @@ import dev.mallard.node.api.ApiServer;
 import dev.mallard.node.api.FakeGuide;
 import dev.mallard.node.api.FakeNodeView;
 import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.audit.StreamFault;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -66,13 +68,13 @@ final class HaltReportsTest {
   @EnumSource(names = {"OPEN", "PUBLIC"})
   void aReorgIsReportedWithoutTheApiToken(Access access) throws IOException {
     assertEquals(List.of(), read(access, "http", FIRST).faults());
-    assertEquals(List.of(), read(access, "http", FIRST).warnings());
+    assertEquals(List.of(), read(access, "http", FIRST).findings());
 
     view.haltForReorg("any wording");
     HaltReports reports = read(access, "http", FIRST);
     assertEquals(List.of(OUT), reports.reorgs().stream().map(StreamFault::stream).toList());
     assertEquals(List.of(OUT), reports.sources());
-    assertEquals(List.of(), reports.warnings());
+    assertEquals(List.of(Severity.ERROR), severities(reports));
   }
 
   @Test
@@ -95,7 +97,11 @@ final class HaltReportsTest {
     view.halt("the disk is full", REORG);
     HaltReports reports = read(Access.OPEN, "http", FIRST);
     assertEquals(List.of(), reports.reorgs());
-    assertEquals(2, reports.warnings().size());
+    assertEquals(List.of(Severity.WARNING, Severity.WARNING), severities(reports));
+  }
+
+  private static List<Severity> severities(HaltReports reports) {
+    return reports.findings().stream().map(Finding::severity).toList();
   }
 
   @ParameterizedTest

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.cli.audit.AuditJson;
 import dev.mallard.cli.client.MessageLifecycle;
 import dev.mallard.node.api.json.Json;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.CodeCheck;
 import dev.mallard.operations.family.model.audit.Shortfall;
@@ -112,9 +113,7 @@ final class JsonReportsTest {
                 List.of(token),
                 List.of(cover),
                 List.of(new Shortfall("T", A, ACCOUNT, TWO, true, Optional.of("v"))),
-                List.of("m"),
-                List.of(),
-                List.of(),
+                List.of(AuditCode.ESCROW_DEFICIT.error("m")),
                 List.of(),
                 List.of()),
             List.of(B)));

@@ -244,7 +244,7 @@ public final class ChainRoutes {
   }
 
   private static StreamFault reorg(StreamId halted) {
-    return new StreamFault(
+    return StreamFault.ofHalt(
         halted,
         "stream " + halted + " is halted, because its source has replaced finalized blocks",
         /* isReorg= */ true);

@@ -12,10 +12,12 @@ import dev.mallard.operations.evm.audit.ConstructorArguments.Sent;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.operations.evm.code.DeployedCode;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Refusal;
-import dev.mallard.operations.flow.audit.Findings;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.web3j.abi.datatypes.Event;
 
@@ -42,12 +44,12 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
   }
 
   /** Returns a route contract's creation, or adds the reason why it is not proven. */
-  static Optional<Creation> check(RouteEnd end, Findings findings) {
+  static Optional<Creation> check(RouteEnd end, List<Finding> findings) {
     return Subject.of(end).check(findings);
   }
 
   /** Returns a pool's creation, or adds the reason why it is not proven. */
-  static Optional<Creation> check(PoolEnd pool, Findings findings) {
+  static Optional<Creation> check(PoolEnd pool, List<Finding> findings) {
     return Subject.of(pool).check(findings);
   }
 
@@ -78,7 +80,7 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
       };
     }
 
-    Optional<Creation> check(Findings findings) {
+    Optional<Creation> check(List<Finding> findings) {
       String unverified = label() + " could not be verified: ";
       try {
         switch (search()) {
@@ -86,11 +88,12 @@ public record Creation(BridgeAddress creator, BridgeAddress firstOwner) {
             return Optional.of(from(sent));
           }
           case Gap gap when gap == Gap.OTHER_CODE ->
-              findings.mismatches().add(describeUnproven(gap));
-          case Gap gap -> findings.unverified().add(unverified + explain(gap));
+              findings.add(AuditCode.CREATION.error(describeUnproven(gap)));
+          case Gap gap -> findings.add(AuditCode.CREATION.unverified(unverified + explain(gap)));
         }
       } catch (IOException failure) {
-        findings.unverified().add(unverified + failure.getMessage() + "; " + USE_ARCHIVE);
+        findings.add(
+            AuditCode.CREATION.unverified(unverified + failure.getMessage() + ";", USE_ARCHIVE));
       }
       return Optional.empty();
     }

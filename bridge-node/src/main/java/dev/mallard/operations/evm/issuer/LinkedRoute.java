@@ -9,11 +9,13 @@ import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.route.RouteLink;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.family.model.route.RouteRoles;
 import dev.mallard.operations.family.model.token.TokenMetadata;
-import dev.mallard.operations.flow.audit.Findings;
 import dev.mallard.operations.flow.route.RouteTrust;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -279,18 +281,22 @@ public record LinkedRoute(
    * @param warnings gets a sentence for each contract whose issuer has changed
    */
   public List<String> unproven(Consumer<String> warnings) {
-    Findings findings = checkCreations();
-    findings.warnings().forEach(warnings);
-    return Stream.concat(findings.mismatches().stream(), findings.unverified().stream()).toList();
+    List<Finding> findings = checkCreations();
+    Finding.sentences(findings, Severity.WARNING).forEach(warnings);
+    return Stream.of(Severity.ERROR, Severity.UNVERIFIED)
+        .flatMap(severity -> Finding.sentences(findings, severity).stream())
+        .toList();
   }
 
-  Findings checkCreations() {
-    Findings findings = new Findings();
+  List<Finding> checkCreations() {
+    List<Finding> findings = new ArrayList<>();
     for (RouteEnd end : ends()) {
       Creation.check(end, findings)
           .filter(creation -> !creation.firstOwner().equals(end.roles().issuer()))
           .ifPresent(creation ->
-              findings.warnings().add(creation.describeHandOver(end.label(), "issuer")));
+              findings.add(
+                  AuditCode.OWNER_CHANGED.warning(
+                      creation.describeHandOver(end.label(), "issuer"))));
     }
     return findings;
   }

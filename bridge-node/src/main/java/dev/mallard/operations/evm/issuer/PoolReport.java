@@ -5,9 +5,11 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.operations.evm.price.MessageGas;
 import dev.mallard.operations.evm.route.GasPoolContract;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.transfer.Carrier;
-import dev.mallard.operations.flow.audit.Findings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -64,13 +66,14 @@ public record PoolReport(
   /** Like {@link #read(KnownChains, PoolEnd)}, for the links with some chains. */
   static PoolReport read(KnownChains chains, PoolEnd pool, Predicate<RsmId> isMeant)
       throws IOException {
-    Findings findings = new Findings();
-    List<String> problems = findings.mismatches();
-    List<String> warnings = findings.warnings();
+    List<Finding> findings = new ArrayList<>();
+
     Creation.check(pool, findings)
         .filter(creation -> !creation.firstOwner().equals(pool.sponsor()))
         .ifPresent(creation ->
-            warnings.add(creation.describeHandOver("the pool " + pool.label(), "sponsor")));
+            findings.add(
+                AuditCode.OWNER_CHANGED.warning(
+                    creation.describeHandOver("the pool " + pool.label(), "sponsor"))));
     List<Link> links = new ArrayList<>();
     for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
       RsmId remote = peer.getKey();
@@ -89,32 +92,36 @@ public record PoolReport(
               pool.offer(remote),
               pool.arrivalGas(remote)));
       if (!chains.has(remote)) {
-        findings
-            .unverified()
-            .add(
-                "the linked pool on chain " + remote + " was not verified: give that chain's file");
+        findings.add(
+            AuditCode.LINK_UNCHECKED.unverified(
+                "the linked pool on chain " + remote + " was not verified:",
+                "give that chain's file"));
         continue;
       }
       try {
         PoolEnd other = verifiedPeer(chains, pool, remote, peer.getValue());
-        checkSale(chains, pool, other, problems, warnings);
+        checkSale(chains, pool, other, findings);
         checkPayouts(pool, other, findings);
-        chains.forgerySign(pool.id(), remote, findings.unverified()::add).ifPresent(problems::add);
+        chains
+            .forgerySign(
+                pool.id(), remote, why -> findings.add(AuditCode.STREAM_UNCHECKED.unverified(why)))
+            .map(AuditCode.STREAM_DIVERGED::error)
+            .ifPresent(findings::add);
       } catch (Refusal wrong) {
-        problems.add(String.valueOf(wrong.getMessage()));
+        findings.add(AuditCode.LINK.error(String.valueOf(wrong.getMessage())));
       } catch (IOException failure) {
-        findings.unverified().add(RouteSearch.describeFailure(remote, failure));
+        findings.add(AuditCode.UNREADABLE.unverified(RouteSearch.describeFailure(remote, failure)));
       }
     }
     if (links.isEmpty()) {
-      problems.add(
-          "the pool "
-              + pool.label()
-              + " is not linked with any chain: its sponsor runs `mallard gas-pool deploy`");
+      findings.add(
+          AuditCode.LINK.error(
+              "the pool " + pool.label() + " is not linked with any chain:",
+              "its sponsor runs `mallard gas-pool deploy`"));
     }
     boolean isPaused = pool.isPaused();
     if (isPaused) {
-      warnings.add("the pool " + pool.label() + " is paused");
+      findings.add(AuditCode.PAUSED.warning("the pool " + pool.label() + " is paused"));
     }
     return new PoolReport(
         pool.id(),
@@ -124,9 +131,9 @@ public record PoolReport(
         pool.available(),
         callView(pool.wrapper().held()),
         links,
-        problems,
-        findings.unverified(),
-        warnings);
+        Finding.sentences(findings, Severity.ERROR),
+        Finding.sentences(findings, Severity.UNVERIFIED),
+        Finding.sentences(findings, Severity.WARNING));
   }
 
   /**
@@ -151,54 +158,62 @@ public record PoolReport(
   }
 
   private static void checkSale(
-      KnownChains chains, PoolEnd pool, PoolEnd peer, List<String> problems, List<String> warnings)
-      throws IOException {
+      KnownChains chains, PoolEnd pool, PoolEnd peer, List<Finding> findings) throws IOException {
     Optional<PoolEnd.Offer> offer = pool.offer(peer.id());
     if (offer.isEmpty()) {
       return;
     }
     String sale = describeSale(pool, peer);
-    chains.expiredSet(peer.id(), pool.id()).ifPresent(problems::add);
+    chains
+        .expiredSet(peer.id(), pool.id())
+        .map(AuditCode.SET_EXPIRED::error)
+        .ifPresent(findings::add);
     if (offer.get().expiresAt().isBefore(pool.now())) {
-      problems.add(
-          "the rate of "
-              + sale
-              + " expired at "
-              + offer.get().expiresAt()
-              + ": see `mallard gas-pool rate`");
+      findings.add(
+          AuditCode.POOL_RATE.error(
+              "the rate of " + sale + " expired at " + offer.get().expiresAt() + ":",
+              "see `mallard gas-pool rate`"));
     }
     PoolEnd.Caps payouts = peer.caps(pool.id());
     PoolEnd.Caps prices = pool.caps(peer.id());
     BigInteger largest = PoolSetup.price(payouts.purchaseMax(), offer.get().rate());
     BigInteger room = new GasPoolContract(pool.chain(), pool.address()).refundRoom(peer.id());
     if (room.compareTo(largest.min(prices.purchaseMax())) < 0) {
-      warnings.add(
-          ("the pool " + pool.label() + " could refund only " + pool.chain().currency().exact(room))
-              + (" more today, so " + sale + " offers nothing at a higher price"));
+      findings.add(
+          AuditCode.POOL_CAP.warning(
+              ("the pool "
+                      + pool.label()
+                      + " could refund only "
+                      + pool.chain().currency().exact(room))
+                  + (" more today, so " + sale + " offers nothing at a higher price")));
     }
     if (prices.isZero()) {
-      problems.add(describeZeroCap(pool, peer, sale));
+      findings.add(zeroCap(pool, peer, sale));
     } else if (largest.compareTo(prices.purchaseMax()) > 0) {
-      warnings.add(
-          ("the largest purchase of " + sale + " costs more than the cap of ")
-              + (pool.chain().currency().exact(prices.purchaseMax())
-                  + " on "
-                  + chainLabel(pool.id())
-                  + ": see `mallard gas-pool caps`"));
+      findings.add(
+          AuditCode.POOL_CAP.warning(
+              ("the largest purchase of " + sale + " costs more than the cap of ")
+                  + (pool.chain().currency().exact(prices.purchaseMax())
+                      + " on "
+                      + chainLabel(pool.id())
+                      + ":"),
+              "see `mallard gas-pool caps`"));
     }
     PurchaseGas gas = PurchaseGas.read(pool, peer.chain());
     if (gas.isShort()) {
       long neededNow =
           MessageGas.needs(peer.chain().chain().stateGas()).arrivalGas(Carrier.Kind.GAS_POOL);
-      (gas.given() < neededNow ? problems : warnings).add(gas.describeShortfall());
+      Severity severity = gas.given() < neededNow ? Severity.ERROR : Severity.WARNING;
+      findings.add(AuditCode.ARRIVAL_GAS.finding(severity, gas.describeShortfall(), ""));
     }
     if (!peer.sponsor().equals(pool.sponsor())) {
-      warnings.add("the two pools of " + sale + " have different sponsors");
+      findings.add(
+          AuditCode.POOL_SPONSORS.warning("the two pools of " + sale + " have different sponsors"));
     }
   }
 
   /** Checks that a pool can pay the purchases that its peer sells. */
-  private static void checkPayouts(PoolEnd pool, PoolEnd seller, Findings findings)
+  private static void checkPayouts(PoolEnd pool, PoolEnd seller, List<Finding> findings)
       throws IOException {
     if (seller.offer(pool.id()).isEmpty()) {
       return;
@@ -206,18 +221,18 @@ public record PoolReport(
     String sale = describeSale(seller, pool);
     PoolEnd.Caps payouts = pool.caps(seller.id());
     if (payouts.isZero()) {
-      findings.mismatches().add(describeZeroCap(pool, seller, sale));
+      findings.add(zeroCap(pool, seller, sale));
     }
     BigInteger funds = pool.available();
     if (funds.compareTo(payouts.purchaseMax()) < 0) {
       boolean isEmpty = funds.signum() == 0;
-      (isEmpty ? findings.mismatches() : findings.warnings())
-          .add(
+      findings.add(
+          AuditCode.LOW_FUNDS.finding(
+              isEmpty ? Severity.ERROR : Severity.WARNING,
               ("the pool " + pool.label() + (isEmpty ? " is empty, and" : ""))
-                  + (" cannot pay the largest purchase of "
-                      + sale
-                      + ": run `mallard gas-pool fund --at ")
-                  + (pool.id() + " --pool " + pool.address().toHex() + " --amount N`"));
+                  + (" cannot pay the largest purchase of " + sale + ":"),
+              ("run `mallard gas-pool fund --at " + pool.id())
+                  + (" --pool " + pool.address().toHex() + " --amount N`")));
     }
   }
 
@@ -225,9 +240,10 @@ public record PoolReport(
     return "the sale from " + chainLabel(seller.id()) + " to " + chainLabel(payer.id());
   }
 
-  private static String describeZeroCap(PoolEnd pool, PoolEnd peer, String sale) {
-    return ("the pool " + pool.label() + " has a cap of zero for " + sale)
-        + (": its sponsor runs `mallard gas-pool caps --at " + pool.id() + " --with " + peer.id())
-        + " --purchase-max N --daily-max N`";
+  private static Finding zeroCap(PoolEnd pool, PoolEnd peer, String sale) {
+    return AuditCode.POOL_CAP.error(
+        "the pool " + pool.label() + " has a cap of zero for " + sale + ":",
+        ("its sponsor runs `mallard gas-pool caps --at " + pool.id() + " --with " + peer.id())
+            + " --purchase-max N --daily-max N`");
   }
 }

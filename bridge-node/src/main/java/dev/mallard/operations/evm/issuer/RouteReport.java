@@ -5,7 +5,10 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.model.Payout;
 import dev.mallard.operations.evm.price.MessageGas;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Refusal;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.message.Lookup;
 import dev.mallard.operations.family.model.route.ReserveTopUp;
 import dev.mallard.operations.family.model.route.RouteCustody;
@@ -14,7 +17,6 @@ import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.transfer.Carrier;
 import dev.mallard.operations.family.model.transfer.LimitBucket;
-import dev.mallard.operations.flow.audit.Findings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state of one route, in the form of {@code mallard route status --json}.
@@ -106,41 +109,41 @@ public record RouteReport(
 
   /** Reads and checks a route. A chain that fails leaves it unverified. */
   public static RouteReport read(KnownChains chains, LinkedRoute route) throws IOException {
-    Findings findings = route.checkCreations();
-    List<String> problems = findings.mismatches();
-    List<String> unverified = findings.unverified();
-    List<String> warnings = findings.warnings();
-    boolean isProven = problems.isEmpty() && unverified.isEmpty();
-    unverified.addAll(route.unverified());
-    unverified.addAll(route.readFailures());
-    problems.addAll(route.provenErrors());
-    problems.addAll(route.missingLinks());
-    problems.addAll(route.closures());
-    LinkedRoute.partialVerification(route.roles()).ifPresent(warnings::add);
+    List<Finding> findings = route.checkCreations();
+    boolean isProven = findings.stream().noneMatch(Finding::fails);
+    route.unverified().forEach(why -> findings.add(AuditCode.LINK_UNCHECKED.unverified(why)));
+    route.readFailures().forEach(why -> findings.add(AuditCode.UNREADABLE.unverified(why)));
+    Stream.of(route.provenErrors(), route.missingLinks(), route.closures())
+        .flatMap(List::stream)
+        .forEach(fault -> findings.add(AuditCode.LINK.error(fault)));
+    LinkedRoute.partialVerification(route.roles())
+        .map(AuditCode.NO_VERIFIER::warning)
+        .ifPresent(findings::add);
     List<End> ends = new ArrayList<>();
     for (RouteEnd end : route.ends()) {
       try {
         boolean mayFund =
             end.custody().mode() == RouteMode.RESERVE && hasGenuineStreams(chains, end);
-        ends.add(read(end, isProven, mayFund, unverified));
-        check(end, ends.getLast(), mayFund, problems, warnings);
+        ends.add(read(end, isProven, mayFund, findings));
+        check(end, ends.getLast(), mayFund, findings);
         checkPeers(chains, route, end, findings);
       } catch (Refusal wrongConnection) {
-        problems.add(String.valueOf(wrongConnection.getMessage()));
+        findings.add(AuditCode.LINK.error(String.valueOf(wrongConnection.getMessage())));
       } catch (IOException failure) {
-        unverified.add(RouteSearch.describeFailure(end.id(), failure));
+        findings.add(
+            AuditCode.UNREADABLE.unverified(RouteSearch.describeFailure(end.id(), failure)));
       }
     }
     TokenMetadata token = route.token();
     return new RouteReport(
         token.symbol(),
         token.name(),
-        problems.isEmpty() && unverified.isEmpty(),
+        findings.stream().noneMatch(Finding::fails),
         route.describeTrust(),
         ends,
-        problems.stream().distinct().toList(),
-        unverified.stream().distinct().toList(),
-        warnings);
+        Finding.sentences(findings, Severity.ERROR).stream().distinct().toList(),
+        Finding.sentences(findings, Severity.UNVERIFIED).stream().distinct().toList(),
+        Finding.sentences(findings, Severity.WARNING));
   }
 
   /** Returns whether each incoming stream was compared with its source, and equals it. */
@@ -158,7 +161,7 @@ public record RouteReport(
   }
 
   /** An unproven route gets no advice on how to grant it minting rights. */
-  private static End read(RouteEnd end, boolean isProven, boolean mayFund, List<String> unverified)
+  private static End read(RouteEnd end, boolean isProven, boolean mayFund, List<Finding> findings)
       throws IOException {
     RouteCustody custody = end.custody();
     List<Link> links = new ArrayList<>();
@@ -191,7 +194,7 @@ public record RouteReport(
         end.roles().issuer(),
         end.roles().guardian(),
         end.roles().verifier(),
-        isReserve || custody.mode() == RouteMode.LOCK ? held(end, unverified) : Optional.empty(),
+        isReserve || custody.mode() == RouteMode.LOCK ? held(end, findings) : Optional.empty(),
         isReserve
             ? Optional.of(callView(end.contract().wrapper().circulating()))
             : Optional.empty(),
@@ -206,13 +209,15 @@ public record RouteReport(
         payouts.stream().limit(PAYOUTS_MAX).map(RouteReport::waiting).toList());
   }
 
-  private static Optional<BigInteger> held(RouteEnd end, List<String> unverified)
+  private static Optional<BigInteger> held(RouteEnd end, List<Finding> findings)
       throws IOException {
     Lookup<BigInteger> balance = end.chain().reportedBalance(end.custody().token(), end.address());
     balance
         .obstacle()
-        .ifPresent(
-            why -> unverified.add("the balance of " + end.label() + " is unknown, because " + why));
+        .ifPresent(why ->
+            findings.add(
+                AuditCode.ROUTE_BALANCE_UNKNOWN.unverified(
+                    "the balance of " + end.label() + " is unknown, because " + why)));
     return balance.found();
   }
 
@@ -226,83 +231,92 @@ public record RouteReport(
         payout.readyAt().filter(_ -> !payout.awaitsVerifier()));
   }
 
-  private static void check(
-      RouteEnd end, End state, boolean mayFund, List<String> problems, List<String> warnings) {
+  private static void check(RouteEnd end, End state, boolean mayFund, List<Finding> findings) {
     String chain = chainLabel(end.id());
     if (!state.listed()) {
-      problems.add(
-          "the file of "
-              + chain
-              + " does not list the route: run `mallard route list "
-              + end.address().toHex()
-              + " --at "
-              + end.id()
-              + "`");
+      findings.add(
+          AuditCode.UNLISTED.error(
+              "the file of " + chain + " does not list the route:",
+              "run `mallard route list " + end.address().toHex() + " --at " + end.id() + "`"));
     }
     state
         .minting()
         .flatMap(MintingRights::remedy)
-        .ifPresent(remedy -> problems.add("the route cannot mint on " + chain + ": " + remedy));
+        .ifPresent(remedy ->
+            findings.add(
+                AuditCode.MINTING.error("the route cannot mint on " + chain + ":", remedy)));
     if (state.minting().flatMap(MintingRights::available).equals(Optional.of(BigInteger.ZERO))) {
-      warnings.add("the token's own minting limit on " + chain + " is used up");
+      findings.add(
+          AuditCode.MINTING.warning("the token's own minting limit on " + chain + " is used up"));
     }
     if (state.topUp().isPresent()) {
-      problems.add(
-          ("the reserve on " + chain + " lacks " + end.format(state.topUp().get().missing()))
-              + (" for its waiting refunds and payouts: its issuer runs `"
-                  + state.topUp().get().command()
-                  + "`"));
+      findings.add(
+          AuditCode.LOW_FUNDS.error(
+              ("the reserve on " + chain + " lacks " + end.format(state.topUp().get().missing()))
+                  + " for its waiting refunds and payouts:",
+              "its issuer runs `" + state.topUp().get().command() + "`"));
     } else if (end.isInService() && mayFund && state.held().equals(Optional.of(BigInteger.ZERO))) {
-      problems.add(
-          "the reserve on "
-              + chain
-              + " is empty: fund it with `mallard route deploy --route "
-              + (end.address().toHex() + " --reserve " + end.id() + "=NEW_TOTAL`"));
+      findings.add(
+          AuditCode.LOW_FUNDS.error(
+              "the reserve on " + chain + " is empty:",
+              "fund it with `mallard route deploy --route "
+                  + (end.address().toHex() + " --reserve " + end.id() + "=NEW_TOTAL`")));
     }
     for (Link link : state.links()) {
       if (link.capacity().signum() == 0 && state.verifier().isEmpty()) {
-        problems.add(
-            chain
-                + " has no verifier and a limit of zero for "
-                + chainLabel(link.chain())
-                + ", whose transfers therefore fail: see `mallard route limit`");
+        findings.add(
+            AuditCode.ZERO_LIMIT.error(
+                chain
+                    + " has no verifier and a limit of zero for "
+                    + chainLabel(link.chain())
+                    + ", whose transfers therefore fail:",
+                "see `mallard route limit`"));
       }
       if (link.paused() && end.successor().isEmpty()) {
-        warnings.add(chain + " has paused the transfers to and from " + chainLabel(link.chain()));
+        findings.add(
+            AuditCode.PAUSED.warning(
+                chain + " has paused the transfers to and from " + chainLabel(link.chain())));
       }
     }
   }
 
   /** Too little gas is a problem once transfers fail, and a warning before a scheduled fork. */
-  private static void checkArrivalGas(
-      RouteEnd end, RouteEnd peer, List<String> problems, List<String> warnings)
+  private static void checkArrivalGas(RouteEnd end, RouteEnd peer, List<Finding> findings)
       throws IOException {
     long given = Objects.requireNonNull(end.links().get(peer.id())).arrivalGas();
     long needed = RouteEnd.neededOn(peer.chain()).gas();
     if (given < needed) {
       long neededNow =
           MessageGas.needs(peer.chain().chain().stateGas()).arrivalGas(Carrier.Kind.ROUTE);
-      (given < neededNow ? problems : warnings)
-          .add(
+      findings.add(
+          AuditCode.ARRIVAL_GAS.finding(
+              given < neededNow ? Severity.ERROR : Severity.WARNING,
               ("transfers from " + chainLabel(end.id()) + " to " + chainLabel(peer.id()))
-                  + (" get " + given + " gas, and need " + needed)
-                  + ": the issuer must run `mallard route arrival-gas`");
+                  + (" get " + given + " gas, and need " + needed + ":"),
+              "the issuer must run `mallard route arrival-gas`"));
     }
   }
 
   private static void checkPeers(
-      KnownChains chains, LinkedRoute route, RouteEnd end, Findings findings) throws IOException {
-    List<String> problems = findings.mismatches();
-    List<String> warnings = findings.warnings();
+      KnownChains chains, LinkedRoute route, RouteEnd end, List<Finding> findings)
+      throws IOException {
+
     for (RsmId remote : end.links().keySet()) {
-      chains.expiredSet(end.id(), remote).ifPresent(problems::add);
+      chains
+          .expiredSet(end.id(), remote)
+          .map(AuditCode.SET_EXPIRED::error)
+          .ifPresent(findings::add);
     }
     for (RouteEnd peer : route.ends()) {
       if (end.names(peer) && chains.verifyConnection(end.id(), peer.id())) {
         chains
-            .forgerySign(end.id(), peer.id(), findings.unverified()::add)
-            .ifPresent(problems::add);
-        checkArrivalGas(end, peer, problems, warnings);
+            .forgerySign(
+                end.id(),
+                peer.id(),
+                why -> findings.add(AuditCode.STREAM_UNCHECKED.unverified(why)))
+            .map(AuditCode.STREAM_DIVERGED::error)
+            .ifPresent(findings::add);
+        checkArrivalGas(end, peer, findings);
       }
       if (peer.id().value() <= end.id().value()) {
         continue;
@@ -310,11 +324,16 @@ public record RouteReport(
       String pair = chainLabel(end.id()) + " and " + chainLabel(peer.id());
       boolean isLinked = end.names(peer) || peer.names(end);
       if (!chains.verifyConnection(end.id(), peer.id())) {
-        (isLinked ? problems : warnings)
-            .add(pair + " are not connected, so the token cannot go directly between them");
+        findings.add(
+            AuditCode.NOT_CONNECTED.finding(
+                isLinked ? Severity.ERROR : Severity.WARNING,
+                pair + " are not connected, so the token cannot go directly between them",
+                ""));
       } else if (!isLinked) {
-        warnings.add(
-            pair + " are connected, but not linked: the issuer repeats `mallard route deploy`");
+        findings.add(
+            AuditCode.LINK.warning(
+                pair + " are connected, but not linked:",
+                "the issuer repeats `mallard route deploy`"));
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.code.CompiledContract;
 import dev.mallard.operations.evm.code.DeployedCode;
 import dev.mallard.operations.evm.port.EvmDeployment;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.audit.CodeCheck;
 import dev.mallard.operations.flow.connect.Comparison;
 import dev.mallard.operations.flow.report.CodeTable;
@@ -57,7 +58,7 @@ public final class ContractSources {
             writeContract(
                 folder, deployment.chain(), item.check().address(), item.code().get(), warnings));
       } else {
-        warnings.accept(item.check().describeUnknown(deployment.label()));
+        item.check().finding(deployment.label()).map(Finding::sentence).ifPresent(warnings);
       }
     }
     List<String> lines = new ArrayList<>(CodeTable.lines(checks));

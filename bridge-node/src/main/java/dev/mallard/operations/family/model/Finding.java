@@ -119,6 +119,14 @@ public record Finding(
     return new Finding(code, severity, name, text, remedy, title);
   }
 
+  public Finding withSeverity(Severity level) {
+    return new Finding(code, level, name, detail, remedy, title);
+  }
+
+  public Finding named(String text) {
+    return new Finding(code, severity, text, detail, remedy, text);
+  }
+
   public Finding titled(String text) {
     return new Finding(code, severity, name, detail, remedy, text);
   }
@@ -138,7 +146,7 @@ public record Finding(
 
   /** Returns whether the finding fails a command or makes a node unready, which no warning does. */
   public boolean fails() {
-    return severity == Severity.INCOMPLETE || severity == Severity.ERROR;
+    return severity.compareTo(Severity.WARNING) > 0;
   }
 
   @JsonProperty
@@ -155,13 +163,29 @@ public record Finding(
     return summary() + "; " + remedy;
   }
 
+  /**
+   * Returns the title, the detail and the remedy as running text, as an audit reports them. The
+   * detail ends with the colon or semicolon that leads to a remedy.
+   */
+  public String sentence() {
+    return (title.isEmpty() ? detail : summary()) + (remedy.isEmpty() ? "" : " " + remedy);
+  }
+
+  /** Returns the sentences of those findings that have a severity. */
+  public static List<String> sentences(List<Finding> findings, Severity severity) {
+    return findings.stream()
+        .filter(one -> one.severity == severity)
+        .map(Finding::sentence)
+        .toList();
+  }
+
   /** Returns the summary in a list of checks, followed by the remedy of a warning or failure. */
   public List<String> lines() {
     return switch (severity) {
       case OK -> List.of("ok    " + summary());
       case PENDING -> List.of("pending " + summary());
       case WARNING -> List.of("WARN  " + summary(), "      -> " + remedy);
-      case INCOMPLETE, ERROR -> List.of("FAIL  " + summary(), "      -> " + remedy);
+      case UNVERIFIED, INCOMPLETE, ERROR -> List.of("FAIL  " + summary(), "      -> " + remedy);
     };
   }
 }

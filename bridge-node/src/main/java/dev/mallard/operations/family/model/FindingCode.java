@@ -20,8 +20,24 @@ public interface FindingCode {
     return new Finding(this, severity, "", detail, remedy);
   }
 
+  default Finding warning(String detail) {
+    return warning(detail, "");
+  }
+
   default Finding warning(String detail, String remedy) {
     return finding(Severity.WARNING, detail, remedy);
+  }
+
+  default Finding unverified(String detail) {
+    return unverified(detail, "");
+  }
+
+  default Finding unverified(String detail, String remedy) {
+    return finding(Severity.UNVERIFIED, detail, remedy);
+  }
+
+  default Finding error(String detail) {
+    return error(detail, "");
   }
 
   default Finding error(String detail, String remedy) {

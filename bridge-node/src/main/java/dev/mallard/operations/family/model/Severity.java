@@ -8,6 +8,8 @@ public enum Severity {
   PENDING,
   /** The bridge may work, but has a weakness, or something could not be checked. */
   WARNING,
+  /** An audit could not decide the check, and so does not pass. */
+  UNVERIFIED,
   /** Messages cannot pass until {@code mallard connect} has finished. */
   INCOMPLETE,
   /** Something is wrong: for example, two chains disagree, or a file disagrees with its chain. */

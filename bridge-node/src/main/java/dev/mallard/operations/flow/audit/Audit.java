@@ -2,9 +2,10 @@ package dev.mallard.operations.flow.audit;
 
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
-import dev.mallard.operations.family.model.audit.CodeCheck;
 import dev.mallard.operations.family.model.audit.Shortfall;
 import dev.mallard.operations.family.model.audit.StreamProgress;
 import dev.mallard.operations.family.model.connect.Administrator;
@@ -31,7 +32,7 @@ public final class Audit {
 
   private static final int ATTEMPTS_MAX = 3;
 
-  private final Findings findings = new Findings();
+  private final List<Finding> findings = new ArrayList<>();
   private final Optional<BigDecimal> coinValue;
   private final List<Acknowledgement> acknowledged;
 
@@ -94,16 +95,16 @@ public final class Audit {
     for (AuditReport.Chain chain : chains) {
       StakeCoverage coverage = chain.validatorSource().coverage();
       if (coverage.isBelowTwoThirds()) {
-        findings
-            .warnings()
-            .add(chain.label() + ": " + coverage.describe() + ", less than two thirds");
+        findings.add(
+            AuditCode.STAKE_COVERAGE.warning(
+                chain.label() + ": " + coverage.describe() + ", less than two thirds"));
       }
       if (chain.freeSlots().equals(Optional.of(0L))) {
-        findings
-            .warnings()
-            .add(
+        findings.add(
+            AuditCode.NO_FREE_SLOT.warning(
                 chain.label()
-                    + " has no free slot for a delayed payout, so transfers above a rate limit are refunded: see `mallard token slots`");
+                    + " has no free slot for a delayed payout, so transfers above a rate limit are refunded:",
+                "see `mallard token slots`"));
       }
     }
     checkAdministrator(a, b);
@@ -115,23 +116,21 @@ public final class Audit {
     solvency.check(findings);
     chains.forEach(this::checkCode);
     Exposure.missingLimits(solvency.tokens())
-        .forEach(missing -> findings.warnings().add(missing.warning(cut)));
+        .forEach(missing -> findings.add(missing.warning(cut)));
     for (AuditReport.Token token : solvency.tokens()) {
       ForgeryLoss.of(token, chains)
-          .forEach(loss -> loss.warning(token, cut).ifPresent(findings.warnings()::add));
+          .forEach(loss -> loss.warning(token, cut).ifPresent(findings::add));
     }
-    Exposure.warning(covers.getFirst(), a.label(), chains.getLast())
-        .ifPresent(findings.warnings()::add);
-    Exposure.warning(covers.getLast(), b.label(), chains.getFirst())
-        .ifPresent(findings.warnings()::add);
-    Comparison.compareBindings(a, b).forEach(this::addFinding);
+    Exposure.warning(covers.getFirst(), a.label(), chains.getLast()).ifPresent(findings::add);
+    Exposure.warning(covers.getLast(), b.label(), chains.getFirst()).ifPresent(findings::add);
+    Comparison.compareBindings(a, b).forEach(this::addComparison);
     if (hasNotice(chains, Kind.WEAKNESS)) {
-      findings
-          .warnings()
-          .add(
-              "deployed contracts cannot be upgraded: holders avoid these weaknesses by moving to a"
+      findings.add(
+          AuditCode.OLD_CONTRACTS.warning(
+              "deployed contracts cannot be upgraded:",
+              "holders avoid these weaknesses by moving to a"
                   + " successor bridge, between EVM chains with `mallard migrate`; for Algorand, see"
-                  + " \"Move to a successor\" in docs/operate/ALGORAND.md");
+                  + " \"Move to a successor\" in docs/operate/ALGORAND.md"));
     }
     // The routes come last, so that a slow one cannot outlast the state that the others need.
     RouteAudit routes =
@@ -145,8 +144,8 @@ public final class Audit {
     shortfalls.addAll(
         routes.shortfalls(
             !isRewinding && solvency.streams().stream().allMatch(StreamProgress::isGenuine)));
-    findings.warnings().addAll(solvency.writeOffs(findings, isRewinding));
-    routes.findings().forEach(findings::addAll);
+    findings.addAll(solvency.writeOffs(findings, isRewinding));
+    routes.verdicts().forEach(route -> findings.addAll(route.findings()));
     return Optional.of(
         new AuditReport(
             chains,
@@ -154,9 +153,7 @@ public final class Audit {
             solvency.tokens(),
             covers,
             shortfalls,
-            findings.mismatches(),
-            findings.unverified(),
-            findings.warnings(),
+            findings,
             routes.reports(),
             routes.verdicts()));
   }
@@ -175,29 +172,28 @@ public final class Audit {
   }
 
   private void checkCode(AuditReport.Chain chain) {
-    for (CodeCheck code : chain.code()) {
-      switch (code.status()) {
-        case RELEASED -> {}
-        case UNKNOWN -> findings.warnings().add(code.describeUnknown(chain.label()));
-        case UNVERIFIED -> findings.unverified().add(code.describeUnknown(chain.label()));
-        case MISMATCH -> findings.mismatches().add(code.describeUnknown(chain.label()));
-      }
-    }
+    chain.code().forEach(code -> code.finding(chain.label()).ifPresent(findings::add));
   }
 
   private void checkAdministrator(Deployment chain, Deployment remote) throws IOException {
     Administrator administrator = chain.administrator();
-    String remedy = administrator.remedy().map(clause -> "; " + clause).orElse("");
+    String remedy = administrator.remedy().orElse("");
     administrator
         .escrowRisk(chain.id(), remote.id())
-        .ifPresent(risk -> findings.warnings().add(risk + remedy));
+        .map(risk -> AuditCode.ADMINISTRATOR.warning(remedy.isEmpty() ? risk : risk + ";", remedy))
+        .ifPresent(findings::add);
   }
 
-  private void addFinding(Finding finding) {
-    switch (finding.severity()) {
-      case OK, PENDING -> {}
-      case WARNING, INCOMPLETE -> findings.warnings().add(finding.summary());
-      case ERROR -> findings.mismatches().add(finding.summaryAndRemedy());
+  /**
+   * Adds a result of {@code mallard check}. Only an error fails the audit, and shows its remedy.
+   */
+  private void addComparison(Finding found) {
+    if (found.severity() == Severity.ERROR) {
+      findings.add(found.withDetail(found.detail() + ";"));
+    } else if (found.severity() == Severity.WARNING || found.fails()) {
+      findings.add(
+          new Finding(
+              found.code(), Severity.WARNING, found.name(), found.detail(), "", found.title()));
     }
   }
 }

@@ -1,6 +1,8 @@
 package dev.mallard.operations.flow.audit;
 
 import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.AuditReport.Token;
 import dev.mallard.operations.family.model.guide.EscrowCover;
@@ -30,12 +32,13 @@ public final class Exposure {
    */
   public record MissingLimit(
       String symbol, RsmId origin, BridgeAddress address, RsmId from, RsmId to) {
-    String warning(ConsistentCut cut) {
-      return (symbol + " of " + cut.label(origin) + " has no rate limit from " + cut.label(from))
-          + (" to " + cut.label(to) + ", so a forgery can ")
-          + (to.equals(origin) ? "take its whole escrow" : "mint any amount")
-          + " at once: "
-          + ForgeryLoss.REMEDY;
+    Finding warning(ConsistentCut cut) {
+      return AuditCode.NO_RATE_LIMIT.warning(
+          (symbol + " of " + cut.label(origin) + " has no rate limit from " + cut.label(from))
+              + (" to " + cut.label(to) + ", so a forgery can ")
+              + (to.equals(origin) ? "take its whole escrow" : "mint any amount")
+              + " at once:",
+          ForgeryLoss.REMEDY);
     }
   }
 
@@ -85,11 +88,12 @@ public final class Exposure {
    * Returns a warning if remote validators that forge a payout from a non-empty escrow would lose
    * no stake, or less stake than the escrowed native tokens are worth.
    */
-  static Optional<String> warning(EscrowCover cover, String local, AuditReport.Chain remote) {
+  static Optional<Finding> warning(EscrowCover cover, String local, AuditReport.Chain remote) {
     boolean isFree = cover.slashableStake().filter(stake -> stake.signum() == 0).isPresent();
     if (isFree && cover.escrow().stream().anyMatch(held -> held.amount().signum() > 0)) {
       return Optional.of(
-          ("no stake of " + remote.label() + " can be slashed for the escrow on ") + local);
+          AuditCode.ESCROW_UNCOVERED.warning(
+              "no stake of " + remote.label() + " can be slashed for the escrow on " + local));
     }
     return cover
         .comparison()
@@ -99,7 +103,8 @@ public final class Exposure {
                 + (remote.formatRounded(comparison.escrowValue()) + " of ")
                 + (remote.label() + ", and only ")
                 + remote.formatRounded(cover.slashableStake().orElseThrow())
-                + (" can be slashed for it, at a rate of " + rate(comparison)));
+                + (" can be slashed for it, at a rate of " + rate(comparison)))
+        .map(AuditCode.ESCROW_UNCOVERED::warning);
   }
 
   /** Formats a comparison's exchange rate and where the rate comes from. */

@@ -1,5 +1,7 @@
 package dev.mallard.operations.flow.audit;
 
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.AuditReport.Token;
 import dev.mallard.operations.family.model.guide.Governance;
@@ -90,7 +92,7 @@ public record ForgeryLoss(
   }
 
   /** Returns a warning if a limit leaves the whole escrow exposed. A missing limit has its own. */
-  Optional<String> warning(Token token, ConsistentCut cut) {
+  Optional<Finding> warning(Token token, ConsistentCut cut) {
     if (escrow.signum() == 0 || withinHour.compareTo(escrow) < 0) {
       return Optional.empty();
     }
@@ -106,15 +108,16 @@ public record ForgeryLoss(
     return limitOn(to, token)
         .map(limit -> TokenSetup.describe(token.metadata(), limit.capacity(), limit.perSecond()))
         .map(limit ->
-            subject
-                + loss
-                + "; the rate limit on "
-                + cut.label(to)
-                + " ("
-                + limit
-                + ") "
-                + reason
-                + ": "
-                + REMEDY);
+            AuditCode.WEAK_RATE_LIMIT.warning(
+                subject
+                    + loss
+                    + "; the rate limit on "
+                    + cut.label(to)
+                    + " ("
+                    + limit
+                    + ") "
+                    + reason
+                    + ":",
+                REMEDY));
   }
 }

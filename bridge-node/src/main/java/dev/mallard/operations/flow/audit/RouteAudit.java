@@ -6,7 +6,10 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.Snapshot;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.RouteAccounts;
 import dev.mallard.operations.family.model.audit.RouteAccounts.Payment;
 import dev.mallard.operations.family.model.audit.RouteBounds;
@@ -56,9 +59,9 @@ final class RouteAudit {
       Snapshot state,
       List<RouteAccounts> routes,
       Set<BridgeAddress> unreadable,
-      Map<BridgeAddress, Findings> findings) {
-    Findings findingsOf(BridgeAddress route) {
-      return findings.computeIfAbsent(route, _ -> new Findings());
+      Map<BridgeAddress, List<Finding>> findings) {
+    List<Finding> findingsOf(BridgeAddress route) {
+      return findings.computeIfAbsent(route, _ -> new ArrayList<>());
     }
 
     RsmId id() {
@@ -75,7 +78,7 @@ final class RouteAudit {
   }
 
   private record End(Side side, RouteAccounts route) {
-    Findings findings() {
+    List<Finding> findings() {
       return side.findingsOf(route.address());
     }
 
@@ -127,7 +130,7 @@ final class RouteAudit {
     Side side = new Side(state, new ArrayList<>(), new HashSet<>(), new LinkedHashMap<>());
     sides.add(side);
     for (RoutePort listed : state.deployment().routes()) {
-      Findings findings = side.findingsOf(listed.address());
+      List<Finding> findings = side.findingsOf(listed.address());
       String name = "the listed route " + listed.address().toHex() + " on " + side.label();
       try {
         state
@@ -135,11 +138,10 @@ final class RouteAudit {
             .ifPresentOrElse(
                 side.routes()::add,
                 () ->
-                    findings
-                        .mismatches()
-                        .add(
+                    findings.add(
+                        AuditCode.CONTRACT_CODE.error(
                             name
-                                + " does not have the code of a release's TokenRoute for this Outbox and Inbox"));
+                                + " does not have the code of a release's TokenRoute for this Outbox and Inbox")));
       } catch (IOException failure) {
         onUnreadable(side, listed.address(), name, failure);
       }
@@ -166,8 +168,11 @@ final class RouteAudit {
   private void onUnreadable(Side side, BridgeAddress route, String subject, IOException failure) {
     side.unreadable().add(route);
     side.findingsOf(route)
-        .unverified()
-        .add(subject + " could not be read: " + Printable.of(String.valueOf(failure.getMessage())));
+        .add(
+            AuditCode.UNREADABLE.unverified(
+                subject
+                    + " could not be read: "
+                    + Printable.of(String.valueOf(failure.getMessage()))));
   }
 
   /**
@@ -180,10 +185,6 @@ final class RouteAudit {
                 .anyMatch(route -> one.token().equals(new TokenId(chain.id(), route.address()))));
   }
 
-  List<Findings> findings() {
-    return sides.stream().flatMap(side -> side.findings().values().stream()).toList();
-  }
-
   List<RouteVerdict> verdicts() {
     List<RouteVerdict> verdicts = new ArrayList<>();
     for (Side side : sides) {
@@ -191,11 +192,7 @@ final class RouteAudit {
           .forEach((route, found) ->
               verdicts.add(
                   new RouteVerdict(
-                      side.id(),
-                      route,
-                      found.mismatches(),
-                      found.unverified(),
-                      complete.contains(new TokenId(side.id(), route)))));
+                      side.id(), route, found, complete.contains(new TokenId(side.id(), route)))));
     }
     return verdicts;
   }
@@ -232,14 +229,16 @@ final class RouteAudit {
           String links = own.name() + " links " + link.peer().toHex() + " on " + chainLabel(chain);
           if (!chain.equals(other.id())) {
             own.findings()
-                .warnings()
-                .add(links + ", which this audit does not cover: audit that connection too");
+                .add(
+                    AuditCode.LINK_UNCHECKED.warning(
+                        links + ", which this audit does not cover:", "audit that connection too"));
           } else if (peer.isEmpty() && !other.unreadable().contains(link.peer())) {
             own.findings()
-                .unverified()
                 .add(
-                    links
-                        + ", which is not a listed route there, so its payouts are not checked: see `mallard route list`");
+                    AuditCode.LINK_UNCHECKED.unverified(
+                        links
+                            + ", which is not a listed route there, so its payouts are not checked:",
+                        "see `mallard route list`"));
           }
         });
     peer.ifPresent(found -> checkLink(own, found));
@@ -247,12 +246,13 @@ final class RouteAudit {
     Map<Payment, String> forged = match.map(RouteMatch::forged).orElse(Map.of());
     if (route.omitted().count() > 0 && !own.side().unreadable().contains(route.address())) {
       own.findings()
-          .unverified()
           .add(
-              (own.name()
-                      + " has more records or waiting payouts than this audit covers, so the oldest ")
-                  + (route.omitted().count()
-                      + " are not checked: run `mallard audit "
+              AuditCode.RECORDS_OMITTED.unverified(
+                  (own.name()
+                          + " has more records or waiting payouts than this audit covers, so the oldest ")
+                      + route.omitted().count()
+                      + " are not checked:",
+                  "run `mallard audit "
                       + RouteBounds.OPTION
                       + " all`, or give that option a larger number"));
     }
@@ -303,32 +303,34 @@ final class RouteAudit {
     String links = own.name() + " links " + peer.name();
     if (link.decimals() != there.decimals()) {
       own.findings()
-          .mismatches()
           .add(
-              links
-                  + " with "
-                  + link.decimals()
-                  + " decimals, but its token has "
-                  + there.decimals());
+              AuditCode.LINK.error(
+                  links
+                      + " with "
+                      + link.decimals()
+                      + " decimals, but its token has "
+                      + there.decimals()));
     }
     if (link.isLocking() != (there.mode() == RouteMode.LOCK)) {
       own.findings()
-          .mismatches()
           .add(
-              links
-                  + (link.isLocking() ? " as" : " as not")
-                  + " the lock, but its mode is "
-                  + there.mode().word());
+              AuditCode.LINK.error(
+                  links
+                      + (link.isLocking() ? " as" : " as not")
+                      + " the lock, but its mode is "
+                      + there.mode().word()));
     }
     Optional<BridgeAddress> back = peer.linkWith(own.side()).map(RouteLink::peer);
     if (back.isEmpty()) {
       own.findings()
-          .warnings()
-          .add(links + ", which does not link it yet, so transfers to that chain fail");
+          .add(
+              AuditCode.LINK.warning(
+                  links + ", which does not link it yet, so transfers to that chain fail"));
     } else if (!back.get().equals(own.route().address())) {
       own.findings()
-          .mismatches()
-          .add(links + ", which links another contract: " + back.get().toHex());
+          .add(
+              AuditCode.LINK.error(
+                  links + ", which links another contract: " + back.get().toHex()));
     }
     List<String> locks =
         Stream.concat(own.locks(), peer.locks()).distinct().map(id -> chainLabel(id)).toList();
@@ -337,15 +339,18 @@ final class RouteAudit {
             || own.side().id().value() < peer.side().id().value();
     if (locks.size() > 1 && reportsPair) {
       own.findings()
-          .mismatches()
-          .add(links + ", and together they have more than one lock: " + String.join(", ", locks));
+          .add(
+              AuditCode.LINK.error(
+                  links
+                      + ", and together they have more than one lock: "
+                      + String.join(", ", locks)));
     }
     if (own.route().roles().verifier().isEmpty() && peer.route().roles().verifier().isPresent()) {
       own.findings()
-          .warnings()
           .add(
-              (own.name() + " has no verifier, although " + peer.name() + " has one:")
-                  + " tokens that are forged on one chain travel on in genuine entries");
+              AuditCode.NO_VERIFIER.warning(
+                  (own.name() + " has no verifier, although " + peer.name() + " has one:")
+                      + " tokens that are forged on one chain travel on in genuine entries"));
     }
   }
 
@@ -360,16 +365,18 @@ final class RouteAudit {
     String contradicted = " that the records on " + other.label() + " contradict: ";
     if (!waiting.isEmpty()) {
       own.findings()
-          .mismatches()
           .add(
-              (own.name() + " has waiting payouts" + contradicted)
-                  + names(waiting, own, other, forged)
-                  + "; its issuer or guardian must cancel them");
+              AuditCode.FORGED_WAITING.error(
+                  (own.name() + " has waiting payouts" + contradicted)
+                      + names(waiting, own, other, forged)
+                      + ";",
+                  "its issuer or guardian must cancel them"));
     }
-    List<String> losses = new ArrayList<>();
+    List<Finding> losses = new ArrayList<>();
     if (!paid.isEmpty()) {
       losses.add(
-          own.name() + " has made payments" + contradicted + names(paid, own, other, forged));
+          AuditCode.FORGED_PAYMENTS.error(
+              own.name() + " has made payments" + contradicted + names(paid, own, other, forged)));
     }
     BigInteger loss = paid.stream().map(Payment::amount).reduce(BigInteger.ZERO, BigInteger::add);
     if (route.holding().isPresent()) {
@@ -380,28 +387,31 @@ final class RouteAudit {
     checkLoss(own, other, loss, losses, isComplete);
   }
 
-  /** Returns the sentence for a shortfall, if there is one. */
-  private Optional<String> checkHolding(End own, RouteAccounts.Holding holding) {
+  /** Returns the finding of a shortfall, if there is one. */
+  private Optional<Finding> checkHolding(End own, RouteAccounts.Holding holding) {
     TokenMetadata token = own.route().token();
     if (holding.hasUnverifiedBalance()) {
       own.findings()
-          .unverified()
           .add(
-              (own.name() + " owes " + token.format(holding.owed()))
-                  + (", but its balance is unknown, because "
-                      + holding.balanceFailure().orElseThrow()));
+              AuditCode.ROUTE_BALANCE_UNKNOWN.unverified(
+                  (own.name() + " owes " + token.format(holding.owed()))
+                      + (", but its balance is unknown, because "
+                          + holding.balanceFailure().orElseThrow())));
     }
     if (holding.balance().isEmpty()) {
       return Optional.empty();
     }
     String holds = own.name() + " holds " + token.format(holding.balance().get());
     if (holding.shortfall().signum() > 0) {
-      return Optional.of(holds + ", but owes " + token.format(holding.owed()));
+      return Optional.of(
+          AuditCode.ROUTE_BALANCE_SHORT.error(
+              holds + ", but owes " + token.format(holding.owed())));
     }
     if (holding.waiting().compareTo(holding.balance().get()) > 0) {
       own.findings()
-          .warnings()
-          .add(holds + ", less than its waiting payouts of " + token.format(holding.waiting()));
+          .add(
+              AuditCode.LOW_FUNDS.warning(
+                  holds + ", less than its waiting payouts of " + token.format(holding.waiting())));
     }
     return Optional.empty();
   }
@@ -412,14 +422,14 @@ final class RouteAudit {
    * @param isComplete false if the loss is only a lower bound, because a check is unverified
    */
   private void checkLoss(
-      End own, Side other, BigInteger loss, List<String> sentences, boolean isComplete) {
+      End own, Side other, BigInteger loss, List<Finding> losses, boolean isComplete) {
     TokenId id = new TokenId(own.side().id(), own.route().address());
     Optional<Acknowledgement> known =
         acknowledged.stream().filter(one -> one.token().equals(id)).findFirst();
     int excess = known.map(Acknowledgement::amount).orElse(BigInteger.ZERO).compareTo(loss);
     boolean isUndecided = excess > 0 && !isComplete;
-    (excess == 0 || isUndecided ? own.findings().warnings() : own.findings().mismatches())
-        .addAll(sentences);
+    Severity severity = excess == 0 || isUndecided ? Severity.WARNING : Severity.ERROR;
+    losses.forEach(found -> own.findings().add(found.withSeverity(severity)));
     if (loss.signum() > 0) {
       shortfalls.add(
           new Shortfall(
@@ -435,10 +445,12 @@ final class RouteAudit {
       String given = Acknowledgement.OPTION + " " + known.orElseThrow().value();
       if (isUndecided) {
         own.findings()
-            .unverified()
-            .add(given + " exceeds the shortfall that this incomplete audit has found");
+            .add(
+                AuditCode.ACKNOWLEDGEMENT.unverified(
+                    given + " exceeds the shortfall that this incomplete audit has found"));
       } else if (loss.signum() == 0) {
-        own.findings().mismatches().add(given + " names a route without a shortfall");
+        own.findings()
+            .add(AuditCode.ACKNOWLEDGEMENT.error(given + " names a route without a shortfall"));
       }
     }
   }

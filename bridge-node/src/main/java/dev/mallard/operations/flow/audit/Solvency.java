@@ -1,7 +1,9 @@
 package dev.mallard.operations.flow.audit;
 
 import dev.mallard.operations.family.Snapshot;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.Shortfall;
 import dev.mallard.operations.family.model.audit.StreamFault;
@@ -22,11 +24,11 @@ record Solvency(
     List<StreamProgress> streams,
     List<AuditReport.Token> tokens,
     List<Acknowledgement> acknowledged,
-    Findings tokenFindings) {
+    List<Finding> tokenFindings) {
   /** Reads all that is needed of the state at the two blocks. */
   static Solvency read(ConsistentCut cut, List<Acknowledgement> acknowledged) throws IOException {
     Obligations obligations = Obligations.read(cut);
-    Findings findings = new Findings();
+    List<Finding> findings = new ArrayList<>();
     List<AuditReport.Token> tokens = new ArrayList<>();
     tokens.addAll(
         new TokenAudit(cut.first(), cut.second(), obligations, acknowledged, findings).run());
@@ -34,9 +36,9 @@ record Solvency(
         new TokenAudit(cut.second(), cut.first(), obligations, acknowledged, findings).run());
     for (Acknowledgement one : acknowledged) {
       if (tokens.stream().noneMatch(token -> token.id().equals(one.token()))) {
-        findings
-            .mismatches()
-            .add(Acknowledgement.OPTION + " " + one.value() + " names no token of this bridge");
+        findings.add(
+            AuditCode.ACKNOWLEDGEMENT.error(
+                Acknowledgement.OPTION + " " + one.value() + " names no token of this bridge"));
       }
     }
     // Without a forgery, no deficit can hide an unread amount: it would show as an excess.
@@ -44,9 +46,11 @@ record Solvency(
         && tokens.stream().allMatch(token -> token.difference().signum() == 0)) {
       obligations
           .gaps()
-          .forEach(gap -> findings.warnings().add("no amount is unaccounted for, but " + gap));
+          .forEach(gap ->
+              findings.add(
+                  AuditCode.ENTRIES_UNREAD.warning("no amount is unaccounted for, but " + gap)));
     } else {
-      findings.unverified().addAll(obligations.gaps());
+      obligations.gaps().forEach(gap -> findings.add(AuditCode.ENTRIES_UNREAD.unverified(gap)));
     }
     return new Solvency(cut, obligations.streams(), tokens, acknowledged, findings);
   }
@@ -55,7 +59,7 @@ record Solvency(
    * Looks for reorgs, and adds all findings. The search may take longer than a node keeps a block's
    * state, so it must follow every read of that state.
    */
-  void check(Findings findings) {
+  void check(List<Finding> findings) {
     checkStream(streams.getFirst(), cut.first(), cut.second(), findings);
     checkStream(streams.getLast(), cut.second(), cut.first(), findings);
     findings.addAll(tokenFindings);
@@ -67,31 +71,38 @@ record Solvency(
    *
    * @param all the findings of the whole audit
    */
-  private boolean isFinal(Findings all, boolean isRewinding) {
-    // An unknown balance has one finding, and leaves only its own token's amount open.
-    long unknown = tokens.stream().filter(token -> token.origin().hasUnverifiedBalance()).count();
+  private boolean isFinal(List<Finding> all, boolean isRewinding) {
+    // An unknown balance leaves only its own token's amount open.
     return !isRewinding
-        && all.unverified().size() == unknown
-        && all.mismatches().size() == tokenFindings.mismatches().size();
+        && all.stream()
+            .allMatch(one ->
+                switch (one.severity()) {
+                  case UNVERIFIED -> one.is(AuditCode.BALANCE_UNKNOWN);
+                  case ERROR -> tokenFindings.contains(one);
+                  default -> true;
+                });
   }
 
   /** Offers to write off each unknown balance, if the amounts are final and it has no deficit. */
-  List<String> writeOffs(Findings all, boolean isRewinding) {
+  List<Finding> writeOffs(List<Finding> all, boolean isRewinding) {
     if (!isFinal(all, isRewinding)) {
       return List.of();
     }
     return tokens.stream()
         .filter(token -> token.origin().hasUnverifiedBalance() && token.unbacked().signum() == 0)
         .map(token ->
-            ("if all " + token.format(token.origin().owed()) + " that the TokenBridge owes")
-                + (" are permanently lost, give " + Acknowledgement.OPTION + " ")
-                + new Acknowledgement(token.id(), token.origin().owed())
-                    .valueWith(token.wrapped().chain()))
+            AuditCode.WRITE_OFF.warning(
+                "if all "
+                    + token.format(token.origin().owed())
+                    + " that the TokenBridge owes are permanently lost,",
+                ("give " + Acknowledgement.OPTION + " ")
+                    + new Acknowledgement(token.id(), token.origin().owed())
+                        .valueWith(token.wrapped().chain())))
         .toList();
   }
 
   /** Returns the shortfalls. It offers an acknowledgement only if the amounts are final. */
-  List<Shortfall> shortfalls(Findings all, boolean isRewinding) {
+  List<Shortfall> shortfalls(List<Finding> all, boolean isRewinding) {
     boolean isFinal = isFinal(all, isRewinding);
     List<Shortfall> found = new ArrayList<>();
     for (AuditReport.Token token : tokens) {
@@ -115,28 +126,29 @@ record Solvency(
   }
 
   private static void checkStream(
-      StreamProgress stream, Snapshot source, Snapshot destination, Findings findings) {
+      StreamProgress stream, Snapshot source, Snapshot destination, List<Finding> findings) {
     String from = source.deployment().label();
     String to = destination.deployment().label();
     if (!stream.isCompared()) {
-      findings
-          .unverified()
-          .add(
+      findings.add(
+          AuditCode.STREAM_UNCHECKED.unverified(
               "the entries that "
                   + to
                   + " executed could not be compared with those that "
                   + from
-                  + " sent");
+                  + " sent"));
     } else if (!stream.isGenuine()) {
-      findings.mismatches().add(StreamFault.ofEntries(stream, from, to).text());
+      findings.add(StreamFault.ofEntries(stream, from, to).finding());
     } else {
       String unchecked = "the block hashes of " + from + " were not checked for a reorg: ";
       try {
         Lookup<StreamFault> reorg = source.findReorg(destination);
-        reorg.found().ifPresent(fault -> findings.mismatches().add(fault.text()));
-        reorg.obstacle().ifPresent(why -> findings.warnings().add(unchecked + why));
+        reorg.found().ifPresent(fault -> findings.add(fault.finding()));
+        reorg
+            .obstacle()
+            .ifPresent(why -> findings.add(AuditCode.REORG_UNCHECKED.warning(unchecked + why)));
       } catch (IOException unread) {
-        findings.warnings().add(unchecked + unread.getMessage());
+        findings.add(AuditCode.REORG_UNCHECKED.warning(unchecked + unread.getMessage()));
       }
     }
   }

@@ -1,7 +1,9 @@
 package dev.mallard.operations.flow.audit;
 
 import dev.mallard.operations.family.Snapshot;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.AuditReport.InFlight;
 import dev.mallard.operations.family.model.audit.AuditReport.Token;
@@ -26,14 +28,14 @@ record TokenAudit(
     Snapshot remote,
     Obligations obligations,
     List<Acknowledgement> acknowledged,
-    Findings findings) {
+    List<Finding> findings) {
   List<Token> run() throws IOException {
     List<Token> tokens = new ArrayList<>();
     for (BridgeAddress address : obligations.tokensOf(origin.streams().outgoing().source())) {
       Escrow escrow = origin.escrow(address);
       Optional<Supply> supply = remote.supply(address);
       Token token = balanceSheet(address, escrow, supply, escrow.balanceFailure());
-      String name = token.symbol() + " of " + origin.deployment().label() + ": ";
+      String name = token.symbol() + " of " + origin.deployment().label();
       if (token.origin().hasUnverifiedBalance()) {
         token =
             checkWithoutBalance(
@@ -42,9 +44,12 @@ record TokenAudit(
         checkBacking(name, token);
       }
       for (String controller : supply.map(Supply::controllers).orElse(List.of())) {
-        findings.mismatches().add(name + "its wrapped token has " + controller);
+        findings.add(
+            AuditCode.WRAPPED_CONTROLLER.error("its wrapped token has " + controller).named(name));
       }
-      escrow.warnings().forEach(warning -> findings.warnings().add(name + warning));
+      escrow
+          .warnings()
+          .forEach(warning -> findings.add(AuditCode.TOKEN_WEAKNESS.warning(warning).named(name)));
       tokens.add(token);
     }
     return tokens;
@@ -59,8 +64,7 @@ record TokenAudit(
    */
   private Token checkWithoutBalance(String name, Token token, Token lost) {
     String unknown =
-        name
-            + "the TokenBridge's balance is unknown, because "
+        "the TokenBridge's balance is unknown, because "
             + token.origin().balanceFailure().orElseThrow();
     Optional<String> deficit =
         Optional.of(token.unbacked())
@@ -68,19 +72,21 @@ record TokenAudit(
             .map(amount ->
                 "the deficit of " + token.format(amount) + ", which suggests a forged payout");
     if (acknowledged.contains(new Acknowledgement(token.id(), lost.unbacked()))) {
-      findings
-          .warnings()
-          .add(unknown + deficit.map(text -> "; its write-off includes " + text).orElse(""));
+      findings.add(
+          AuditCode.BALANCE_UNKNOWN
+              .warning(unknown + deficit.map(text -> "; its write-off includes " + text).orElse(""))
+              .named(name));
       checkBacking(name, lost);
       return lost;
     }
-    findings
-        .unverified()
-        .add(
-            (unknown + "; it owes " + token.format(token.origin().owed()))
-                + deficit
-                    .map(text -> ". A write-off would also have to acknowledge " + text)
-                    .orElse(""));
+    findings.add(
+        AuditCode.BALANCE_UNKNOWN
+            .unverified(
+                (unknown + "; it owes " + token.format(token.origin().owed()))
+                    + deficit
+                        .map(text -> ". A write-off would also have to acknowledge " + text)
+                        .orElse(""))
+            .named(name));
     // The unknown balance may hold the rest of a larger acknowledgement.
     boolean isExplained =
         acknowledged.stream()
@@ -112,7 +118,8 @@ record TokenAudit(
       token
           .origin()
           .issuerAction()
-          .ifPresent(action -> findings.warnings().add(name + describe(action)));
+          .ifPresent(action ->
+              findings.add(AuditCode.ISSUER_ACTION.warning(describe(action)).named(name)));
     }
   }
 
@@ -122,40 +129,43 @@ record TokenAudit(
   private void checkAcknowledged(String name, Token token, BigInteger expected) {
     BigInteger further = token.unbacked().subtract(expected);
     String amount = token.format(expected);
-    String found = name + "the shortfall is " + token.format(token.unbacked());
+    String found = "the shortfall is " + token.format(token.unbacked());
     if (further.signum() == 0) {
-      findings
-          .warnings()
-          .add(
-              name
-                  + "a shortfall of "
-                  + amount
-                  + " is acknowledged; unless a donor has covered it, the last holders cannot redeem that amount");
+      findings.add(
+          AuditCode.ACKNOWLEDGEMENT
+              .warning(
+                  "a shortfall of "
+                      + amount
+                      + " is acknowledged; unless a donor has covered it, the last holders cannot redeem that amount")
+              .named(name));
     } else if (further.signum() > 0) {
-      findings
-          .mismatches()
-          .add(
-              found
-                  + ", a further "
-                  + token.format(further)
-                  + " beyond the acknowledged "
-                  + amount);
+      findings.add(
+          AuditCode.ACKNOWLEDGEMENT
+              .error(
+                  found
+                      + ", a further "
+                      + token.format(further)
+                      + " beyond the acknowledged "
+                      + amount)
+              .named(name));
     } else if (obligations.gaps().isEmpty()) {
-      findings
-          .mismatches()
-          .add(
-              found
-                  + ", less than the acknowledged "
-                  + amount
-                  + ", which suggests a wrong acknowledgement, a repayment or a destroyed transfer");
+      findings.add(
+          AuditCode.ACKNOWLEDGEMENT
+              .error(
+                  found
+                      + ", less than the acknowledged "
+                      + amount
+                      + ", which suggests a wrong acknowledgement, a repayment or a destroyed transfer")
+              .named(name));
     } else {
-      findings
-          .unverified()
-          .add(
-              found
-                  + "; the rest of the acknowledged "
-                  + amount
-                  + " may be in entries that could not be read");
+      findings.add(
+          AuditCode.ACKNOWLEDGEMENT
+              .unverified(
+                  found
+                      + "; the rest of the acknowledged "
+                      + amount
+                      + " may be in entries that could not be read")
+              .named(name));
     }
   }
 
@@ -164,27 +174,28 @@ record TokenAudit(
     int sign = token.difference().signum();
     String amount = token.format(token.difference().abs());
     if (sign < 0) {
-      findings
-          .mismatches()
-          .add(
-              name
-                  + "the escrow is "
-                  + amount
-                  + " short of the wrapped supply plus the amounts in flight, which suggests a forged"
-                  + " payout");
+      findings.add(
+          AuditCode.ESCROW_DEFICIT
+              .error(
+                  "the escrow is "
+                      + amount
+                      + " short of the wrapped supply plus the amounts in flight, which suggests a forged"
+                      + " payout")
+              .named(name));
     } else if (sign > 0 && obligations.gaps().isEmpty()) {
-      findings
-          .mismatches()
-          .add(
-              name
-                  + amount
-                  + " of the escrow is in excess of the wrapped supply plus the amounts in flight,"
-                  + " which suggests a destroyed transfer");
+      findings.add(
+          AuditCode.ESCROW_EXCESS
+              .error(
+                  amount
+                      + " of the escrow is in excess of the wrapped supply plus the amounts in flight,"
+                      + " which suggests a destroyed transfer")
+              .named(name));
     } else if (sign > 0) {
-      findings
-          .unverified()
-          .add(
-              name + amount + " of the escrow may be in flight, in entries that could not be read");
+      findings.add(
+          AuditCode.ESCROW_EXCESS
+              .unverified(
+                  amount + " of the escrow may be in flight, in entries that could not be read")
+              .named(name));
     }
   }
 
@@ -192,23 +203,24 @@ record TokenAudit(
     AuditReport.Origin held = token.origin();
     Optional<String> action = held.issuerAction().map(TokenAudit::describe);
     if (held.shortfall().signum() == 0) {
-      action.ifPresent(text -> findings.warnings().add(name + text + "; nothing is owed"));
+      action.ifPresent(text ->
+          findings.add(AuditCode.ISSUER_ACTION.warning(text + "; nothing is owed").named(name)));
       return;
     }
-    findings
-        .mismatches()
-        .add(
-            name
-                + action
-                    .map(text ->
-                        "a shortfall of "
-                            + token.format(held.shortfall())
-                            + ", because "
-                            + text
-                            + "; ")
-                    .orElse("")
-                + ("the TokenBridge holds " + token.format(held.balance()))
-                + (", and owes " + token.format(held.owed())));
+    findings.add(
+        AuditCode.BALANCE_SHORT
+            .error(
+                action
+                        .map(text ->
+                            "a shortfall of "
+                                + token.format(held.shortfall())
+                                + ", because "
+                                + text
+                                + "; ")
+                        .orElse("")
+                    + ("the TokenBridge holds " + token.format(held.balance()))
+                    + (", and owes " + token.format(held.owed())))
+            .named(name));
   }
 
   private static String describe(TokenAccounts.IssuerAction action) {

@@ -1,10 +1,16 @@
 package dev.mallard.operations.flow.audit;
 
+import static dev.mallard.operations.family.model.Severity.ERROR;
+import static dev.mallard.operations.family.model.Severity.UNVERIFIED;
+import static dev.mallard.operations.family.model.Severity.WARNING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
+import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport.InFlight;
 import dev.mallard.operations.family.model.audit.OpenItem;
 import dev.mallard.operations.family.model.audit.Shortfall;
@@ -14,8 +20,10 @@ import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SolvencyTest {
   private final FakeSnapshot origin = new FakeSnapshot(1, 2);
   private final FakeSnapshot remote = new FakeSnapshot(2, 1);
-  private final Findings findings = new Findings();
+  private final List<Finding> findings = new ArrayList<>();
   private List<Acknowledgement> acknowledged = List.of();
 
   @BeforeEach
@@ -52,7 +60,8 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.mismatches(), "not match what chain 1 sent");
+    assertFound(ERROR, "not match what chain 1 sent");
+    assertCodes(AuditCode.STREAM_DIVERGED);
   }
 
   @Test
@@ -85,12 +94,13 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.mismatches());
+    assertFound(ERROR);
     assertFound(
-        findings.unverified(),
+        UNVERIFIED,
         "could not be compared",
         "5 T of the escrow may be in flight",
         "entry 2: pruned");
+    assertCodes(AuditCode.STREAM_UNCHECKED, AuditCode.ESCROW_EXCESS, AuditCode.ENTRIES_UNREAD);
   }
 
   @Test
@@ -100,8 +110,8 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.mismatches(), "the escrow is 1 T short");
-    assertFound(findings.unverified(), "a gap");
+    assertFound(ERROR, "the escrow is 1 T short");
+    assertFound(UNVERIFIED, "a gap");
   }
 
   @Test
@@ -110,8 +120,8 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.unverified());
-    assertFound(findings.warnings(), "a gap");
+    assertFound(UNVERIFIED);
+    assertFound(WARNING, "a gap");
   }
 
   @Test
@@ -121,7 +131,7 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.unverified(), "a gap");
+    assertFound(UNVERIFIED, "a gap");
   }
 
   @Test
@@ -131,7 +141,8 @@ final class SolvencyTest {
 
     check();
 
-    assertFound(findings.mismatches(), "a shortfall of 100", "its wrapped token has the manager M");
+    assertFound(ERROR, "a shortfall of 100", "its wrapped token has the manager M");
+    assertCodes(AuditCode.BALANCE_SHORT, AuditCode.WRAPPED_CONTROLLER);
   }
 
   @Test
@@ -146,7 +157,7 @@ final class SolvencyTest {
     TokenEntry.Transfer transfer = remote.transfer(3);
     origin.accepted = new StreamPosition(BigInteger.ZERO, transfer.hash());
     check();
-    assertFound(findings.mismatches(), "not match what chain 2 sent");
+    assertFound(ERROR, "not match what chain 2 sent");
   }
 
   @ParameterizedTest
@@ -155,7 +166,7 @@ final class SolvencyTest {
     acknowledge("1:native:7");
     remote.amount += unbacked;
     check();
-    assertFound(findings.mismatches(), text);
+    assertFound(ERROR, text);
   }
 
   @Test
@@ -163,7 +174,8 @@ final class SolvencyTest {
     acknowledge("2:native:7");
     remote.amount += 7;
     check();
-    assertFound(findings.mismatches(), "7 T short", "2:native:7 names no token");
+    assertFound(ERROR, "7 T short", "2:native:7 names no token");
+    assertCodes(AuditCode.ESCROW_DEFICIT, AuditCode.ACKNOWLEDGEMENT);
   }
 
   @Test
@@ -173,8 +185,8 @@ final class SolvencyTest {
     remote.accepted = new StreamPosition(BigInteger.ONE, Hash32.ZERO);
     origin.issuerAction = Optional.of(TokenAccounts.IssuerAction.FROZEN);
     check();
-    assertFound(findings.mismatches(), "not match what chain 1 sent", "has frozen");
-    assertFound(findings.warnings(), "7 T is acknowledged");
+    assertFound(ERROR, "not match what chain 1 sent", "has frozen");
+    assertFound(WARNING, "7 T is acknowledged");
   }
 
   @Test
@@ -185,8 +197,8 @@ final class SolvencyTest {
     assertEquals(
         Optional.empty(),
         check().shortfalls(findings, /* isRewinding= */ false).getFirst().value());
-    assertFound(findings.mismatches());
-    assertFound(findings.unverified(), "the rest of the acknowledged 7 T", "a gap");
+    assertFound(ERROR);
+    assertFound(UNVERIFIED, "the rest of the acknowledged 7 T", "a gap");
   }
 
   @Test
@@ -196,8 +208,9 @@ final class SolvencyTest {
     Shortfall shortfall = check().shortfalls(findings, /* isRewinding= */ false).getFirst();
     assertEquals(BigInteger.valueOf(7), shortfall.amount());
     assertEquals(Optional.empty(), shortfall.value());
-    assertFound(findings.mismatches(), "7 T short");
-    assertFound(findings.unverified(), "the deficit of 7 T");
+    assertFound(ERROR, "7 T short");
+    assertFound(UNVERIFIED, "the deficit of 7 T");
+    assertCodes(AuditCode.BALANCE_UNKNOWN, AuditCode.ESCROW_DEFICIT);
     assertFalse(findings.toString().contains("1:native:107"), findings::toString);
   }
 
@@ -216,7 +229,7 @@ final class SolvencyTest {
       origin.open.add(new OpenItem.Unreadable("a gap"));
       remote.voidUntil = 1;
     }
-    List<String> offers = check().writeOffs(findings, isRewinding);
+    List<String> offers = Finding.sentences(check().writeOffs(findings, isRewinding), WARNING);
     assertFound(offers, isOffered ? new String[] {"1:native:100@2"} : new String[0]);
     assertFalse(findings.toString().contains(Acknowledgement.OPTION), findings::toString);
   }
@@ -227,8 +240,8 @@ final class SolvencyTest {
     remote.amount += 7;
     acknowledge("1:native:107");
     check();
-    assertFound(findings.mismatches());
-    assertFound(findings.warnings(), "the deficit of 7 T", "107 T is acknowledged");
+    assertFound(ERROR);
+    assertFound(WARNING, "the deficit of 7 T", "107 T is acknowledged");
   }
 
   @Test
@@ -260,7 +273,17 @@ final class SolvencyTest {
 
   private void assertSolvent(InFlight kind, long units) throws IOException {
     assertEquals(BigInteger.valueOf(units), check().tokens().getFirst().inFlight(kind));
-    assertEquals(new Findings(), findings);
+    assertEquals(List.of(), findings);
+  }
+
+  private void assertCodes(AuditCode... codes) {
+    assertEquals(
+        Stream.of(codes).map(AuditCode::id).toList(),
+        findings.stream().map(Finding::code).toList());
+  }
+
+  private void assertFound(Severity severity, String... parts) {
+    assertFound(Finding.sentences(findings, severity), parts);
   }
 
   private static void assertFound(List<String> sentences, String... parts) {

@@ -1,6 +1,8 @@
 package dev.mallard.operations.family.model.audit;
 
 import dev.mallard.operations.family.chain.Currency;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.guide.EscrowCover;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.guide.StakeCoverage;
@@ -23,10 +25,8 @@ import java.util.stream.Stream;
  *
  * @param covers the escrow on each chain, compared with the stake that can be slashed for it
  * @param shortfalls the tokens that are not fully backed; an acknowledged one is no mismatch
- * @param mismatches one sentence for each inconsistency; empty if the bridge is solvent and its
- *     streams are genuine
- * @param unverified one sentence for each check that could not be decided, or for what it needs
- * @param warnings weaknesses of the deployment that are not inconsistencies
+ * @param findings an error for each inconsistency, an unverified finding for each check that could
+ *     not be decided, and a warning for each weakness
  * @param routes the listed token routes' contracts on both chains
  * @param routeVerdicts those of the findings that concern only a token route, by its contract
  */
@@ -36,9 +36,7 @@ public record AuditReport(
     List<Token> tokens,
     List<EscrowCover> covers,
     List<Shortfall> shortfalls,
-    List<String> mismatches,
-    List<String> unverified,
-    List<String> warnings,
+    List<Finding> findings,
     List<RouteReport> routes,
     List<RouteVerdict> routeVerdicts) {
   public AuditReport {
@@ -47,26 +45,35 @@ public record AuditReport(
     tokens = List.copyOf(tokens);
     covers = List.copyOf(covers);
     shortfalls = List.copyOf(shortfalls);
-    mismatches = List.copyOf(mismatches);
-    unverified = List.copyOf(unverified);
-    warnings = List.copyOf(warnings);
+    findings = List.copyOf(findings);
     routes = List.copyOf(routes);
     routeVerdicts = List.copyOf(routeVerdicts);
   }
 
-  /** Returns those of the mismatches that concern only a token route. */
-  public List<String> routeMismatches() {
-    return routeVerdicts.stream().flatMap(route -> route.mismatches().stream()).toList();
+  /** Returns a sentence for each inconsistency; none if the bridge is solvent and genuine. */
+  public List<String> mismatches() {
+    return Finding.sentences(findings, Severity.ERROR);
   }
 
-  /** Returns those of the undecided checks that concern only a token route. */
-  public List<String> routeUnverified() {
-    return routeVerdicts.stream().flatMap(route -> route.unverified().stream()).toList();
+  public List<String> unverified() {
+    return Finding.sentences(findings, Severity.UNVERIFIED);
+  }
+
+  public List<String> warnings() {
+    return Finding.sentences(findings, Severity.WARNING);
+  }
+
+  /** Returns the mismatches and undecided checks that do not concern only a token route. */
+  public List<Finding> tokenBridgeFailures() {
+    return findings.stream()
+        .filter(Finding::fails)
+        .filter(one -> routeVerdicts.stream().noneMatch(route -> route.findings().contains(one)))
+        .toList();
   }
 
   /** Returns whether every check was decided, and none found a mismatch. */
   public boolean isOk() {
-    return mismatches.isEmpty() && unverified.isEmpty();
+    return findings.stream().noneMatch(Finding::fails);
   }
 
   /** Returns the name of one of the two audited chains for reports. */
@@ -79,20 +86,15 @@ public record AuditReport(
     return chains.stream().filter(chain -> chain.id().equals(id)).findFirst().orElseThrow();
   }
 
-  /**
-   * Returns a copy of this report with {@code faults} added to its mismatches and {@code
-   * moreWarnings} to its warnings.
-   */
-  public AuditReport with(List<StreamFault> faults, List<String> moreWarnings) {
+  /** Returns a copy of this report with further findings. */
+  public AuditReport with(List<Finding> more) {
     return new AuditReport(
         chains,
         streams,
         tokens,
         covers,
         shortfalls,
-        Stream.concat(mismatches.stream(), faults.stream().map(StreamFault::text)).toList(),
-        unverified,
-        Stream.concat(warnings.stream(), moreWarnings.stream()).toList(),
+        Stream.concat(findings.stream(), more.stream()).toList(),
         routes,
         routeVerdicts);
   }

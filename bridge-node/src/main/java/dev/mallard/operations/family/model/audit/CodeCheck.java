@@ -1,5 +1,6 @@
 package dev.mallard.operations.family.model.audit;
 
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 
@@ -35,17 +36,24 @@ public record CodeCheck(
         .orElse("unknown");
   }
 
-  /** Returns the sentence that reports unknown code. */
-  public String describeUnknown(String chain) {
+  /** Returns the finding that reports unknown code, or empty for a release's code. */
+  public Optional<Finding> finding(String chain) {
     String subject = "the " + contract + " at " + address.toHex() + " on " + chain;
-    return subject
-        + switch (status) {
-          case MISMATCH -> " does not have the code of a Mallard release";
-          case UNVERIFIED ->
-              " claims a later version, or the RPC lacks its code: upgrade Mallard, or use another RPC";
-          case UNKNOWN ->
-              " matches no release that this program knows: review its source, or upgrade Mallard";
-          case RELEASED -> throw new IllegalStateException(subject + " has known code");
-        };
+    AuditCode code = AuditCode.CONTRACT_CODE;
+    return switch (status) {
+      case RELEASED -> Optional.empty();
+      case MISMATCH ->
+          Optional.of(code.error(subject + " does not have the code of a Mallard release"));
+      case UNVERIFIED ->
+          Optional.of(
+              code.unverified(
+                  subject + " claims a later version, or the RPC lacks its code:",
+                  "upgrade Mallard, or use another RPC"));
+      case UNKNOWN ->
+          Optional.of(
+              code.warning(
+                  subject + " matches no release that this program knows:",
+                  "review its source, or upgrade Mallard"));
+    };
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.operations.family.model.audit;
 
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.util.List;
@@ -10,18 +12,21 @@ import java.util.List;
  * @param isComplete false if records that the checks need, also its peer's, were not read
  */
 public record RouteVerdict(
-    RsmId chain,
-    BridgeAddress address,
-    List<String> mismatches,
-    List<String> unverified,
-    boolean isComplete) {
+    RsmId chain, BridgeAddress address, List<Finding> findings, boolean isComplete) {
   public RouteVerdict {
-    mismatches = List.copyOf(mismatches);
-    unverified = List.copyOf(unverified);
+    findings = List.copyOf(findings);
+  }
+
+  public List<String> mismatches() {
+    return Finding.sentences(findings, Severity.ERROR);
+  }
+
+  public List<String> unverified() {
+    return Finding.sentences(findings, Severity.UNVERIFIED);
   }
 
   /** Returns whether every check of the contract was decided. */
   public boolean isDecided() {
-    return isComplete && unverified.isEmpty();
+    return isComplete && unverified().isEmpty();
   }
 }

@@ -1,5 +1,7 @@
 package dev.mallard.operations.family.model.audit;
 
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.stake.StreamId;
@@ -7,11 +9,11 @@ import dev.mallard.stake.StreamId;
 /**
  * A reason why a stream cannot deliver new messages.
  *
- * @param text one sentence, without an initial capital or a full stop
+ * @param finding the fault as an audit reports it
  * @param isReorg whether the fault is attributed to a reorg of the source's finalized blocks; false
  *     if the cause is not known
  */
-public record StreamFault(StreamId stream, String text, boolean isReorg) {
+public record StreamFault(StreamId stream, Finding finding, boolean isReorg) {
   /** Names the page about a reorg of finalized blocks. */
   public static final String REORG_RUNBOOK =
       "\"Recover from a reorg of finalized blocks\" in docs/operate/TROUBLESHOOTING.md";
@@ -24,11 +26,18 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
     boolean isOne = stream.executed() == 1;
     return new StreamFault(
         new StreamId(stream.source(), stream.destination()),
-        ("the first " + (isOne ? "entry" : stream.executed() + " entries") + " that " + destination)
-            + (" executed did not match what " + source + " sent: ")
-            + ("a reorg of finalized blocks on " + source + " or a forgery")
-            + (stream.executed() > stream.sent() ? ", unless the source's RPC is out of sync" : "")
-            + ("; see " + REORG_RUNBOOK + ", and the runbook in docs/operate/RECOVERY.md"),
+        AuditCode.STREAM_DIVERGED.error(
+            ("the first "
+                    + (isOne ? "entry" : stream.executed() + " entries")
+                    + " that "
+                    + destination)
+                + (" executed did not match what " + source + " sent: ")
+                + ("a reorg of finalized blocks on " + source + " or a forgery")
+                + (stream.executed() > stream.sent()
+                    ? ", unless the source's RPC is out of sync"
+                    : "")
+                + ";",
+            "see " + REORG_RUNBOOK + ", and the runbook in docs/operate/RECOVERY.md"),
         /* isReorg= */ false);
   }
 
@@ -40,18 +49,31 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
       StreamId stream, long index, long block, String source, String destination) {
     return new StreamFault(
         stream,
-        (source + " has entry " + index + " in block " + block)
-            + (", but the certificate that " + destination + " accepted for it")
-            + " names another block: a reorg of finalized blocks has halted the stream, or its"
-            + (" validators signed a false header; see " + REORG_RUNBOOK),
+        AuditCode.REORG.error(
+            (source + " has entry " + index + " in block " + block)
+                + (", but the certificate that " + destination + " accepted for it")
+                + " names another block: a reorg of finalized blocks has halted the stream, or its"
+                + " validators signed a false header;",
+            "see " + REORG_RUNBOOK),
         /* isReorg= */ true);
+  }
+
+  /** Returns the fault for a node's halt. Without a reorg, it may affect only that node. */
+  public static StreamFault ofHalt(StreamId stream, String text, boolean isReorg) {
+    Severity severity = isReorg ? Severity.ERROR : Severity.WARNING;
+    return new StreamFault(stream, AuditCode.STREAM_HALTED.finding(severity, text, ""), isReorg);
+  }
+
+  /** Returns one sentence, without an initial capital or a full stop. */
+  public String text() {
+    return finding.sentence();
   }
 
   /** Returns the finding that the stream's ends disagree, for a transfer on it or its reverse. */
   public Warning asDivergence(StreamId transfer, boolean refuses) {
     String remedy = effect(transfer) + "`mallard audit` shows the details.";
     return new Warning(
-        Warning.STREAM_DIVERGED, StreamWarning.sentence(text), remedy, refuses, refuses);
+        Warning.STREAM_DIVERGED, StreamWarning.sentence(text()), remedy, refuses, refuses);
   }
 
   /**
@@ -65,7 +87,7 @@ public record StreamFault(StreamId stream, String text, boolean isReorg) {
             ? effect(transfer) + "Ask the bridge's operators, or other nodes."
             : "The stream waits only if other nodes have halted it too.";
     return new Warning(
-        Warning.STREAM_HALTED, StreamWarning.sentence(text), remedy, refuses, refuses);
+        Warning.STREAM_HALTED, StreamWarning.sentence(text()), remedy, refuses, refuses);
   }
 
   private String effect(StreamId transfer) {
