@@ -1,18 +1,17 @@
 package dev.mallard.operations.evm;
 
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
-
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.config.input.Eip55;
-import dev.mallard.contracts.Inbox;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.check.RpcChecks;
 import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.connector.EvmChain;
 import dev.mallard.operations.evm.message.MessageReceipts;
@@ -162,12 +161,10 @@ public final class EvmFamily implements Family {
       }
       // Either configured address may be wrong, which a check of the deployment then reports.
       BridgeAddress registry = remote.registry().orElseThrow().address();
-      Optional<String> named =
-          callViewIfImplemented(chain.load(Inbox::load, remote.inbox().toHex()).outbox());
+      Optional<BridgeAddress> named =
+          ContractViews.latest(chain).readIfImplemented(new InboxReader(remote.inbox()).outbox());
       BridgeAddress outbox =
-          named.isPresent()
-              ? BridgeAddress.fromHex(named.get())
-              : DeployedChain.outboxOf(registry, chain);
+          named.isPresent() ? named.get() : DeployedChain.outboxOf(registry, chain);
       return new ChainFile(
           remote.id(),
           rpc,

@@ -9,6 +9,7 @@ import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.operations.algorand.connect.Admission;
 import dev.mallard.operations.algorand.validator.AlgorandMembership;
 import dev.mallard.operations.algorand.validator.RegistrySnapshot;
@@ -69,7 +70,7 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
       return BigInteger.valueOf(current.get().slashedStake());
     }
     BigInteger slashed = BigInteger.ZERO;
-    for (TrustedSet.Member member : set.members()) {
+    for (ValidatorSet.Member member : set.validators().members()) {
       // A withdrawn bond cannot be slashed either.
       if (deployment
           .chain()

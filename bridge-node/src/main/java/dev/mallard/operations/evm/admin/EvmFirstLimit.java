@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.admin;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.EventQuery;
@@ -78,7 +76,7 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
    */
   private BridgeAddress predictAddress(Change.Call registration) throws IOException {
     try {
-      String admin = callView(to.bridge().admin());
+      String admin = to.read(to.bridgeReader().admin()).toHex();
       String word = to.chain().call(admin, to.file().bridge().toHex(), registration.data());
       return BridgeAddress.fromHex(Bytes32.fromHexStringStrict(word).slice(12).toHexString());
     } catch (RefusedException refused) {

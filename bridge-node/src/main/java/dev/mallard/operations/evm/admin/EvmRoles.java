@@ -1,13 +1,14 @@
 package dev.mallard.operations.evm.admin;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
-import dev.mallard.contracts.Gateway;
+import dev.mallard.chain.evm.internal.contracts.GatewayReader;
+import dev.mallard.chain.evm.internal.contracts.GuardedReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.SafeContract;
 import dev.mallard.operations.evm.client.WritableChain;
@@ -42,9 +43,9 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
   public List<RoleHolder> holders() throws IOException {
     List<RoleHolder> holders = new ArrayList<>();
     for (Role role : Role.values()) {
-      for (Map.Entry<Part, TokenBridge> each : contracts(deployment).entrySet()) {
+      for (Map.Entry<Part, GuardedReader> each : contracts(deployment).entrySet()) {
         Optional<AccountAddress> account =
-            Optional.of(holder(role, each.getValue()))
+            Optional.of(deployment.read(holder(role, each.getValue())))
                 .filter(address -> !address.equals(BridgeAddress.ZERO))
                 .map(AccountAddress::of);
         holders.add(new RoleHolder(role, each.getKey(), account));
@@ -81,15 +82,12 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
 
   @Override
   public Optional<AccountAddress> gatewayAdmin() throws IOException {
-    Optional<Gateway> gateway =
-        deployment
-            .file()
-            .gateway()
-            .map(address -> deployment.chain().load(Gateway::load, address.toHex()));
-    if (gateway.isEmpty() || callViewIfImplemented(gateway.get().isSealed()).orElse(true)) {
+    Optional<GatewayReader> gateway = deployment.file().gateway().map(GatewayReader::new);
+    ContractViews views = ContractViews.latest(deployment.chain());
+    if (gateway.isEmpty() || views.readIfImplemented(gateway.get().isSealed()).orElse(true)) {
       return Optional.empty();
     }
-    return Optional.of(AccountAddress.of(callAddressView(gateway.get().admin())));
+    return Optional.of(AccountAddress.of(views.read(gateway.get().admin())));
   }
 
   private Nominee inspectContract(String address) throws IOException {
@@ -120,15 +118,17 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
   public static List<Change> assign(
       WritableChain chain, Role role, AccountAddress account, Set<Part> parts) throws IOException {
     List<Change> changes = new ArrayList<>();
-    Map<Part, TokenBridge> selected = contracts(chain);
+    Map<Part, GuardedReader> selected = contracts(chain);
     selected.keySet().retainAll(parts);
-    for (Map.Entry<Part, TokenBridge> each : selected.entrySet()) {
+    for (Map.Entry<Part, GuardedReader> each : selected.entrySet()) {
       String name = each.getKey().toString();
-      TokenBridge contract = each.getValue();
+      // All three contracts inherit these functions, so the TokenBridge's wrapper serves for each.
+      TokenBridge contract = chain.load(TokenBridge::load, each.getValue().contract());
+      View<BridgeAddress> holder = holder(role, each.getValue());
       String to = account.address().toHex();
-      Step.Check isDone = () -> holder(role, contract).equals(account.address());
+      Step.Check isDone = () -> chain.read(holder).equals(account.address());
       if (role == Role.ADMIN && !isDone.holds()) {
-        requireTransferable(chain, name, holder(role, contract));
+        requireTransferable(chain, name, chain.read(holder));
       }
       AdminChange change =
           new AdminChange(
@@ -161,9 +161,9 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
   }
 
   /** The Outbox is last, because commands take its administrator for the chain's. */
-  private static Map<Part, TokenBridge> contracts(DeployedChain chain) {
-    Map<String, TokenBridge> guarded = chain.guarded();
-    Map<Part, TokenBridge> contracts = new LinkedHashMap<>();
+  private static Map<Part, GuardedReader> contracts(DeployedChain chain) {
+    Map<String, GuardedReader> guarded = chain.guardedReaders();
+    Map<Part, GuardedReader> contracts = new LinkedHashMap<>();
     for (Part part : List.of(Part.TOKEN_BRIDGE, Part.INBOX, Part.OUTBOX)) {
       Optional.ofNullable(guarded.get(part.toString()))
           .ifPresent(contract -> contracts.put(part, contract));
@@ -171,7 +171,7 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
     return contracts;
   }
 
-  private static BridgeAddress holder(Role role, TokenBridge contract) throws IOException {
-    return callAddressView(role == Role.ADMIN ? contract.admin() : contract.guardian());
+  private static View<BridgeAddress> holder(Role role, GuardedReader contract) {
+    return role == Role.ADMIN ? contract.admin() : contract.guardian();
   }
 }

@@ -1,10 +1,8 @@
 package dev.mallard.operations.evm.admin;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
+import dev.mallard.chain.evm.internal.contracts.CouncilReader;
 import dev.mallard.contracts.Council;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.price.BlockTimes;
@@ -32,18 +30,20 @@ final class ProposalSelection {
   private static final int PER_VALIDATOR_MAX = 32;
 
   private final DeployedChain chain;
-  private final Council council;
+  private final Council wrapper;
+  private final CouncilReader council;
   private final BigInteger now;
 
   /** Creates a selection at a time of the chain, in epoch seconds. */
   ProposalSelection(DeployedChain chain, Council council, BigInteger now) {
     this.chain = chain;
-    this.council = council;
+    this.wrapper = council;
+    this.council = new CouncilReader(BridgeAddress.fromHex(council.getContractAddress()));
     this.now = now;
   }
 
   boolean isFlooded() throws IOException {
-    return isFlooded(callView(council.count()).longValueExact());
+    return isFlooded(chain.read(council.count()));
   }
 
   private boolean isFlooded(long count) throws IOException {
@@ -59,7 +59,7 @@ final class ProposalSelection {
    * @throws IOException also if that key has too many approvals
    */
   List<Long> ids(Optional<BridgeAddress> voter) throws IOException {
-    long count = callView(council.count()).longValueExact();
+    long count = chain.read(council.count());
     return isFlooded(count)
         ? backed(oldestUnexpired(count - PROPOSALS_MAX), voter)
         : LongStream.rangeClosed(Math.max(1, count - PROPOSALS_MAX + 1), count)
@@ -71,11 +71,10 @@ final class ProposalSelection {
   /** Returns each validator's newest approvals, and the newest proposals with a quorum. */
   private List<Long> backed(long oldest, Optional<BridgeAddress> voter) throws IOException {
     Map<BridgeAddress, NewestIds> approvals = new HashMap<>();
-    var validators =
-        ContractState.tableOf(chain.registry(), callView(chain.registry().epoch())).validators();
+    var validators = chain.validators();
     for (var validator : validators) {
       approvals.put(
-          BridgeAddress.fromHex(validator.bridgeKey),
+          validator.key(),
           new NewestIds(Math.clamp(PROPOSALS_MAX / validators.size(), 1, PER_VALIDATOR_MAX)));
     }
     NewestIds own = new NewestIds(PROPOSALS_MAX);
@@ -85,21 +84,21 @@ final class ProposalSelection {
     PinnedChain newest = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
     BigInteger proposedAt =
         closesAt(oldest)
-            .subtract(callView(council.delaySeconds()))
-            .subtract(callView(council.OPEN_SECONDS()));
+            .subtract(chain.read(council.delaySeconds()))
+            .subtract(chain.read(council.openSeconds()));
     chain
-        .events(council, Council.AGREED_EVENT)
+        .events(wrapper, Council.AGREED_EVENT)
         .since(new BlockTimes(newest).lastBlockBefore(ChainTime.instant(proposedAt)) + 1)
         .forEach(
             newest.block(),
             log -> {
-              Council.AgreedEventResponse vote = Council.getAgreedEventFromLog(log);
-              long id = vote.id.longValueExact();
+              CouncilReader.Vote vote = CouncilReader.AGREED.decode(log);
+              long id = vote.id();
               if (id >= oldest) {
-                withQuorum.set(id, vote.readyAt.signum() > 0);
+                withQuorum.set(id, vote.readyAt().signum() > 0);
                 // Any account can approve, but only a validator has weight.
-                Optional.ofNullable(approvals.get(BridgeAddress.fromHex(vote.bridgeKey)))
-                    .ifPresent(backed -> backed.set(id, vote.agrees));
+                Optional.ofNullable(approvals.get(vote.key()))
+                    .ifPresent(backed -> backed.set(id, vote.agrees()));
               }
             });
     if (own.hasDropped) {
@@ -131,7 +130,7 @@ final class ProposalSelection {
   }
 
   private BigInteger closesAt(long id) throws IOException {
-    return callView(council.proposal(BigInteger.valueOf(id))).closesAt;
+    return chain.read(council.proposal(id)).closesAt();
   }
 
   /** A set that drops its lowest id when it is full. */

@@ -2,19 +2,18 @@ package dev.mallard.operations.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.route.RouteIntake.topicOf;
 
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.chain.model.Payout;
-import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.chainfile.ChainFile;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.EventLogs;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.family.model.audit.OpenItem;
@@ -44,12 +43,12 @@ import org.web3j.utils.Numeric;
 final class BridgeHistory {
   private static final List<Hash32> BRIDGE_EVENTS =
       List.of(
-          topicOf(TokenBridge.HOMEREGISTERED_EVENT),
-          topicOf(TokenBridge.BRIDGEDREGISTERED_EVENT),
+          TokenBridgeReader.HOME_REGISTERED.topic(),
+          TokenBridgeReader.BRIDGED_REGISTERED.topic(),
           Kind.RELEASED.topic(),
           Kind.CANCELLED.topic());
   private static final List<Hash32> OUTBOX_EVENTS =
-      List.of(topicOf(Outbox.CLAIMOPENED_EVENT), topicOf(Outbox.CANCELLATIONDEFERRED_EVENT));
+      List.of(OutboxReader.CLAIM_OPENED.topic(), OutboxReader.CANCELLATION_DEFERRED.topic());
 
   /** The tokens of this chain that are registered for deposits. */
   private final Set<BridgeAddress> originTokens = new LinkedHashSet<>();
@@ -79,9 +78,9 @@ final class BridgeHistory {
   /**
    * The payout cancellations that the Outbox deferred instead of reporting them to the other chain
    * at once, because its rate limit on governance entries was exhausted. Each is identified by the
-   * hash, in hex, of the incoming entry that caused the payout.
+   * hash of the incoming entry that caused the payout.
    */
-  private final Set<String> deferredCancellations = new LinkedHashSet<>();
+  private final Set<Hash32> deferredCancellations = new LinkedHashSet<>();
 
   private final BigInteger other;
   private long nextBlock;
@@ -102,13 +101,13 @@ final class BridgeHistory {
     BridgeAddress bridge = pinned.file().bridge();
     List<Log> ofBridge = logs(pinned, bridge, BRIDGE_EVENTS, List.of());
     for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.HOMEREGISTERED_EVENT)) {
-      originTokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
+      originTokens.add(TokenBridgeReader.HOME_REGISTERED.decode(log));
     }
     for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT)) {
-      var registered = TokenBridge.getBridgedRegisteredEventFromLog(log);
-      wrappedContracts.add(BridgeAddress.fromHex(registered.token));
-      if (registered.homeChain.equals(other)) {
-        wrappedTokens.add(BridgeAddress.fromHex(registered.homeToken));
+      var registered = TokenBridgeReader.BRIDGED_REGISTERED.decode(log);
+      wrappedContracts.add(registered.token());
+      if (registered.home().chain().equals(other)) {
+        wrappedTokens.add(registered.home().token());
       }
     }
     for (PayoutEvent event : PayoutEvent.decodeAll(ofBridge, Kind.values())) {
@@ -118,22 +117,23 @@ final class BridgeHistory {
     }
     List<Hash32> remote = List.of(Hash32.of(Numeric.toBytesPadded(other, Hash32.HASH_BYTES)));
     for (Log log :
-        logs(pinned, pinned.file().inbox(), List.of(topicOf(Inbox.ANSWERRECEIVED_EVENT)), remote)) {
-      var answer = Inbox.getAnswerReceivedEventFromLog(log);
-      if (answer.handled) {
-        refusedAnswers.remove(answer.entry.longValue());
+        logs(pinned, pinned.file().inbox(), List.of(InboxReader.ANSWER_RECEIVED.topic()), remote)) {
+      var answer = InboxReader.ANSWER_RECEIVED.decode(log);
+      if (answer.handled()) {
+        refusedAnswers.remove(answer.entry());
       } else {
-        refusedAnswers.put(answer.entry.longValue(), answer.index.longValue());
+        refusedAnswers.put(answer.entry(), answer.index());
       }
     }
     BridgeAddress outbox = pinned.file().outbox();
     List<Log> ofOutbox =
         pinned.version().has(CLAIMS) ? logs(pinned, outbox, OUTBOX_EVENTS, remote) : List.of();
     for (Log log : EventLogs.of(ofOutbox, outbox, Outbox.CLAIMOPENED_EVENT)) {
-      claims.put(Hash32.fromHex(log.getTopics().get(2)), Hash32.fromHex(log.getData()));
+      var opened = OutboxReader.CLAIM_OPENED.decode(log);
+      claims.put(opened.cause(), opened.subject());
     }
     for (Log log : EventLogs.of(ofOutbox, outbox, Outbox.CANCELLATIONDEFERRED_EVENT)) {
-      deferredCancellations.add(log.getTopics().get(2));
+      deferredCancellations.add(OutboxReader.CANCELLATION_DEFERRED.decode(log));
     }
     nextBlock = pinned.block() + 1;
   }
@@ -182,7 +182,7 @@ final class BridgeHistory {
         pinned.version().has(CLAIMS),
         pinned.version().has(REWIND),
         pinned.version().has(REWIND)
-            ? ContractState.recoveryOf(pinned.inbox(), other).voidUntil().longValueExact()
+            ? pinned.read(pinned.inboxReader().recoveryOf(other)).voidUntil()
             : 0);
   }
 
@@ -206,14 +206,13 @@ final class BridgeHistory {
     refusedAnswers.forEach(
         (entry, message) -> items.add(new OpenItem.FailedAnswer(entry, message)));
     for (Hash32 cause : claims.keySet()) {
-      Hash32 subject = Hash32.of(callView(pinned.outbox().claims(other, cause.toBytes())));
+      Hash32 subject = pinned.read(pinned.outboxReader().claims(other, cause));
       if (!subject.equals(Hash32.ZERO)) {
         items.add(new OpenItem.Claim(cause, subject));
       }
     }
-    for (String deferred : deferredCancellations) {
-      Hash32 cause = Hash32.fromHex(deferred);
-      if (callView(pinned.outbox().isCancellationDeferred(other, cause.toBytes()))) {
+    for (Hash32 cause : deferredCancellations) {
+      if (pinned.read(pinned.outboxReader().isCancellationDeferred(other, cause))) {
         items.add(new OpenItem.DeferredCancellation(cause));
       }
     }

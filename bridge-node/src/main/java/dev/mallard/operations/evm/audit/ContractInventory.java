@@ -1,12 +1,9 @@
 package dev.mallard.operations.evm.audit;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.chainfile.ChainFile;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.code.Compilation;
@@ -18,7 +15,6 @@ import dev.mallard.operations.family.model.audit.CodeCheck;
 import dev.mallard.operations.family.model.audit.CodeCheck.Status;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,7 +40,7 @@ public final class ContractInventory {
   private List<Item> previous = List.of();
 
   /** The owners of the last call's bridge keys. A key keeps its owner while it is registered. */
-  private Map<String, BridgeAddress> owners = Map.of();
+  private Map<BridgeAddress, BridgeAddress> owners = Map.of();
 
   /** A contract of the deployment, with its code if a release has that code. */
   public record Item(CodeCheck check, Optional<DeployedCode> code) {
@@ -86,8 +82,7 @@ public final class ContractInventory {
             .events(chain.bridge(), TokenBridge.BRIDGEDREGISTERED_EVENT)
             .upTo(start.block())
             .stream()
-            .map(log ->
-                BridgeAddress.fromHex(TokenBridge.getBridgedRegisteredEventFromLog(log).token))
+            .map(log -> TokenBridgeReader.BRIDGED_REGISTERED.decode(log).token())
             .toList();
     // The RPC may have pruned the first block's state during the scan.
     PinnedChain pinned = start.advance();
@@ -190,7 +185,7 @@ public final class ContractInventory {
     }
 
     private void addStakeModule() throws IOException {
-      BridgeAddress module = callAddressView(pinned.registry().stakeModule());
+      BridgeAddress module = pinned.read(pinned.registryReader().stakeModule());
       if (module.equals(BridgeAddress.ZERO)) {
         return;
       }
@@ -210,15 +205,12 @@ public final class ContractInventory {
 
     /** Any key can create an account, so only those of the current validator set are read. */
     private void addValidatorAccounts() throws IOException {
-      BigInteger epoch = callView(pinned.registry().epoch());
-      if (epoch.signum() == 0) {
-        return;
-      }
-      Map<String, BridgeAddress> current = new LinkedHashMap<>();
-      for (var validator : ContractState.tableOf(pinned.registry(), epoch).validators()) {
-        String key = validator.bridgeKey;
+
+      Map<BridgeAddress, BridgeAddress> current = new LinkedHashMap<>();
+      for (var validator : pinned.validators()) {
+        BridgeAddress key = validator.key();
         BridgeAddress owner = owners.get(key);
-        current.put(key, owner != null ? owner : callAddressView(pinned.registry().ownerOf(key)));
+        current.put(key, owner != null ? owner : pinned.read(pinned.registryReader().ownerOf(key)));
       }
       owners = current;
       for (BridgeAddress account : current.values().stream().distinct().toList()) {

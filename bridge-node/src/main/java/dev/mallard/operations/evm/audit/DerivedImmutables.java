@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.audit;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.TypedData;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.PinnedChain;
@@ -45,7 +43,8 @@ final class DerivedImmutables {
       case "inbox" -> Optional.of(file.inbox().toHex());
       case "bridge" -> Optional.of(file.bridge().toHex());
       case "domain" -> Optional.of(TypedData.domain(file.id(), address).toHex());
-      case "delaySeconds" -> Optional.of(callView(chain.registry().epochSecondsMin()).toString(16));
+      case "delaySeconds" ->
+          Optional.of(chain.read(chain.registryReader().epochSecondsMin()).toString(16));
       case "bridgedCodeHash" -> Optional.of(Hash.sha3(tokenCreationCode(code)));
       case "bridgedCode" -> Optional.of(dataContract(address, tokenCreationCode(code)));
       default -> Optional.empty();

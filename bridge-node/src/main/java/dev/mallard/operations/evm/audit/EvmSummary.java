@@ -1,11 +1,9 @@
 package dev.mallard.operations.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
-import dev.mallard.contracts.StakeRegistry;
-import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.price.PriceNotices;
 import dev.mallard.operations.evm.stake.CoverageReader;
@@ -29,12 +27,12 @@ final class EvmSummary {
 
   static AuditReport.Chain read(PinnedChain pinned, RsmId remote, List<CodeCheck> code)
       throws IOException {
-    StakeRegistry registry = pinned.registry();
-    BigInteger epoch = callView(registry.epoch());
-    List<StakeRegistry.Validator> set =
-        epoch.signum() == 0 ? List.of() : ContractState.tableOf(registry, epoch).validators();
+    StakeRegistryReader registry = pinned.registryReader();
+    BigInteger epoch = pinned.read(registry.epoch());
+    List<ValidatorSet.Member> set =
+        epoch.signum() == 0 ? List.of() : pinned.read(registry.table(epoch)).members();
     BigInteger stake =
-        set.stream().map(validator -> validator.stake).reduce(BigInteger.ZERO, BigInteger::add);
+        set.stream().map(ValidatorSet.Member::stake).reduce(BigInteger.ZERO, BigInteger::add);
     boolean hasLimits = pinned.version().has(STAKE_LIMITS);
     return new AuditReport.Chain(
         pinned.id(),
@@ -42,8 +40,8 @@ final class EvmSummary {
         pinned.time(),
         epoch.longValueExact(),
         set.size(),
-        hasLimits ? stake.subtract(callView(registry.slashed())) : stake,
-        hasLimits ? Optional.of(callView(registry.stakeFloor())) : Optional.empty(),
+        hasLimits ? stake.subtract(pinned.read(registry.slashed())) : stake,
+        hasLimits ? Optional.of(pinned.read(registry.stakeFloor())) : Optional.empty(),
         pinned.trustedUntil(remote),
         roles(pinned, code),
         code,
@@ -58,7 +56,7 @@ final class EvmSummary {
 
   private static AuditReport.ValidatorSource validatorSource(PinnedChain pinned)
       throws IOException {
-    Optional<StakeModule> module = StakeModule.of(pinned.chain(), pinned.registry());
+    Optional<StakeModule> module = StakeModule.of(pinned, pinned.registryReader());
     return new AuditReport.ValidatorSource(
         CoverageReader.forAudit(pinned),
         module.isEmpty()
@@ -69,9 +67,9 @@ final class EvmSummary {
   private static List<AuditReport.Roles> roles(PinnedChain pinned, List<CodeCheck> code)
       throws IOException {
     List<AuditReport.Roles> roles = new ArrayList<>();
-    for (var contract : pinned.guarded().entrySet()) {
-      BridgeAddress admin = callAddressView(contract.getValue().admin());
-      BridgeAddress guardian = callAddressView(contract.getValue().guardian());
+    for (var contract : pinned.guardedReaders().entrySet()) {
+      BridgeAddress admin = pinned.read(contract.getValue().admin());
+      BridgeAddress guardian = pinned.read(contract.getValue().guardian());
       boolean isCouncil =
           code.stream()
               .anyMatch(one ->

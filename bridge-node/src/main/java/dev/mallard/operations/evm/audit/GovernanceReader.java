@@ -2,15 +2,13 @@ package dev.mallard.operations.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OWN_SET_EXPIRY;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.contracts.Council;
-import dev.mallard.contracts.TokenBridge;
+import dev.mallard.chain.evm.internal.contracts.CouncilReader;
+import dev.mallard.chain.evm.internal.contracts.GuardedReader;
 import dev.mallard.operations.evm.admin.CallNotes;
 import dev.mallard.operations.evm.admin.CouncilCall;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.client.TrustReader;
 import dev.mallard.operations.evm.price.PriceNotices;
@@ -46,7 +44,7 @@ public final class GovernanceReader {
   private final List<Notice> notices = new ArrayList<>();
 
   /** The proposals that may have amounts, by the index of their notice. */
-  private final Map<Integer, Council.Proposal> proposals = new TreeMap<>();
+  private final Map<Integer, CouncilReader.Proposal> proposals = new TreeMap<>();
 
   private GovernanceReader(PinnedChain pinned) {
     this.pinned = pinned;
@@ -74,7 +72,7 @@ public final class GovernanceReader {
       Map<BridgeAddress, TokenMetadata> tokens)
       throws IOException {
     GovernanceReader reader = new GovernanceReader(pinned);
-    Map<String, TokenBridge> guarded = pinned.guarded();
+    Map<String, GuardedReader> guarded = pinned.guardedReaders();
     for (RsmId remote : remotes) {
       reader.readReplacement(remote);
       reader.readRewind(remote);
@@ -113,7 +111,7 @@ public final class GovernanceReader {
       return;
     }
     BigInteger id = BigInteger.valueOf(remote.value());
-    var recovery = ContractState.recoveryOf(pinned.inbox(), id);
+    var recovery = pinned.read(pinned.inboxReader().recoveryOf(id));
     if (recovery.isUnwinding()) {
       add(
           Kind.REWIND,
@@ -143,21 +141,21 @@ public final class GovernanceReader {
 
   private void readOwnSetExpiry(RsmId remote) throws IOException {
     BigInteger seconds =
-        callView(pinned.outbox().confirmedSetExpiry(BigInteger.valueOf(remote.value())));
+        pinned.read(pinned.outboxReader().confirmedSetExpiry(BigInteger.valueOf(remote.value())));
     Instant end = ChainTime.instant(seconds);
     if (seconds.signum() != 0 && end.isBefore(now)) {
       notices.add(Notice.ownSetExpiry(pinned.id(), remote, end, wording(remote).hasTokens()));
     }
   }
 
-  private void readPause(String name, TokenBridge contract, RsmId remote) throws IOException {
+  private void readPause(String name, GuardedReader contract, RsmId remote) throws IOException {
     BigInteger id = BigInteger.valueOf(remote.value());
-    if (!callView(contract.isPaused(id))) {
+    if (!pinned.read(contract.isPaused(id))) {
       return;
     }
     Optional<Instant> until =
         pinned.version().has(NOTICE)
-            ? Optional.of(ChainTime.instant(callView(contract.pausedUntil(id))))
+            ? Optional.of(ChainTime.instant(pinned.read(contract.pausedUntil(id))))
             : Optional.empty();
     if (until.map(now::isBefore).orElse(true)) {
       String end = until.map(time -> " until " + time).orElse("");
@@ -172,9 +170,8 @@ public final class GovernanceReader {
    */
   private void readCouncil(String admin, int proposalsMax) {
     try {
-      Optional<Council> council = pinned.council(admin);
-      if (council.isPresent()) {
-        readProposals(council.get(), proposalsMax);
+      if (pinned.council(admin).isPresent()) {
+        readProposals(new CouncilReader(BridgeAddress.fromHex(admin)), proposalsMax);
       }
     } catch (IOException | RuntimeException failed) {
       addUnread("not all proposals of administrator " + admin + " could be read");
@@ -186,28 +183,30 @@ public final class GovernanceReader {
    * older ones are left unread. Proposals expire in the order of their ids, so the first expired
    * one ends the search.
    */
-  private void readProposals(Council council, int proposalsMax) throws IOException {
-    long count = callView(council.count()).longValueExact();
+  private void readProposals(CouncilReader council, int proposalsMax) throws IOException {
+    long count = pinned.read(council.count());
     for (long id = count; id > 0; id--) {
       if (count - id == proposalsMax) {
         addUnread("council proposal " + id + " and older ones are not read, and may be open");
         return;
       }
-      Council.Proposal proposal = callView(council.proposal(BigInteger.valueOf(id)));
-      if (ChainTime.instant(proposal.closesAt).isBefore(now)) {
+      CouncilReader.Proposal proposal = pinned.read(council.proposal(id));
+      if (ChainTime.instant(proposal.closesAt()).isBefore(now)) {
         return;
       }
-      if (!proposal.isMade) {
+      if (!proposal.isMade()) {
         addProposal(id, proposal);
       }
     }
   }
 
-  private void addProposal(long id, Council.Proposal proposal) {
+  private void addProposal(long id, CouncilReader.Proposal proposal) {
     Optional<Instant> ready =
-        Optional.of(proposal.readyAt).filter(time -> time.signum() != 0).map(ChainTime::instant);
+        Optional.of(proposal.readyAt()).filter(time -> time.signum() != 0).map(ChainTime::instant);
     String call =
-        CouncilCall.describe(CouncilCall.nameOf(pinned.file(), proposal.target), proposal.data);
+        CouncilCall.describe(
+            CouncilCall.nameOf(pinned.file(), proposal.target().toHex()),
+            proposal.data().toArray());
     String text =
         "council proposal "
             + id
@@ -227,8 +226,9 @@ public final class GovernanceReader {
    */
   private void appendAmounts(ProposalTokens tokens) {
     proposals.forEach((index, proposal) -> {
-      String contract = CouncilCall.nameOf(pinned.file(), proposal.target);
-      String amounts = CallNotes.read(tokens::metadata, contract, proposal.data).amounts();
+      String contract = CouncilCall.nameOf(pinned.file(), proposal.target().toHex());
+      String amounts =
+          CallNotes.read(tokens::metadata, contract, proposal.data().toArray()).amounts();
       Notice exact = notices.get(index);
       notices.set(
           index, new Notice(exact.kind(), exact.remote(), exact.time(), exact.text() + amounts));

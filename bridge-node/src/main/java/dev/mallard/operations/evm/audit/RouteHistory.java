@@ -6,6 +6,7 @@ import dev.mallard.chain.TokenTransfer;
 import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenRoute;
@@ -48,7 +49,7 @@ final class RouteHistory {
   /** The events that this class reads, besides those that change the route's intake. */
   private static final List<Hash32> EVENTS =
       List.of(
-          topicOf(TokenRoute.TRANSFERREJECTED_EVENT),
+          TokenRouteReader.TRANSFER_REJECTED.topic(),
           Kind.DELAYED.topic(),
           Kind.REFUND_DELAYED.topic(),
           Kind.CANCELLED.topic(),
@@ -109,10 +110,9 @@ final class RouteHistory {
     }
   }
 
-  private void onRejected(TokenRoute.TransferRejectedEventResponse event) {
-    if (event.source.longValue() == remote.value()) {
-      records.onRejected(
-          Hash32.of(event.transfer), event.index.longValue(), event.message.longValue());
+  private void onRejected(TokenRouteReader.Rejected event) {
+    if (event.source() == remote.value()) {
+      records.onRejected(event.transfer(), event.index(), event.message());
     }
   }
 
@@ -139,7 +139,7 @@ final class RouteHistory {
       entries.forEach(log -> onSent(SentSearch.read(pinned.file(), log)));
       payouts.forEach(this::onPayout);
       for (Log log : EventLogs.of(events, address, TokenRoute.TRANSFERREJECTED_EVENT)) {
-        onRejected(TokenRoute.getTransferRejectedEventFromLog(log));
+        onRejected(TokenRouteReader.TRANSFER_REJECTED.decode(log));
       }
       net = net.add(intake);
       nextBlock = last + 1;

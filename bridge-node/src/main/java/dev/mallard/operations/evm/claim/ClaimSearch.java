@@ -1,9 +1,8 @@
 package dev.mallard.operations.evm.claim;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
@@ -52,15 +51,15 @@ public final class ClaimSearch {
    *     chain may have sent
    */
   public List<Claimable> find(Optional<TransferEntry> only) throws IOException {
-    Map<Hash32, List<byte[]>> causes = openCausesBySubject();
+    Map<Hash32, List<Hash32>> causes = openCausesBySubject();
     RefundGas gas = only.isPresent() ? RefundGas.UNLIMITED : RefundGas.LIMITED;
     List<Claimable> found = new ArrayList<>();
     for (Map.Entry<Hash32, Sent> proof : proofs(causes.keySet()).entrySet()) {
       Sent sent = proof.getValue();
-      for (byte[] cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
+      for (Hash32 cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
         if (only.isEmpty() || sent.logged().isAbout(only.get())) {
           boolean isForRefund = !proof.getKey().equals(sent.hash());
-          found.add(new Claim(deployment, cause, sent, isForRefund).toClaimable(gas));
+          found.add(new Claim(deployment, cause.toBytes(), sent, isForRefund).toClaimable(gas));
         }
       }
     }
@@ -72,20 +71,20 @@ public final class ClaimSearch {
     return found;
   }
 
-  private Claimable forged(byte[] cause) {
+  private Claimable forged(Hash32 cause) {
     return new Claimable.Blocked(
-        ClaimText.forged(Hash32.of(cause), new StreamId(deployment.id(), streams.remote())));
+        ClaimText.forged(cause, new StreamId(deployment.id(), streams.remote())));
   }
 
-  private Map<Hash32, List<byte[]>> openCausesBySubject() throws IOException {
-    Map<Hash32, List<byte[]>> causes = new LinkedHashMap<>();
+  private Map<Hash32, List<Hash32>> openCausesBySubject() throws IOException {
+    Map<Hash32, List<Hash32>> causes = new LinkedHashMap<>();
     Set<Hash32> seen = new HashSet<>();
     for (Log log : deployment.events(deployment.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
-      Outbox.ClaimOpenedEventResponse opened = Outbox.getClaimOpenedEventFromLog(log);
-      if (opened.chain.equals(remote) && seen.add(Hash32.of(opened.cause))) {
-        Hash32 subject = Hash32.of(callView(deployment.outbox().claims(remote, opened.cause)));
+      var opened = OutboxReader.CLAIM_OPENED.decode(log);
+      if (opened.chain().equals(remote) && seen.add(opened.cause())) {
+        Hash32 subject = deployment.read(deployment.outboxReader().claims(remote, opened.cause()));
         if (!subject.equals(Hash32.ZERO)) {
-          causes.computeIfAbsent(subject, first -> new ArrayList<>()).add(opened.cause);
+          causes.computeIfAbsent(subject, first -> new ArrayList<>()).add(opened.cause());
         }
       }
     }

@@ -2,14 +2,13 @@ package dev.mallard.operations.evm.claim;
 
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.contracts.Inbox;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,7 @@ public final class DeliverySearch {
   private final long last;
 
   /** The delivery that is read next, once the one before it has supplied the accumulator. */
-  private Optional<Inbox.DeliveredEventResponse> next = Optional.empty();
+  private Optional<Log> next = Optional.empty();
 
   private Optional<LoggedEntry> found = Optional.empty();
   private int entriesRead;
@@ -53,25 +52,27 @@ public final class DeliverySearch {
   }
 
   private boolean endsAt(Log log) throws IOException {
-    Inbox.DeliveredEventResponse delivery = Inbox.getDeliveredEventFromLog(log);
-    long wanted = next.map(later -> later.firstIndex.longValue() - 1).orElse(last);
+    InboxReader.Delivered delivery = InboxReader.DELIVERED.decode(log);
+    long wanted =
+        next.map(later -> InboxReader.DELIVERED.decode(later).firstIndex() - 1).orElse(last);
     // This also skips the deliveries that a rewind has undone.
-    if (delivery.firstIndex.longValue() > wanted) {
+    if (delivery.firstIndex() > wanted) {
       return false;
     }
     if (next.isPresent()) {
-      search(next.get(), Hash32.of(delivery.acc));
+      search(next.get(), delivery.acc());
     }
-    next = Optional.of(delivery);
-    if (found.isEmpty() && delivery.firstIndex.equals(BigInteger.ONE)) {
-      search(delivery, Hash32.ZERO);
+    next = Optional.of(log);
+    if (found.isEmpty() && delivery.firstIndex() == 1) {
+      search(log, Hash32.ZERO);
       return true;
     }
     return found.isPresent();
   }
 
-  private void search(Inbox.DeliveredEventResponse delivery, Hash32 accBefore) throws IOException {
-    entriesRead += delivery.outcomes.length;
+  private void search(Log log, Hash32 accBefore) throws IOException {
+    InboxReader.Delivered delivery = InboxReader.DELIVERED.decode(log);
+    entriesRead += delivery.outcomes().size();
     if (entriesRead > ENTRIES_MAX) {
       throw new IOException(
           "the search of "
@@ -82,12 +83,12 @@ public final class DeliverySearch {
     }
     List<LoggedEntry> entries = new ArrayList<>();
     Hash32 acc = accBefore;
-    for (OutboxEntry entry : deliveries.contents(EvmDeliveryLog.decode(delivery.log)).entries()) {
+    for (OutboxEntry entry : deliveries.contents(EvmDeliveryLog.decode(log)).entries()) {
       acc = new KeccakAccumulator().extend(stream, acc, entry);
       entries.add(new LoggedEntry(stream, entry, acc));
     }
-    if (!acc.equals(Hash32.of(delivery.acc))) {
-      throw deliveries.lacks("the entries of transaction " + delivery.log.getTransactionHash());
+    if (!acc.equals(delivery.acc())) {
+      throw deliveries.lacks("the entries of transaction " + log.getTransactionHash());
     }
     found =
         entries.reversed().stream()

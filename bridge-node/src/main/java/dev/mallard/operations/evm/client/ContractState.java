@@ -13,7 +13,11 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 
-/** Calls the views that return several values, and names those values. Times are in seconds. */
+/**
+ * Calls the wrappers' views that return several values, and names those values. Times are in
+ * seconds. Only the classes that {@code ReaderRules} exempts may use it; all others use the
+ * readers.
+ */
 public final class ContractState {
   private ContractState() {}
 
@@ -25,14 +29,6 @@ public final class ContractState {
     return new Outgoing(values.component1(), Hash32.of(values.component2()));
   }
 
-  /** The limits of a stream's bundles. */
-  public record Limits(BigInteger gasMax, BigInteger entriesMax, BigInteger payloadBytesMax) {}
-
-  public static Limits limits(Outbox contract, BigInteger destination) throws IOException {
-    var values = callView(contract.limits(destination));
-    return new Limits(values.component1(), values.component2(), values.component3());
-  }
-
   /** The centre of the allowed prices; all values are zero before the first price. */
   public record PriceCentre(BigInteger setAt, BigInteger weiPerGas, BigInteger messageGas) {}
 
@@ -40,14 +36,6 @@ public final class ContractState {
       throws IOException {
     var values = callView(contract.priceBounds(destination));
     return new PriceCentre(values.component1(), values.component2(), values.component3());
-  }
-
-  /** The announced replacement of a validator set; the times are zero without one. */
-  public record Replacement(BigInteger announcedAt, BigInteger readyAt) {}
-
-  public static Replacement replacementOf(Outbox contract, BigInteger remote) throws IOException {
-    var values = callView(contract.replacementOf(remote));
-    return new Replacement(values.component1(), values.component2());
   }
 
   /** A remote validator's unclaimed fees. */
@@ -89,17 +77,6 @@ public final class ContractState {
         values.component5());
   }
 
-  /** A remote validator set, which may be forged. */
-  public record RemoteTable(
-      List<String> keys, List<BigInteger> stakes, BigInteger u, BigInteger r) {}
-
-  public static RemoteTable stakeTable(Inbox contract, BigInteger source, BigInteger epoch)
-      throws IOException {
-    var values = callView(contract.stakeTable(source, epoch));
-    return new RemoteTable(
-        values.component1(), values.component2(), values.component3(), values.component4());
-  }
-
   /** One member of a remote validator set. */
   public record RemoteValidator(String key, BigInteger stake, BigInteger total) {}
 
@@ -115,14 +92,6 @@ public final class ContractState {
   public static Table tableOf(StakeRegistry contract, BigInteger epoch) throws IOException {
     var values = callView(contract.table(epoch));
     return new Table(values.component1(), values.component2(), values.component3());
-  }
-
-  /** When an epoch began. */
-  public record StoredEpoch(String table, BigInteger startedAt) {}
-
-  public static StoredEpoch epochOf(StakeRegistry contract, BigInteger epoch) throws IOException {
-    var values = callView(contract.epochs(epoch));
-    return new StoredEpoch(values.component1(), values.component2());
   }
 
   /** A key's bond, and its successor in the list of candidates. */
@@ -149,15 +118,6 @@ public final class ContractState {
   public static Origin homeOf(TokenBridge contract, String token) throws IOException {
     var values = callView(contract.homeOf(token));
     return new Origin(values.component1(), values.component2());
-  }
-
-  /** A rate limit, whose capacity is zero if none is set. */
-  public record Limit(BigInteger capacity, BigInteger perSecond, BigInteger room) {}
-
-  public static Limit limitOf(TokenBridge contract, String token, BigInteger source)
-      throws IOException {
-    var values = callView(contract.limitOf(token, source));
-    return new Limit(values.component1(), values.component2(), values.component3());
   }
 
   /** The stake that approves a proposal. */

@@ -1,10 +1,6 @@
 package dev.mallard.operations.evm.client;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.Printable;
@@ -12,10 +8,17 @@ import dev.mallard.chain.TypedData;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.contracts.CouncilReader;
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
+import dev.mallard.chain.evm.internal.contracts.GuardedReader;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
-import dev.mallard.chain.evm.internal.contracts.View;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
@@ -39,7 +42,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -48,13 +50,13 @@ import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 import org.web3j.tx.Contract;
-import org.web3j.utils.Numeric;
 
 /**
  * Mallard's contracts on one chain, as a chain file names them, with a client for that chain. It
  * reads their views and logs and encodes calls. Closing it closes the client.
  */
-public sealed class DeployedChain implements AutoCloseable permits WritableChain, PinnedChain {
+public sealed class DeployedChain implements ContractViews, AutoCloseable
+    permits WritableChain, PinnedChain {
   /** Bounds a revert reason, which a token chooses. */
   private static final int REASON_CHARS_MAX = 200;
 
@@ -84,20 +86,26 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
   /** Returns the address of the Outbox that a StakeRegistry belongs to. */
   public static BridgeAddress outboxOf(BridgeAddress registry, ChainClient chain)
       throws IOException {
-    return callAddressView(chain.load(StakeRegistry::load, registry.toHex()).outbox());
+    return ContractViews.latest(chain).read(new StakeRegistryReader(registry).outbox());
   }
 
   public ChainFile file() {
     return file;
   }
 
-  /** Names the chain's endpoint, for a message about data that it lacks. */
+  @Override
   public String rpcLabel() {
     return "the RPC of " + file.label() + " at " + chain.node().name();
   }
 
+  @Override
   public ChainClient chain() {
     return chain;
+  }
+
+  @Override
+  public DefaultBlockParameter viewBlock() {
+    return viewBlock;
   }
 
   /** Returns the unit of the native token, with its symbol if that is known. */
@@ -130,23 +138,25 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return bridge;
   }
 
+  public OutboxReader outboxReader() {
+    return new OutboxReader(file.outbox());
+  }
+
+  public InboxReader inboxReader() {
+    return new InboxReader(file.inbox());
+  }
+
+  public StakeRegistryReader registryReader() {
+    return new StakeRegistryReader(file.registry());
+  }
+
+  public TokenBridgeReader bridgeReader() {
+    return new TokenBridgeReader(file.bridge());
+  }
+
   /** Returns the reader of the TokenBridge's payouts. */
   public PayoutReader payouts() {
     return PayoutReader.ofBridge(id(), file.bridge());
-  }
-
-  /**
-   * Calls a view at the block that this instance reads.
-   *
-   * @throws RefusedException if the call reverts
-   */
-  public <T> T read(View<T> view) throws IOException {
-    String result = chain.reader().sendCall(view.contract().toHex(), view.data(), viewBlock);
-    try {
-      return view.decode(Numeric.hexStringToByteArray(Objects.requireNonNullElse(result, "0x")));
-    } catch (IOException malformed) {
-      throw new IOException(rpcLabel() + ": " + malformed.getMessage(), malformed);
-    }
   }
 
   /**
@@ -165,18 +175,25 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
     return contract;
   }
 
+  /** Returns the Outbox, the Inbox and, if the file names one, the TokenBridge, by name. */
+  public SequencedMap<String, GuardedReader> guardedReaders() {
+    SequencedMap<String, GuardedReader> guarded = new LinkedHashMap<>();
+    guarded.put("Outbox", outboxReader());
+    guarded.put("Inbox", inboxReader());
+    if (!file.bridge().equals(BridgeAddress.ZERO)) {
+      guarded.put("TokenBridge", bridgeReader());
+    }
+    return guarded;
+  }
+
   /**
-   * Returns the Outbox, the Inbox and, if the file names one, the TokenBridge, by name. All three
-   * inherit the administrator's and guardian's functions, so the TokenBridge wrapper serves for
-   * each.
+   * Returns wrappers of the {@link #guardedReaders} contracts. All three inherit the
+   * administrator's and guardian's functions, so the TokenBridge wrapper serves for each.
    */
   public SequencedMap<String, TokenBridge> guarded() {
     SequencedMap<String, TokenBridge> guarded = new LinkedHashMap<>();
-    guarded.put("Outbox", load(TokenBridge::load, file.outbox()));
-    guarded.put("Inbox", load(TokenBridge::load, file.inbox()));
-    if (!file.bridge().equals(BridgeAddress.ZERO)) {
-      guarded.put("TokenBridge", bridge);
-    }
+    guardedReaders()
+        .forEach((name, reader) -> guarded.put(name, load(TokenBridge::load, reader.contract())));
     return guarded;
   }
 
@@ -188,8 +205,8 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
   /** Returns the distinct administrators of the Outbox, the Inbox and the TokenBridge. */
   public Set<String> admins() throws IOException {
     Set<String> admins = new LinkedHashSet<>();
-    for (TokenBridge contract : guarded().values()) {
-      admins.add(callView(contract.admin()));
+    for (GuardedReader contract : guardedReaders().values()) {
+      admins.add(read(contract.admin()).toHex());
     }
     return admins;
   }
@@ -199,27 +216,31 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    * chain's validators.
    */
   public Optional<Council> council(String admin) throws IOException {
-    Council council = load(Council::load, BridgeAddress.fromHex(admin));
-    return isCouncilOf(file.registry(), council) ? Optional.of(council) : Optional.empty();
+    BridgeAddress address = BridgeAddress.fromHex(admin);
+    return isCouncilOf(this, file.registry(), address)
+        ? Optional.of(load(Council::load, address))
+        : Optional.empty();
   }
 
   /** Returns whether the administrator of a StakeRegistry is the council of its validators. */
   public static boolean hasCouncil(BridgeAddress registry, ChainClient chain) throws IOException {
-    String admin = callView(chain.load(Outbox::load, outboxOf(registry, chain).toHex()).admin());
-    return isCouncilOf(registry, chain.load(Council::load, admin));
+    ContractViews views = ContractViews.latest(chain);
+    return isCouncilOf(
+        views, registry, views.read(new OutboxReader(outboxOf(registry, chain)).admin()));
   }
 
-  private static boolean isCouncilOf(BridgeAddress registry, Council council) throws IOException {
-    return callViewIfImplemented(council.registry())
-        .filter(named -> isSame(named, registry.toHex()))
-        .isPresent();
+  private static boolean isCouncilOf(
+      ContractViews views, BridgeAddress registry, BridgeAddress admin) throws IOException {
+    return views
+        .readIfImplemented(new CouncilReader(admin).registry())
+        .equals(Optional.of(registry));
   }
 
   /** Returns an account's balance of a token; address zero is the native token. */
   public BigInteger balance(BridgeAddress token, BridgeAddress account) throws IOException {
     return token.equals(BridgeAddress.ZERO)
         ? chain.balance(account.toHex(), viewBlock)
-        : callView(token(token).balanceOf(account.toHex()));
+        : read(new Erc20Reader(token).balanceOf(account));
   }
 
   /**
@@ -235,10 +256,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
       String reason =
           Printable.cut(Printable.of(String.valueOf(reverted.getMessage())), REASON_CHARS_MAX);
       return new Lookup.Unavailable<>("the token's balanceOf reverts (" + reason + ")");
-    } catch (IOException failure) {
-      if (token.equals(BridgeAddress.ZERO) || !ContractViews.isUndecodable(failure)) {
-        throw failure;
-      }
+    } catch (UndecodableException malformed) {
       return new Lookup.Unavailable<>("the token's balanceOf returns no number");
     }
   }
@@ -249,20 +267,20 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    */
   public Optional<BridgeAddress> wrapped(BigInteger origin, BridgeAddress token)
       throws IOException {
-    return Optional.of(callAddressView(bridge.bridged(origin, token.toHex())))
+    return Optional.of(read(bridgeReader().bridged(origin, token)))
         .filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   public Optional<RateLimit> limit(BridgeAddress token, BigInteger from) throws IOException {
-    var limit = ContractState.limitOf(bridge, token.toHex(), from);
+    var limit = read(bridgeReader().limitOf(token, from));
     return Optional.of(new RateLimit(limit.capacity(), limit.perSecond(), limit.room()))
         .filter(set -> set.capacity().signum() != 0);
   }
 
   /** Returns the number of entries that the Inbox has accepted from a chain. */
   public long acceptedFrom(DeployedChain source) throws IOException {
-    return ContractState.incoming(inbox, source.number()).count().longValueExact();
+    return read(inboxReader().stream(source.number())).count();
   }
 
   /** Returns the version of the deployed contracts. */
@@ -277,7 +295,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    * Returns the epoch in which the stream to a chain begins, or zero while that stream is not open.
    */
   public BigInteger firstEpoch(BigInteger remote) throws IOException {
-    return callView(outbox.firstEpoch(remote));
+    return read(outboxReader().firstEpoch(remote));
   }
 
   /**
@@ -312,7 +330,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    */
   public BridgeAddress outboxAt(BigInteger remote) throws IOException {
     try {
-      return callAddressView(outbox.outboxAt(remote));
+      return read(outboxReader().outboxAt(remote));
     } catch (IOException failed) {
       // Reading the version downloads the Outbox's code, so only a failure is worth it.
       if (version().has(OPENING)) {
@@ -327,7 +345,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    * zero if none is registered.
    */
   public BridgeAddress peer(BigInteger remote) throws IOException {
-    return callAddressView(bridge.peers(remote));
+    return read(bridgeReader().peers(remote));
   }
 
   /**
@@ -354,8 +372,9 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   /** Returns how far the Inbox has accepted the stream from a chain. */
   public InboxStream inboxStream(RsmId source) throws IOException {
-    var stream = ContractState.incoming(inbox, BigInteger.valueOf(source.value()));
-    return new InboxStream(new StreamPosition(stream.count(), stream.acc()), 0, stream.epoch());
+    var stream = read(inboxReader().stream(BigInteger.valueOf(source.value())));
+    return new InboxStream(
+        new StreamPosition(BigInteger.valueOf(stream.count()), stream.acc()), 0, stream.epoch());
   }
 
   /**
@@ -363,7 +382,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
    * contract reports an expiry of zero both for an unknown chain and for a set that names it.
    */
   public Optional<Instant> trustedUntil(RsmId source) throws IOException {
-    BigInteger end = callView(inbox.tableEnd(BigInteger.valueOf(source.value())));
+    BigInteger end = read(inboxReader().tableEnd(BigInteger.valueOf(source.value())));
     return end.signum() != 0 || receivesFrom(source)
         ? Optional.of(ChainTime.instant(end))
         : Optional.empty();
@@ -376,6 +395,12 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
   public Registry finalRegistry() throws IOException {
     return new RegistryReader(file.id(), file.registry(), List.of(file.rpc()), chain.profile())
         .read();
+  }
+
+  /** Returns the members of the current validator set; none before the first epoch. */
+  public List<ValidatorSet.Member> validators() throws IOException {
+    BigInteger epoch = read(registryReader().epoch());
+    return epoch.signum() == 0 ? List.of() : read(registryReader().table(epoch)).members();
   }
 
   /** Returns the current epoch's number as of the newest finalized block. */
@@ -409,7 +434,7 @@ public sealed class DeployedChain implements AutoCloseable permits WritableChain
 
   /** Returns an epoch's validator set, in the encoding with which other chains register it. */
   public byte[] tableUpdate(BigInteger epoch) throws IOException {
-    return callView(registry.tableUpdate(epoch));
+    return read(registryReader().tableUpdate(epoch)).toArray();
   }
 
   @Override

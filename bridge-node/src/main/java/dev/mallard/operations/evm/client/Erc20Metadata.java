@@ -1,21 +1,15 @@
 package dev.mallard.operations.evm.client;
 
-import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
-
-import dev.mallard.contracts.BridgedToken;
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.operations.evm.chainfile.NativeToken;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.util.OptionalInt;
-import org.apache.tuweni.bytes.Bytes;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** Reads the optional metadata of ERC-20 tokens, which may return any data. */
 public final class Erc20Metadata {
-  private static final int WORD = 32;
 
   private Erc20Metadata() {}
 
@@ -46,62 +40,11 @@ public final class Erc20Metadata {
     if (address.equals(BridgeAddress.ZERO)) {
       return NativeToken.declared(deployment.file());
     }
-    BridgedToken token = deployment.token(address);
+    Erc20Reader token = new Erc20Reader(address);
+    ChainClient chain = deployment.chain();
     return new TokenMetadata(
-        text(callRaw(deployment.chain(), address, token.name())),
-        text(callRaw(deployment.chain(), address, token.symbol())),
-        number(
-            callRaw(deployment.chain(), address, token.decimals()), 0, TokenMetadata.DECIMALS_MAX));
-  }
-
-  /**
-   * Calls a token's view function and returns the undecoded result, or no bytes if the call
-   * reverts.
-   */
-  public static Bytes callRaw(ChainClient chain, BridgeAddress token, RemoteFunctionCall<?> view)
-      throws IOException {
-    try {
-      return Bytes.fromHexString(chain.call(token.toHex(), view.encodeFunctionCall()));
-    } catch (RefusedException notImplemented) {
-      return Bytes.EMPTY;
-    } catch (IllegalArgumentException notHex) {
-      throw new IOException(
-          "the RPC of " + chainLabel(chain.chainId()) + " returned invalid hex data", notHex);
-    }
-  }
-
-  /**
-   * Decodes a {@code string}, or a {@code bytes32} as some old tokens such as MKR return. Returns
-   * an empty string if the data is neither.
-   */
-  static String text(Bytes response) {
-    Bytes content = response;
-    if (response.size() != WORD) {
-      OptionalInt offset = number(response, 0, response.size());
-      if (offset.isEmpty()) {
-        return "";
-      }
-      int start = offset.getAsInt() + WORD;
-      OptionalInt length = number(response, offset.getAsInt(), response.size() - start);
-      if (length.orElse(0) == 0) {
-        return "";
-      }
-      content = response.slice(start, length.getAsInt());
-    }
-    return TokenMetadata.fit(new String(content.toArray(), StandardCharsets.UTF_8));
-  }
-
-  /**
-   * Decodes the ABI word at a byte offset. Returns empty if the data is too short or the value
-   * exceeds {@code max}.
-   */
-  private static OptionalInt number(Bytes response, int at, int max) {
-    if (response.size() - at < WORD) {
-      return OptionalInt.empty();
-    }
-    BigInteger word = response.slice(at, WORD).toUnsignedBigInteger();
-    return word.compareTo(BigInteger.valueOf(max)) <= 0
-        ? OptionalInt.of(word.intValue())
-        : OptionalInt.empty();
+        TokenMetadata.fit(ContractViews.tryRead(chain, token.name()).orElse("")),
+        TokenMetadata.fit(ContractViews.tryRead(chain, token.symbol()).orElse("")),
+        ContractViews.tryRead(chain, token.decimals()).orElse(OptionalInt.empty()));
   }
 }

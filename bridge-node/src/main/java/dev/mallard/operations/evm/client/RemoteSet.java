@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.client;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.ledger.NamedTable;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -14,7 +12,7 @@ public final class RemoteSet {
 
   /** Returns an epoch's validator set from the source's registry, or empty if there is none. */
   public static Optional<NamedTable> of(DeployedChain source, BigInteger epoch) throws IOException {
-    if (epoch.signum() == 0 || epoch.compareTo(callView(source.registry().epoch())) > 0) {
+    if (epoch.signum() == 0 || epoch.compareTo(source.read(source.registryReader().epoch())) > 0) {
       return Optional.empty();
     }
     return NamedTable.read(source.id(), Bytes.wrap(source.tableUpdate(epoch)));

@@ -5,6 +5,7 @@ import static dev.mallard.operations.evm.client.ContractViews.callView;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -23,11 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import org.web3j.abi.FunctionEncoder;
-import org.web3j.abi.datatypes.generated.Uint64;
-import org.web3j.crypto.Hash;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.utils.Numeric;
 
 /** Finds the entries of one stream in its Outbox's {@code Sent} logs. It caches nothing. */
 public record SentSearch(DeployedChain source, BigInteger destination) {
@@ -67,11 +64,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
    */
   public static BigInteger keptUntil(Inbox inbox, RsmId source, OutboxEntry entry)
       throws IOException {
-    // The Inbox's kept mapping is keyed by the hash of the ABI-encoded source id and entry.
-    String arguments =
-        FunctionEncoder.encodeConstructor(
-            List.of(new Uint64(source.value()), InboxCalls.entry(entry)));
-    return callView(inbox.kept(Hash.sha3(Numeric.hexStringToByteArray(arguments))));
+    return callView(inbox.kept(InboxReader.keyOf(source, entry).toBytes()));
   }
 
   /**
@@ -85,7 +78,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
 
   /** Returns the number of entries that the Outbox has sent. */
   public long count() throws IOException {
-    return ContractState.outgoing(source.outbox(), destination).count().longValueExact();
+    return source.read(source.outboxReader().stream(destination)).count();
   }
 
   /** Finds an entry that is known to have been sent. */

@@ -4,7 +4,6 @@ import static dev.mallard.chain.evm.ContractsFeature.LAPSING_NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.chain.evm.ContractsFeature.OWN_SET_EXPIRY;
 import static dev.mallard.chain.evm.ContractsFeature.SHARED_NOTICE;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.operations.family.model.IoFuture;
@@ -37,7 +36,7 @@ public final class TrustReader {
     // The own set's expiry matters only once the Inbox has accepted the remote chain as a source.
     Optional<Instant> ownEnd =
         version.has(OWN_SET_EXPIRY) && end.isPresent()
-            ? timeIfSet(callView(chain.outbox().confirmedSetExpiry(number)))
+            ? timeIfSet(chain.read(chain.outboxReader().confirmedSetExpiry(number)))
             : Optional.empty();
     return new SetTrust(
         chain.id(),
@@ -58,17 +57,17 @@ public final class TrustReader {
     // the opposite order, a local announcement made between the two calls would look like one by
     // the remote chain.
     boolean isUnderNotice =
-        version.has(SHARED_NOTICE) && callView(chain.outbox().isUnderNotice(number));
+        version.has(SHARED_NOTICE) && chain.read(chain.outboxReader().isUnderNotice(number));
     BigInteger ready =
         version.has(NOTICE)
-            ? ContractState.replacementOf(chain.outbox(), number).readyAt()
+            ? chain.read(chain.outboxReader().replacementOf(number)).readyAt()
             : BigInteger.ZERO;
     if (ready.signum() == 0) {
       return ReplacementNotice.none(isUnderNotice);
     }
     Optional<Instant> lapsesAt =
         version.has(LAPSING_NOTICE)
-            ? timeIfSet(ready.add(callView(chain.outbox().REPLACEMENT_SECONDS())))
+            ? timeIfSet(ready.add(chain.read(chain.outboxReader().replacementSeconds())))
             : Optional.empty();
     return ReplacementNotice.announced(ChainTime.instant(ready), lapsesAt, now);
   }

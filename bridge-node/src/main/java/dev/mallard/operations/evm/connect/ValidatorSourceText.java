@@ -1,8 +1,6 @@
 package dev.mallard.operations.evm.connect;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.stake.CoverageReader;
 import dev.mallard.operations.evm.stake.StakeModule;
@@ -28,15 +26,14 @@ public final class ValidatorSourceText {
   public static List<String> lines(DeployedChain chain, Set<BridgeAddress> excluded)
       throws IOException {
     String prefix = chain.file().title() + ": ";
-    List<String> keys = new ArrayList<>(CoverageReader.members(chain.registry()));
-    if (callView(chain.registry().epoch()).signum() == 0) {
-      for (Object candidate : callView(chain.registry().candidates())) {
-        keys.add(((StakeRegistry.Validator) candidate).bridgeKey);
-      }
-      keys.removeIf(key -> excluded.contains(BridgeAddress.fromHex(key)));
+    List<ValidatorSet.Member> members = new ArrayList<>(chain.validators());
+    if (chain.read(chain.registryReader().epoch()).signum() == 0) {
+      members.addAll(chain.read(chain.registryReader().candidates()));
+      members.removeIf(member -> excluded.contains(member.key()));
     }
+    List<BridgeAddress> keys = members.stream().map(ValidatorSet.Member::key).toList();
     StakeCoverage coverage = CoverageReader.ofKeys(chain, keys);
-    Optional<StakeModule> module = StakeModule.of(chain.chain(), chain.registry());
+    Optional<StakeModule> module = StakeModule.of(chain, chain.registryReader());
     if (module.isEmpty()) {
       return List.of(prefix + coverage.describe() + ".");
     }

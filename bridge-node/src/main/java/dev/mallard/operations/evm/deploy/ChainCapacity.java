@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.deploy;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.BundleLimits;
@@ -9,10 +7,9 @@ import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.DeliveryBudget;
 import dev.mallard.chain.evm.StateGas;
-import dev.mallard.contracts.Outbox;
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.Deployment;
@@ -49,30 +46,33 @@ public final class ChainCapacity {
   /** Returns the bounds on what a chain may send to another. */
   public static SourceLimits limitsTo(DeployedChain deployment, RsmId destination)
       throws IOException {
-    StakeRegistry registry = deployment.registry();
+    StakeRegistryReader registry = deployment.registryReader();
     boolean canLower = !hasVersion1Limits(deployment);
     BigInteger toArrive =
-        callView(registry.tableSeconds()).subtract(callView(registry.epochSecondsMax()));
+        deployment
+            .read(registry.tableSeconds())
+            .subtract(deployment.read(registry.epochSecondsMax()));
     return new SourceLimits(
         deployment.id(),
-        callView(registry.validatorsMax()).intValueExact(),
+        Math.toIntExact(deployment.read(registry.validatorsMax())),
         canLower
             ? recordedLimits(deployment, BigInteger.valueOf(destination.value()))
             : BundleLimits.V1,
         canLower,
-        isFree(deployment.outbox(), BigInteger.valueOf(destination.value())),
+        isFree(deployment, BigInteger.valueOf(destination.value())),
         new SourceLimits.Backlog(
             BACKLOG_GAS_MAX / MessagePrice.MESSAGE_GAS_MIN,
             !deployment.version().has(ContractsFeature.BACKLOG_IN_GAS),
             DeploymentCheck.seconds(toArrive).toSeconds()));
   }
 
-  private static boolean isFree(Outbox outbox, BigInteger destination) throws IOException {
-    BigInteger zero = BigInteger.ZERO;
+  private static boolean isFree(DeployedChain source, BigInteger destination) throws IOException {
+    OutboxReader outbox = source.outboxReader();
     // A quote reverts while the backlog is full.
-    return ContractState.priceBounds(outbox, destination).setAt().signum() != 0
-        && callViewIfImplemented(outbox.quote(destination, zero, zero, zero))
-            .equals(Optional.of(zero));
+    return source.read(outbox.priceBounds(destination)).setAt().signum() != 0
+        && source
+            .readIfImplemented(outbox.quote(destination, 0, 0, 0))
+            .equals(Optional.of(BigInteger.ZERO));
   }
 
   /**
@@ -176,11 +176,7 @@ public final class ChainCapacity {
    */
   public static BundleLimits recordedLimits(DeployedChain deployment, BigInteger remote)
       throws IOException {
-    var limits = ContractState.limits(deployment.outbox(), remote);
-    return new BundleLimits(
-        limits.entriesMax().intValueExact(),
-        limits.payloadBytesMax().intValueExact(),
-        limits.gasMax().longValueExact());
+    return deployment.read(deployment.outboxReader().limits(remote)).bundles();
   }
 
   private static void requireVersion1(

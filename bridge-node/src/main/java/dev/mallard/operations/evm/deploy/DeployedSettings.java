@@ -1,9 +1,5 @@
 package dev.mallard.operations.evm.deploy;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
-
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.stake.CustomSource;
 import dev.mallard.operations.evm.stake.Source;
@@ -25,9 +21,10 @@ public record DeployedSettings(DeployedChain deployment) {
   /** Checks that the Outbox has the given guardian. */
   public void requireGuardian(BridgeAddress guardian) throws IOException {
     if (deployment.isDeployed(deployment.outbox())) {
-      String present = callView(deployment.outbox().guardian());
-      if (!isSame(present, guardian.toHex())) {
-        throw new IOException("the contracts were deployed with the guardian " + present + REMEDY);
+      BridgeAddress present = deployment.read(deployment.outboxReader().guardian());
+      if (!present.equals(guardian)) {
+        throw new IOException(
+            "the contracts were deployed with the guardian " + present.toHex() + REMEDY);
       }
     }
   }
@@ -35,7 +32,7 @@ public record DeployedSettings(DeployedChain deployment) {
   /** Checks that the StakeRegistry has the given minimum bond, in wei. */
   public void requireBondMin(BigInteger bondMin) throws IOException {
     if (deployment.isDeployed(deployment.registry())) {
-      BigInteger present = callView(deployment.registry().bondMin());
+      BigInteger present = deployment.read(deployment.registryReader().bondMin());
       if (!present.equals(bondMin)) {
         throw new IOException(
             "the StakeRegistry was deployed with a minimum bond of "
@@ -48,7 +45,7 @@ public record DeployedSettings(DeployedChain deployment) {
   /** Checks that the StakeRegistry reads stake from the given source; empty stands for bonds. */
   public void requireSource(Optional<Source> source) throws IOException {
     if (deployment.isDeployed(deployment.registry())) {
-      Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
+      Optional<StakeModule> module = StakeModule.of(deployment, deployment.registryReader());
       if (module.isPresent() != source.isPresent()
           || (module.isPresent() && !reads(module.get(), source.orElseThrow()))) {
         throw new IOException(
@@ -60,7 +57,8 @@ public record DeployedSettings(DeployedChain deployment) {
   /** Checks that the StakeRegistry has the trusting period that follows from the named option. */
   public void requireTrustingPeriod(Duration period, String option) throws IOException {
     if (deployment.isDeployed(deployment.registry())
-        && callView(deployment.registry().tableSeconds()).longValueExact() != period.toSeconds()) {
+        && deployment.read(deployment.registryReader().tableSeconds()).longValueExact()
+            != period.toSeconds()) {
       throw new IOException("the StakeRegistry was deployed with another " + option + REMEDY);
     }
   }
@@ -77,7 +75,7 @@ public record DeployedSettings(DeployedChain deployment) {
   /** Checks that the StakeRegistry has the given minimum epoch length. */
   public void requireEpochMin(Duration length) throws IOException {
     if (deployment.isDeployed(deployment.registry())) {
-      BigInteger present = callView(deployment.registry().epochSecondsMin());
+      BigInteger present = deployment.read(deployment.registryReader().epochSecondsMin());
       if (!present.equals(BigInteger.valueOf(length.toSeconds()))) {
         throw new IOException(
             "the StakeRegistry was deployed with epochs of at least " + present + " s" + REMEDY);
@@ -91,8 +89,8 @@ public record DeployedSettings(DeployedChain deployment) {
    */
   public void requireNoMissingAdapter() throws IOException {
     if (deployment.isDeployed(deployment.registry())) {
-      String module = callView(deployment.registry().stakeModule());
-      if (isNonZero(module) && !deployment.chain().hasCode(module)) {
+      BridgeAddress module = deployment.read(deployment.registryReader().stakeModule());
+      if (!module.equals(BridgeAddress.ZERO) && !deployment.chain().hasCode(module.toHex())) {
         throw new IOException(
             "an earlier run stopped before it deployed the stake adapter: repeat it with the same"
                 + " --stake options");

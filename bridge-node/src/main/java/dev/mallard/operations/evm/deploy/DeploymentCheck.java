@@ -1,14 +1,11 @@
 package dev.mallard.operations.evm.deploy;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
-import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.contracts.Council;
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.contracts.CouncilReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -24,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * Verifies a chain file against its chain. It checks the chain ID and that the four contracts point
@@ -121,13 +117,13 @@ public final class DeploymentCheck {
    * function that returns the chain ID, which has a different name in each of the three.
    */
   private void checkPointers() throws IOException {
-    requireKind("outbox", file.outbox(), "Outbox", deployment.outbox().source());
-    requireKind("inbox", file.inbox(), "Inbox", deployment.inbox().destination());
-    requireKind("bridge", file.bridge(), "TokenBridge", deployment.bridge().chain());
+    requireKind("outbox", file.outbox(), "Outbox", deployment.outboxReader().source());
+    requireKind("inbox", file.inbox(), "Inbox", deployment.inboxReader().destination());
+    requireKind("bridge", file.bridge(), "TokenBridge", deployment.bridgeReader().chain());
     if (!findings.isEmpty()) {
       return;
     }
-    if (!isNonZero(callView(deployment.outbox().inbox()))) {
+    if (deployment.read(deployment.outboxReader().inbox()).equals(BridgeAddress.ZERO)) {
       add(
           Code.DEPLOYMENT_UNFINISHED,
           Severity.ERROR,
@@ -135,21 +131,22 @@ public final class DeploymentCheck {
           "repeat `mallard deploy`");
       return;
     }
-    requireSame("Outbox's inbox", deployment.outbox().inbox(), file.inbox());
-    requireSame("Outbox's registry", deployment.outbox().registry(), file.registry());
-    requireSame("Inbox's outbox", deployment.inbox().outbox(), file.outbox());
-    requireSame("StakeRegistry's outbox", deployment.registry().outbox(), file.outbox());
-    requireSame("TokenBridge's outbox", deployment.bridge().outbox(), file.outbox());
-    requireSame("TokenBridge's inbox", deployment.bridge().inbox(), file.inbox());
-    if (deployment.version().has(NOTICE) && isNonZero(callView(deployment.outbox().bridge()))) {
-      requireSame("Outbox's bridge", deployment.outbox().bridge(), file.bridge());
+    requireSame("Outbox's inbox", deployment.outboxReader().inbox(), file.inbox());
+    requireSame("Outbox's registry", deployment.outboxReader().registry(), file.registry());
+    requireSame("Inbox's outbox", deployment.inboxReader().outbox(), file.outbox());
+    requireSame("StakeRegistry's outbox", deployment.registryReader().outbox(), file.outbox());
+    requireSame("TokenBridge's outbox", deployment.bridgeReader().outbox(), file.outbox());
+    requireSame("TokenBridge's inbox", deployment.bridgeReader().inbox(), file.inbox());
+    if (deployment.version().has(NOTICE)
+        && !deployment.read(deployment.outboxReader().bridge()).equals(BridgeAddress.ZERO)) {
+      requireSame("Outbox's bridge", deployment.outboxReader().bridge(), file.bridge());
     }
   }
 
   private void requireKind(
-      String key, BridgeAddress address, String contract, RemoteFunctionCall<BigInteger> chainId)
+      String key, BridgeAddress address, String contract, View<BigInteger> chainId)
       throws IOException {
-    if (!callViewIfImplemented(chainId).equals(Optional.of(deployment.number()))) {
+    if (!deployment.readIfImplemented(chainId).equals(Optional.of(deployment.number()))) {
       add(
           Code.CONTRACT_ADDRESS,
           Severity.ERROR,
@@ -158,9 +155,9 @@ public final class DeploymentCheck {
     }
   }
 
-  private void requireSame(String subject, RemoteFunctionCall<String> view, BridgeAddress expected)
+  private void requireSame(String subject, View<BridgeAddress> view, BridgeAddress expected)
       throws IOException {
-    String found = callViewIfImplemented(view).orElse("unknown");
+    String found = deployment.readIfImplemented(view).map(BridgeAddress::toHex).orElse("unknown");
     if (!found.equalsIgnoreCase(expected.toHex())) {
       add(
           Code.DEPLOYMENT,
@@ -176,43 +173,46 @@ public final class DeploymentCheck {
       if (!chain.isContract(admin)) {
         continue;
       }
-      Council council = chain.load(Council::load, admin);
-      Optional<String> registry =
-          callViewIfImplemented(council.delaySeconds()).isPresent()
-              ? callViewIfImplemented(council.registry())
+      CouncilReader council = new CouncilReader(BridgeAddress.fromHex(admin));
+      Optional<BridgeAddress> registry =
+          deployment.readIfImplemented(council.delaySeconds()).isPresent()
+              ? deployment.readIfImplemented(council.registry())
               : Optional.empty();
-      if (registry.isPresent() && !isSame(registry.get(), file.registry().toHex())) {
+      if (registry.isPresent() && !registry.get().equals(file.registry())) {
         add(
             Code.COUNCIL,
             Severity.ERROR,
-            "the administrator " + admin + " is the council of another registry, " + registry.get(),
+            "the administrator "
+                + admin
+                + " is the council of another registry, "
+                + registry.get().toHex(),
             "ask that chain's validators who administers their contracts");
       }
     }
   }
 
   private void checkSafeguards() throws IOException {
-    StakeRegistry registry = deployment.registry();
+    StakeRegistryReader registry = deployment.registryReader();
     RegistryRules.StakeLocation stakeLocation =
-        isNonZero(callView(registry.stakeModule()))
-            ? RegistryRules.StakeLocation.STAKING_MODULE
-            : RegistryRules.StakeLocation.REGISTRY;
+        deployment.read(registry.stakeModule()).equals(BridgeAddress.ZERO)
+            ? RegistryRules.StakeLocation.REGISTRY
+            : RegistryRules.StakeLocation.STAKING_MODULE;
     Safeguards found =
         new Safeguards(
-            seconds(callView(deployment.outbox().noticeSeconds())),
-            callView(registry.stakeFloor()),
-            seconds(callView(registry.growthSeconds())),
-            callView(registry.needsAdmission()));
+            seconds(deployment.read(deployment.outboxReader().noticeSeconds())),
+            deployment.read(registry.stakeFloor()),
+            seconds(deployment.read(registry.growthSeconds())),
+            deployment.read(registry.needsAdmission()));
     List<String> delays = new ArrayList<>(found.describeShortenedDelays(stakeLocation));
     delays.addAll(
         RegistryRules.describeShortenedDelays(
             stakeLocation,
-            seconds(callView(registry.epochSecondsMin())),
-            seconds(callView(registry.evidenceSeconds()))));
+            seconds(deployment.read(registry.epochSecondsMin())),
+            seconds(deployment.read(registry.evidenceSeconds()))));
     for (String shortened : delays) {
       add(Code.SHORTENED_DELAY, Severity.WARNING, shortened, "do not bridge assets of value");
     }
-    if (!isNonZero(callView(deployment.outbox().bridge()))) {
+    if (deployment.read(deployment.outboxReader().bridge()).equals(BridgeAddress.ZERO)) {
       add(
           Code.DEPLOYMENT_UNFINISHED,
           Severity.WARNING,

@@ -1,11 +1,7 @@
 package dev.mallard.operations.evm.deploy;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.operations.evm.client.DeployedChain;
-import dev.mallard.operations.evm.stake.CoverageReader;
 import dev.mallard.operations.evm.stake.Source;
 import dev.mallard.operations.evm.stake.SourceTrial;
 import dev.mallard.operations.evm.stake.StakeModule;
@@ -41,8 +37,8 @@ final class StakeModuleCheck {
 
   /** Returns the warnings; none if the validators post bonds. */
   List<Finding> run(DeployedChain deployment) throws IOException {
-    StakeRegistry registry = deployment.registry();
-    Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    StakeRegistryReader registry = deployment.registryReader();
+    Optional<StakeModule> module = StakeModule.of(deployment, registry);
     if (module.isEmpty()) {
       return List.of();
     }
@@ -61,8 +57,8 @@ final class StakeModuleCheck {
                   + " keeps its validator's weight",
               "deploy a new bridge, and see `mallard migrate`"));
     }
-    Duration trusting = DeploymentCheck.seconds(callView(registry.tableSeconds()));
-    Duration evidence = DeploymentCheck.seconds(callView(registry.evidenceSeconds()));
+    Duration trusting = DeploymentCheck.seconds(deployment.read(registry.tableSeconds()));
+    Duration evidence = DeploymentCheck.seconds(deployment.read(registry.evidenceSeconds()));
     if (trusting.compareTo(PERMISSIONED_TRUST) < 0) {
       warnings.add(
           warning(
@@ -75,7 +71,7 @@ final class StakeModuleCheck {
               AVOID));
     }
     Duration liable = trusting.plus(evidence);
-    attempt("the answers of " + source.describe(), () -> silence(module.get(), registry))
+    attempt("the answers of " + source.describe(), () -> silence(module.get(), deployment))
         .ifPresent(warnings::add);
     attempt("that the stake module follows the chain's validators", () -> staleness(module.get()))
         .ifPresent(warnings::add);
@@ -109,10 +105,11 @@ final class StakeModuleCheck {
    * Queries the module for a few members' stake. Real operators are needed, because an adapter
    * answers for an unknown one without reading its source.
    */
-  private Optional<Finding> silence(StakeModule module, StakeRegistry registry) throws IOException {
+  private Optional<Finding> silence(StakeModule module, DeployedChain deployment)
+      throws IOException {
     List<BridgeAddress> operators = new ArrayList<>();
-    for (String key : CoverageReader.members(registry).stream().limit(SAMPLES).toList()) {
-      operators.add(callAddressView(registry.ownerOf(key)));
+    for (var member : deployment.validators().stream().limit(SAMPLES).toList()) {
+      operators.add(deployment.read(deployment.registryReader().ownerOf(member.key())));
     }
     for (BridgeAddress operator : operators.isEmpty() ? List.of(BridgeAddress.ZERO) : operators) {
       Optional<String> failure = SourceTrial.failureOf(module, operator);

@@ -1,6 +1,5 @@
 package dev.mallard.operations.evm.gateway;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.config.input.Eip55;
@@ -195,7 +194,7 @@ public final class GatewayLink {
         own.isPresent()
             && own.get().isAdministeredBy(one.wallet())
             && gateway.isPresent()
-            && gateway.get().admin().equals(Optional.of(callAddressView(other.outbox().admin())));
+            && gateway.get().admin().equals(Optional.of(other.read(other.outboxReader().admin())));
     return new GatewayLinks(
         describe(), planLinks(List.of(one, other)), Optional.of(later), awaitsOther);
   }

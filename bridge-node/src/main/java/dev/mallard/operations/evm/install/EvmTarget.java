@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.install;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.evm.ChainProfile;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.config.input.Amounts;
@@ -153,7 +151,8 @@ public record EvmTarget(
   /** Returns whether this run resumes one that deployed the StakeRegistry but not its adapter. */
   private static boolean isAdapterMissing(DeployedChain here, Optional<Source> source)
       throws IOException {
-    return source.isPresent() && !here.chain().hasCode(callView(here.registry().stakeModule()));
+    return source.isPresent()
+        && !here.chain().hasCode(here.read(here.registryReader().stakeModule()).toHex());
   }
 
   /** Fails if an option contradicts a setting that an earlier run has already deployed. */

@@ -1,8 +1,8 @@
 package dev.mallard.operations.evm.issuer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
 import dev.mallard.operations.evm.price.MessageGas;
 import dev.mallard.operations.evm.route.GasPoolContract;
 import dev.mallard.operations.family.model.Finding;
@@ -74,6 +74,7 @@ public record PoolReport(
             findings.add(
                 AuditCode.OWNER_CHANGED.warning(
                     creation.describeHandOver("the pool " + pool.label(), "sponsor"))));
+    GasPoolReader reader = new GasPoolReader(pool.address());
     List<Link> links = new ArrayList<>();
     for (Map.Entry<RsmId, BridgeAddress> peer : pool.peers().entrySet()) {
       RsmId remote = peer.getKey();
@@ -87,8 +88,8 @@ public record PoolReport(
               peer.getValue(),
               caps.purchaseMax(),
               caps.dailyMax(),
-              callView(pool.wrapper().leftToday(PoolEnd.number(remote), false)),
-              callView(pool.wrapper().leftToday(PoolEnd.number(remote), true)),
+              pool.chain().read(reader.leftToday(PoolEnd.number(remote), false)),
+              pool.chain().read(reader.leftToday(PoolEnd.number(remote), true)),
               pool.offer(remote),
               pool.arrivalGas(remote)));
       if (!chains.has(remote)) {
@@ -129,7 +130,7 @@ public record PoolReport(
         pool.sponsor(),
         isPaused,
         pool.available(),
-        callView(pool.wrapper().held()),
+        pool.chain().read(reader.held()),
         links,
         Finding.sentences(findings, Severity.ERROR),
         Finding.sentences(findings, Severity.UNVERIFIED),

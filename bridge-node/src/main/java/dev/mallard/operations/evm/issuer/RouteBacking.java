@@ -1,8 +1,8 @@
 package dev.mallard.operations.evm.issuer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.operations.family.model.Refusal;
@@ -113,7 +113,7 @@ final class RouteBacking {
       return deployed.contract().supply();
     }
     return end.holdsExistingToken()
-        ? callView(chains.open(end.chain()).token(end.custody().token()).totalSupply())
+        ? chains.open(end.chain()).read(new Erc20Reader(end.custody().token()).totalSupply())
         : BigInteger.ZERO;
   }
 

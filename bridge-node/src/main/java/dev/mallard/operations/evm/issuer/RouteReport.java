@@ -1,6 +1,5 @@
 package dev.mallard.operations.evm.issuer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.model.Payout;
@@ -196,7 +195,7 @@ public record RouteReport(
         end.roles().verifier(),
         isReserve || custody.mode() == RouteMode.LOCK ? held(end, findings) : Optional.empty(),
         isReserve
-            ? Optional.of(callView(end.contract().wrapper().circulating()))
+            ? Optional.of(end.chain().read(end.contract().reader().circulating()))
             : Optional.empty(),
         mayFund ? end.contract().topUp(payouts) : Optional.empty(),
         end.successor(),

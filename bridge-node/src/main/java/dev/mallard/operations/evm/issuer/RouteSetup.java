@@ -1,6 +1,5 @@
 package dev.mallard.operations.evm.issuer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.config.input.Eip55;
@@ -159,13 +158,17 @@ public final class RouteSetup {
     for (WantedEnd end : wanted) {
       if (end.holdsExistingToken()
           && !end.custody().isNative()
-          && callView(chains.open(end.chain()).bridge().isHome(end.custody().token().toHex()))) {
+          && isHome(chains.open(end.chain()), end.custody().token())) {
         warnings.accept(
             ("the TokenBridge also carries the token of " + chainLabel(end.chain()))
                 + ". Its wrapped token stays a separate token, and holders choose the route with --route");
       }
     }
     LinkedRoute.partialVerification(roles()).ifPresent(warnings);
+  }
+
+  private static boolean isHome(DeployedChain chain, BridgeAddress token) throws IOException {
+    return chain.read(chain.bridgeReader().isHome(token));
   }
 
   private void checkToken(WantedEnd end) throws IOException {

@@ -2,8 +2,10 @@ package dev.mallard.operations.evm.issuer;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.operations.evm.admin.RebasingTokens;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.evm.client.RefusedException;
@@ -23,7 +25,6 @@ import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Bytes4;
 import org.web3j.abi.datatypes.generated.Uint256;
-import org.web3j.utils.Numeric;
 
 /** Finds out what an unverified token implements, by calls whose responses it decodes strictly. */
 public record TokenProbe(DeployedChain chain, BridgeAddress token) {
@@ -33,7 +34,6 @@ public record TokenProbe(DeployedChain chain, BridgeAddress token) {
   /** An account without a key, a balance or a role, for simulated calls. */
   static final Address NO_HOLDER = new Address("0x" + "5a".repeat(20));
 
-  private static final int WORD_BYTES = 32;
   private static final String ERC165_ID = "0x01ffc9a7";
   private static final String ERC7802_ID = "0x33331994";
   private static final String INVALID_ID = "0xffffffff";
@@ -167,13 +167,8 @@ public record TokenProbe(DeployedChain chain, BridgeAddress token) {
 
   /** Calls a view, and returns its result if that is exactly one word. */
   Optional<BigInteger> word(String name, Type<?>... arguments) throws IOException {
-    try {
-      return Optional.ofNullable(chain.chain().call(token.toHex(), encode(name, arguments)))
-          .filter(result -> result.matches("0x\\p{XDigit}{" + 2 * WORD_BYTES + "}"))
-          .map(Numeric::toBigInt);
-    } catch (RefusedException reverted) {
-      return Optional.empty();
-    }
+    return ContractViews.tryRead(chain.chain(), new Erc20Reader(token).number(name, arguments))
+        .flatMap(word -> word);
   }
 
   static String encode(String name, Type<?>... arguments) {

@@ -1,9 +1,8 @@
 package dev.mallard.operations.evm.message;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.SentSearch;
@@ -31,16 +30,16 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
     }
     Sent sent = new SentSearch(source, remote).require(id.index());
     Hash32 hash = sent.hash();
-    Optional<byte[]> cause =
+    Optional<Hash32> cause =
         source
             .events(source.outbox(), Outbox.CLAIMOPENED_EVENT, remote)
             .since(sent.block())
-            .newest(log -> Hash32.of(Outbox.getClaimOpenedEventFromLog(log).subject).equals(hash))
-            .map(log -> Outbox.getClaimOpenedEventFromLog(log).cause);
+            .newest(log -> OutboxReader.CLAIM_OPENED.decode(log).subject().equals(hash))
+            .map(log -> OutboxReader.CLAIM_OPENED.decode(log).cause());
     boolean isOpen =
         cause.isPresent()
-            && Hash32.of(callView(source.outbox().claims(remote, cause.get()))).equals(hash);
-    return new CancelledMessage(sent, cause.map(Hash32::of), isOpen);
+            && source.read(source.outboxReader().claims(remote, cause.get())).equals(hash);
+    return new CancelledMessage(sent, cause, isOpen);
   }
 
   /** Returns the claim's state, or empty if it has no claim and its payload fits an answer. */

@@ -3,9 +3,9 @@ package dev.mallard.operations.evm.message;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.family.model.message.Arrival;
@@ -43,16 +43,14 @@ public record MessageLogs(DeployedChain deployment) {
   /** Finds the outcome of an incoming message. */
   public Lookup<Arrival> arrival(MessageId id) throws IOException {
     RsmId source = id.stream().source();
-    if (id.index()
-        > ContractState.incoming(deployment.inbox(), number(source)).count().longValueExact()) {
+    if (id.index() > deployment.read(deployment.inboxReader().stream(number(source))).count()) {
       return new Lookup.NotYet<>();
     }
     Optional<Log> delivered =
         deployment
             .events(deployment.inbox(), Inbox.DELIVERED_EVENT, number(source))
             .newest(log -> firstIndex(log) <= id.index())
-            .filter(
-                log -> Inbox.getDeliveredEventFromLog(log).count.longValueExact() >= id.index());
+            .filter(log -> InboxReader.DELIVERED.decode(log).count() >= id.index());
     return delivered.isEmpty() ? missingLog() : new Lookup.Found<>(outcomeIn(id, delivered.get()));
   }
 
@@ -68,11 +66,11 @@ public record MessageLogs(DeployedChain deployment) {
   }
 
   private static long firstIndex(Log delivered) {
-    return Inbox.getDeliveredEventFromLog(delivered).firstIndex.longValueExact();
+    return InboxReader.DELIVERED.decode(delivered).firstIndex();
   }
 
   private Arrival outcomeIn(MessageId id, Log delivered) throws IOException {
-    byte[] outcomes = Inbox.getDeliveredEventFromLog(delivered).outcomes;
+    byte[] outcomes = InboxReader.DELIVERED.decode(delivered).outcomes().toArrayUnsafe();
     Outcome outcome = Outcome.ofCode(outcomes[(int) (id.index() - firstIndex(delivered))]);
     if (outcome != Outcome.FAILED) {
       return new Arrival(locationOf(delivered), outcome, "");
@@ -83,7 +81,7 @@ public record MessageLogs(DeployedChain deployment) {
     }
     String reason =
         newestEventSince(delivered, Inbox.ENTRYFAILED_EVENT, id)
-            .map(failed -> ERRORS.explain(Inbox.getEntryFailedEventFromLog(failed).reason))
+            .map(failed -> ERRORS.explain(InboxReader.ENTRY_FAILED.decode(failed).toArray()))
             .orElse("");
     return new Arrival(locationOf(delivered), outcome, reason);
   }

@@ -1,16 +1,19 @@
 package dev.mallard.operations.evm.message;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.EvmReceipt;
 import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.internal.contracts.GatewayReader;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.EventLogs;
 import dev.mallard.operations.evm.client.SentSearch;
@@ -129,16 +132,15 @@ public final class MessageReceipts {
           .findFirst()
           .map(log -> new GatewayResult(Optional.empty(), isFinalized.test(log)));
     }
-    var event = Gateway.getMessageFailedEventFromLog(failed.getFirst());
-    Gateway gateway = destination.load(Gateway::load, address);
-    if (callView(gateway.isFailed(event.receiveId))) {
-      var failure =
-          new MessageDetails.GatewayFailure(Hash32.of(event.entryHash), Bytes.wrap(event.reason));
+    var event = GatewayReader.MESSAGE_FAILED.decode(failed.getFirst());
+    View<Boolean> isFailed = new GatewayReader(address).isFailed(event.receiveId());
+    if (destination.read(isFailed)) {
+      var failure = new MessageDetails.GatewayFailure(event.entryHash(), event.reason());
       return Optional.of(new GatewayResult(Optional.of(failure), false));
     }
-    gateway.setDefaultBlockParameter(new DefaultBlockParameterNumber(finalized));
-    boolean isFinal =
-        isFinalized.test(failed.getFirst()) && !callView(gateway.isFailed(event.receiveId));
+    var atFinalized =
+        new ContractViews.AtBlock(destination.chain(), new DefaultBlockParameterNumber(finalized));
+    boolean isFinal = isFinalized.test(failed.getFirst()) && !atFinalized.read(isFailed);
     return Optional.of(new GatewayResult(Optional.empty(), isFinal));
   }
 
@@ -151,7 +153,7 @@ public final class MessageReceipts {
         .flatMap(carrier ->
             EventLogs.of(receipt.logs(), carrier, TokenBridge.TRANSFERSENT_EVENT, to, id.index())
                 .stream())
-        .map(log -> BridgeAddress.fromHex(TokenBridge.getTransferSentEventFromLog(log).sender))
+        .map(log -> TokenBridgeReader.TRANSFER_SENT.decode(log).sender())
         .findFirst();
   }
 
@@ -168,7 +170,7 @@ public final class MessageReceipts {
     return Math.max(
         1,
         EventLogs.of(receipt.logs(), destination.file().inbox(), Inbox.DELIVERED_EVENT).stream()
-            .mapToInt(log -> Inbox.getDeliveredEventFromLog(log).outcomes.length)
+            .mapToInt(log -> InboxReader.DELIVERED.decode(log).outcomes().size())
             .sum());
   }
 
@@ -191,7 +193,8 @@ public final class MessageReceipts {
    */
   private static OptionalLong keptUntil(RsmId source, OutboxEntry entry, DeployedChain destination)
       throws IOException {
-    BigInteger until = SentSearch.keptUntil(destination.inbox(), source, entry);
+    BigInteger until =
+        destination.read(destination.inboxReader().kept(InboxReader.keyOf(source, entry)));
     BigInteger deadline = entry.deadlineSeconds() == 0 ? NEVER : InboxCalls.entry(entry).deadline;
     return until.signum() == 0
         ? OptionalLong.empty()

@@ -105,7 +105,7 @@ public final class GovernancePoller {
 
   private Snapshot snapshot(PinnedChain chain) throws IOException {
     Set<String> unique = new LinkedHashSet<>(chain.admins());
-    chain.guarded().values().forEach(contract -> unique.add(contract.getContractAddress()));
+    chain.guardedReaders().values().forEach(reader -> unique.add(reader.contract().toHex()));
     List<String> contracts = List.copyOf(unique);
     // Read the events before the state, so that the next poll notices a reorg between the two.
     Optional<Set<Log>> events = events(chain, chain.block(), contracts);

@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.node;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.operations.evm.chainfile.ChainFile;
@@ -84,12 +82,12 @@ public final class PolledChain {
     if (contracts == null) {
       ChainFile file = chain.file();
       // This fails before the deployment, when the version would read as 1.
-      BridgeAddress registry = callAddressView(chain.outbox().registry());
+      BridgeAddress registry = chain.read(chain.outboxReader().registry());
       ContractsVersion version = chain.version();
 
       BridgeAddress bridge =
           file.bridge().equals(BridgeAddress.ZERO) && version.has(ContractsFeature.NOTICE)
-              ? callAddressView(chain.outbox().bridge())
+              ? chain.read(chain.outboxReader().bridge())
               : file.bridge();
 
       // The addresses are kept, so they must not come from another chain.

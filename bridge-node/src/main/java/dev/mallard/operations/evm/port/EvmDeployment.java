@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.port;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.admin.EvmPauseSwitch;
@@ -193,7 +191,7 @@ public final class EvmDeployment implements OpenedChain {
   @Override
   public Administrator administrator() throws IOException {
     List<BridgeAddress> admins =
-        List.of(callAddressView(chain.inbox().admin()), callAddressView(chain.outbox().admin()));
+        List.of(chain.read(chain.inboxReader().admin()), chain.read(chain.outboxReader().admin()));
     if (admins.contains(BridgeAddress.ZERO)) {
       return new Administrator.None();
     }

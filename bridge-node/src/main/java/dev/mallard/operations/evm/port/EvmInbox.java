@@ -1,12 +1,11 @@
 package dev.mallard.operations.evm.port;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.TrustReader;
 import dev.mallard.operations.evm.deploy.ChainCapacity;
@@ -26,14 +25,12 @@ import dev.mallard.operations.family.model.stream.InboxStream;
 import dev.mallard.operations.family.model.trust.SetHistory;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.operations.family.model.trust.TrustedSet;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the Inbox of an EVM chain. */
@@ -48,7 +45,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
 
   @Override
   public Optional<TrustedSet> trustedSet(RsmId source) throws IOException {
-    Inbox inbox = chain.inbox();
+    InboxReader inbox = chain.inboxReader();
     BigInteger remote = number(source);
     for (int read = 0; read < TrustedSet.READS_MAX; read++) {
       InboxStream stream = stream(source);
@@ -56,17 +53,10 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
         return Optional.empty();
       }
       BigInteger epoch = stream.epoch();
-      BigInteger end = callView(inbox.tableEnd(remote));
+      BigInteger end = chain.read(inbox.tableEnd(remote));
       // If the Inbox has adopted another set meanwhile, the expiry may belong to that one.
-      if (ContractState.incoming(inbox, remote).epoch().equals(epoch)) {
-        var table = ContractState.stakeTable(inbox, remote, epoch);
-        List<TrustedSet.Member> members =
-            IntStream.range(0, table.keys().size())
-                .mapToObj(i ->
-                    new TrustedSet.Member(
-                        BridgeAddress.fromHex(table.keys().get(i)), table.stakes().get(i)))
-                .toList();
-        return Optional.of(new TrustedSet(epoch, end, members, table.u(), table.r()));
+      if (chain.read(inbox.stream(remote)).epoch().equals(epoch)) {
+        return Optional.of(new TrustedSet(epoch, end, chain.read(inbox.stakeTable(remote, epoch))));
       }
     }
     throw TrustedSet.keepsChanging(chain.id());
@@ -115,7 +105,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
             .events(chain.inbox(), Inbox.TABLETAKENUP_EVENT, number(source))
             .newest()
             .orElseThrow(() -> new IOException(missing));
-    BigInteger longest = callView(chain.inbox().tableSecondsMax(number(source)));
+    BigInteger longest = chain.read(chain.inboxReader().tableSecondsMax(number(source)));
     BigInteger arrivedAt =
         BigInteger.valueOf(chain.chain().timeOf(arrival.getBlockNumber().longValueExact()));
     return held.end().equals(arrivedAt.add(longest));
@@ -126,11 +116,13 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
     if (!chain.version().has(ContractsFeature.REWIND)) {
       return new SetHistory(Optional.empty(), Optional.empty());
     }
-    BigInteger usual = callView(chain.inbox().TABLE_SECONDS_MAX());
+    BigInteger usual = chain.read(chain.inboxReader().usualTableSecondsMax());
     return new SetHistory(
-        Optional.of(callView(chain.inbox().tableSecondsMax(number(source))))
+        Optional.of(chain.read(chain.inboxReader().tableSecondsMax(number(source))))
             .filter(cap -> cap.compareTo(usual) > 0),
-        Optional.of(ContractState.recoveryOf(chain.inbox(), number(source)).replacements()));
+        Optional.of(
+            BigInteger.valueOf(
+                chain.read(chain.inboxReader().recoveryOf(number(source))).replacements())));
   }
 
   @Override

@@ -1,15 +1,11 @@
 package dev.mallard.operations.evm.port;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.operations.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.evm.ContractsFeature;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.deploy.ChainCapacity;
@@ -48,8 +44,8 @@ import org.web3j.protocol.core.methods.response.Log;
 record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort {
   @Override
   public StreamPosition stream(RsmId destination) throws IOException {
-    var stream = ContractState.outgoing(chain.outbox(), number(destination));
-    return new StreamPosition(stream.count(), stream.acc());
+    var stream = chain.read(chain.outboxReader().stream(number(destination)));
+    return new StreamPosition(BigInteger.valueOf(stream.count()), stream.acc());
   }
 
   @Override
@@ -62,7 +58,7 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
             new Opening(
                 firstEpoch,
                 chain.outboxAt(remote),
-                callAddressView(chain.outbox().inboxAt(remote))));
+                chain.read(chain.outboxReader().inboxAt(remote))));
   }
 
   @Override
@@ -77,9 +73,8 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
 
   @Override
   public void requireCanOpen() throws IOException {
-    BigInteger most = callView(chain.outbox().DESTINATIONS_MAX());
-    if (callViewIfImplemented(chain.outbox().destinations(most.subtract(BigInteger.ONE)))
-        .isPresent()) {
+    long most = chain.read(chain.outboxReader().destinationsMax());
+    if (chain.readIfImplemented(chain.outboxReader().destinations(most - 1)).isPresent()) {
       throw new IOException(
           (chain.file().label() + " is already connected to " + most + " chains,")
               + " the most that its Outbox allows: use another deployment");
@@ -94,20 +89,20 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
   @Override
   public PriceBasis priceBasis(RsmId destination) throws IOException {
     FeeShare share = polled.feeShare();
-    var bounds = ContractState.priceBounds(chain.outbox(), number(destination));
+    var bounds = chain.read(chain.outboxReader().priceBounds(number(destination)));
     return new PriceBasis(bounds.setAt().signum() != 0, bounds.weiPerGas(), share);
   }
 
   @Override
   public Optional<BridgeAddress> tokenBridge() throws IOException {
-    return callViewIfImplemented(chain.outbox().bridge())
-        .map(BridgeAddress::fromHex)
+    return chain
+        .readIfImplemented(chain.outboxReader().bridge())
         .filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
   @Override
   public List<BigInteger> destinations() throws IOException {
-    return ContractViews.destinations(chain.outbox());
+    return chain.connectedChains(chain.outboxReader());
   }
 
   @Override
@@ -117,7 +112,7 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
             .map(set -> set.included().stream().map(Candidates.Candidate::stake).toList())
             .mapToLong(MessageGas::signersMax)
             .sum();
-    return callView(chain.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact()
+    return chain.read(chain.outboxReader().messageGasFor(signers))
         + new EvmInbox(chain).gasNeedsAhead().extraMessageGas(remote.inbox().gasNeedsAhead());
   }
 
@@ -144,7 +139,7 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
     String data =
         OutboxTerms.setPrice(chain.outbox(), number(destination), step.price())
             .encodeFunctionCall();
-    String admin = callView(chain.outbox().admin());
+    String admin = chain.read(chain.outboxReader().admin()).toHex();
     return chain.chain().revertReason(admin, chain.file().outbox().toHex(), data).isPresent();
   }
 
@@ -163,9 +158,9 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
     BigInteger remote = BigInteger.valueOf(source.value());
     Set<Hash32> causes = new HashSet<>();
     for (Log log : chain.events(chain.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, remote).all()) {
-      byte[] cause = Outbox.getCancellationDeferredEventFromLog(log).cause;
-      if (callView(chain.outbox().isCancellationDeferred(remote, cause))) {
-        causes.add(Hash32.of(cause));
+      Hash32 cause = OutboxReader.CANCELLATION_DEFERRED.decode(log);
+      if (chain.read(chain.outboxReader().isCancellationDeferred(remote, cause))) {
+        causes.add(cause);
       }
     }
     return Collections.unmodifiableSet(causes);

@@ -1,7 +1,6 @@
 package dev.mallard.operations.evm.port;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
+import dev.mallard.chain.evm.internal.contracts.CouncilReader;
 import dev.mallard.contracts.Council;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.client.ChainTime;
@@ -25,7 +24,8 @@ record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
   /** Returns empty unless a council of the chain's validators administers the Outbox. */
   static Optional<PriceCouncil> read(DeployedChain chain, RsmId destination, BridgeAddress key)
       throws IOException {
-    String admin = callView(chain.outbox().admin());
+    CouncilReader reader = new CouncilReader(chain.read(chain.outboxReader().admin()));
+    String admin = reader.contract().toHex();
     Optional<Council> council = chain.council(admin);
     Optional<CouncilClient> client = CouncilClient.at(chain, admin);
     if (council.isEmpty() || client.isEmpty()) {
@@ -34,7 +34,6 @@ record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
     List<PriceCouncil.Proposal> open = new ArrayList<>();
     for (CouncilClient.Pending one :
         client.get().pending(call -> call.setsPriceTo(destination), Optional.of(key))) {
-      BigInteger id = BigInteger.valueOf(one.id());
       List<String> arguments = one.invocation().arguments();
       BigInteger messageGas = new BigInteger(arguments.get(2));
       open.add(
@@ -43,16 +42,14 @@ record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
               new Price(
                   new BigInteger(arguments.get(1)),
                   messageGas.min(BigInteger.valueOf(Long.MAX_VALUE)).longValue()),
-              Optional.of(callView(council.get().proposal(id)).readyAt)
+              Optional.of(chain.read(reader.proposal(one.id())).readyAt())
                   .filter(time -> time.signum() > 0)
                   .map(ChainTime::instant),
-              callView(council.get().agrees(id, key.toHex()))));
+              chain.read(reader.agrees(one.id(), key))));
     }
     return Optional.of(
         new PriceCouncil(
-            BridgeAddress.fromHex(admin),
-            open,
-            new EvmPriceCouncil(chain, council.get(), destination)));
+            reader.contract(), open, new EvmPriceCouncil(chain, council.get(), destination)));
   }
 
   @Override

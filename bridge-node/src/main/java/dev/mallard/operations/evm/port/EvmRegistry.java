@@ -1,12 +1,11 @@
 package dev.mallard.operations.evm.port;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.operations.evm.admin.FirstEpoch;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RemoteSet;
@@ -35,7 +34,7 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
 
   @Override
   public BigInteger epoch() throws IOException {
-    return callView(chain.registry().epoch());
+    return chain.read(chain.registryReader().epoch());
   }
 
   @Override
@@ -50,14 +49,14 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
 
   @Override
   public BigInteger slashed(TrustedSet set) throws IOException {
-    StakeRegistry registry = chain.registry();
+    StakeRegistryReader registry = chain.registryReader();
     ContractsVersion version = chain.version();
-    if (version.has(STAKE_LIMITS) && set.epoch().equals(callView(registry.epoch()))) {
-      return callView(registry.slashed());
+    if (version.has(STAKE_LIMITS) && set.epoch().equals(chain.read(registry.epoch()))) {
+      return chain.read(registry.slashed());
     }
     BigInteger slashed = BigInteger.ZERO;
-    for (TrustedSet.Member member : set.members()) {
-      if (FalseCertificates.isSlashed(registry, version, member.key())) {
+    for (ValidatorSet.Member member : set.validators().members()) {
+      if (FalseCertificates.isSlashed(chain.registry(), version, member.key())) {
         slashed = slashed.add(member.stake());
       }
     }
@@ -72,8 +71,8 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
   @Override
   public KeyStatus status(BridgeAddress key) throws IOException {
     return new KeyStatus(
-        isNonZero(callView(chain.registry().ownerOf(key.toHex()))),
-        callView(chain.registry().isActive(key.toHex())),
+        !chain.read(chain.registryReader().ownerOf(key)).equals(BridgeAddress.ZERO),
+        chain.read(chain.registryReader().isActive(key)),
         LostStake.affects(chain.chain(), chain.file().registry(), key));
   }
 
@@ -90,9 +89,9 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
 
   @Override
   public Optional<BigInteger> bondMin() throws IOException {
-    return isNonZero(callView(chain.registry().stakeModule()))
-        ? Optional.empty()
-        : Optional.of(callView(chain.registry().bondMin()));
+    return chain.read(chain.registryReader().stakeModule()).equals(BridgeAddress.ZERO)
+        ? Optional.of(chain.read(chain.registryReader().bondMin()))
+        : Optional.empty();
   }
 
   @Override

@@ -1,13 +1,13 @@
 package dev.mallard.operations.evm.port;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.port.EvmDeployment.number;
 
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.admin.EvmFirstLimit;
 import dev.mallard.operations.evm.admin.RebasingTokens;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
@@ -32,7 +32,6 @@ import dev.mallard.operations.family.model.transfer.Inbound;
 import dev.mallard.operations.family.model.transfer.Outbound;
 import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -41,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** Reads the TokenBridge of an EVM chain. */
@@ -63,7 +61,7 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
 
   @Override
   public long arrivalGas(RsmId destination) throws IOException {
-    return callView(chain.bridge().arrivalGas(number(destination))).longValueExact();
+    return chain.read(chain.bridgeReader().arrivalGas(number(destination)));
   }
 
   @Override
@@ -71,7 +69,7 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
     Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
     tokens.addAll(chain.file().tokens());
     for (Log log : chain.events(chain.bridge(), TokenBridge.HOMEREGISTERED_EVENT).all()) {
-      tokens.add(BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token));
+      tokens.add(TokenBridgeReader.HOME_REGISTERED.decode(log));
     }
     return List.copyOf(tokens);
   }
@@ -90,12 +88,15 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
     if (!chain.chain().hasCode(token.toHex())) {
       return new TokenInspection(Optional.empty(), Optional.of("has no contract code"));
     }
+    ContractViews views = ContractViews.latest(chain.chain());
+    Erc20Reader reader = new Erc20Reader(token);
     TokenSupply supply =
-        word(token, chain.token(token).totalSupply())
+        views
+            .readIfImplemented(reader.totalSupply())
             .map(total -> new TokenSupply(total, Optional.empty()))
             .orElse(TokenSupply.UNKNOWN);
     Optional<String> defect =
-        word(token, chain.token(token).balanceOf(address().toHex())).isPresent()
+        views.readIfImplemented(reader.balanceOf(address())).isPresent()
             ? Optional.empty()
             : Optional.of("is not an ERC-20 token: it does not implement balanceOf");
     return new TokenInspection(Optional.of(supply), defect);
@@ -106,22 +107,15 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
     return RebasingTokens.objection(chain.chain(), token);
   }
 
-  private Optional<BigInteger> word(BridgeAddress token, RemoteFunctionCall<?> view)
-      throws IOException {
-    return Optional.of(Erc20Metadata.callRaw(chain.chain(), token, view))
-        .filter(response -> response.size() >= Hash32.HASH_BYTES)
-        .map(response -> response.slice(0, Hash32.HASH_BYTES).toUnsignedBigInteger());
-  }
-
   @Override
   public TokenId originOf(BridgeAddress token) throws IOException {
-    var home = ContractState.homeOf(chain.bridge(), token.toHex());
+    var home = chain.read(chain.bridgeReader().homeOf(token));
     if (home.chain().longValue() <= 0) {
       throw new IOException(
           ("token " + token.toHex() + " of " + chain.file().label())
               + (" names an invalid origin chain: " + home.chain()));
     }
-    return new TokenId(new RsmId(home.chain().longValue()), BridgeAddress.fromHex(home.token()));
+    return new TokenId(new RsmId(home.chain().longValue()), home.token());
   }
 
   @Override
@@ -142,19 +136,19 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
     Optional<BridgeAddress> wrapped = chain.wrapped(number(token.chain()), token.address());
     boolean isOriginal =
         token.chain().equals(chain.id())
-            && callView(chain.bridge().isHome(token.address().toHex()));
+            && chain.read(chain.bridgeReader().isHome(token.address()));
     return isOriginal ? Optional.of(token.address()) : wrapped;
   }
 
   /** One registration serves all remote chains, and only a registered token can have escrow. */
   @Override
   public boolean acceptsDeposits(BridgeAddress token, RsmId remote) throws IOException {
-    return callView(chain.bridge().isHome(token.toHex()));
+    return chain.read(chain.bridgeReader().isHome(token));
   }
 
   @Override
   public BigInteger escrowed(BridgeAddress token, RsmId remote) throws IOException {
-    return callView(chain.bridge().escrowed(token.toHex(), number(remote)));
+    return chain.read(chain.bridgeReader().escrowed(token, number(remote)));
   }
 
   /**
@@ -177,8 +171,8 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   private BigInteger owed(BridgeAddress token) throws IOException {
     // These come first, so that a payout which is delayed meanwhile is not counted twice.
     BigInteger owed = new DelayedPayouts(chain).recentAmount(token);
-    for (BigInteger remote : ContractViews.destinations(chain.outbox())) {
-      owed = owed.add(callView(chain.bridge().escrowed(token.toHex(), remote)));
+    for (BigInteger remote : chain.connectedChains(chain.outboxReader())) {
+      owed = owed.add(chain.read(chain.bridgeReader().escrowed(token, remote)));
     }
     return owed;
   }

@@ -1,10 +1,7 @@
 package dev.mallard.operations.evm.price;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.ledger.NamedTable;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RemoteSet;
 import dev.mallard.operations.family.model.price.GasNeeds;
@@ -103,15 +100,14 @@ public final class MessageGas {
    */
   public static Optional<Long> usual(DeployedChain source, BigInteger destination)
       throws IOException {
-    Optional<NamedTable> own = RemoteSet.of(source, callView(source.registry().epoch()));
-    BigInteger epoch = ContractState.incoming(source.inbox(), destination).epoch();
+    Optional<NamedTable> own = RemoteSet.of(source, source.read(source.registryReader().epoch()));
+    BigInteger epoch = source.read(source.inboxReader().stream(destination)).epoch();
     if (own.isEmpty() || epoch.signum() == 0) {
       return Optional.empty();
     }
-    var remote = ContractState.stakeTable(source.inbox(), destination, epoch);
+    var remote = source.read(source.inboxReader().stakeTable(destination, epoch));
     long signers = signersMax(own.get().table()) + signersMax(remote.stakes(), remote.u());
-    return Optional.of(
-        callView(source.outbox().messageGasFor(BigInteger.valueOf(signers))).longValueExact());
+    return Optional.of(source.read(source.outboxReader().messageGasFor(signers)));
   }
 
   /**

@@ -2,14 +2,11 @@ package dev.mallard.operations.evm.price;
 
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.family.model.price.FeeShare;
 import dev.mallard.operations.family.model.price.Price;
@@ -35,15 +32,16 @@ public final class OutboxTerms {
    */
   public static Optional<PriceBounds> bounds(PinnedChain source, BigInteger destination)
       throws IOException {
-    var bounds = ContractState.priceBounds(source.outbox(), destination);
+    var bounds = source.read(source.outboxReader().priceBounds(destination));
     if (bounds.setAt().signum() == 0) {
       return Optional.empty();
     }
-    Price centre = new Price(bounds.weiPerGas(), bounds.messageGas().longValueExact());
+    Price centre = new Price(bounds.weiPerGas(), bounds.messageGas());
     Optional<Instant> rangeSetAt =
         source.version().has(NOTICE)
             ? Optional.of(
-                ChainTime.instant(callView(source.outbox().priceRangeMovedAt(destination))))
+                ChainTime.instant(
+                    source.read(source.outboxReader().priceRangeMovedAt(destination))))
             : Optional.empty();
     return Optional.of(
         new PriceBounds(new PriceRange(centre), ChainTime.instant(bounds.setAt()), rangeSetAt));
@@ -90,7 +88,7 @@ public final class OutboxTerms {
             bounds.get(),
             stage(pinned, to),
             MessageGas.usual(pinned, to).orElse(price.messageGas()),
-            callView(pinned.outbox().BYTE_GAS()).longValueExact(),
+            pinned.read(pinned.outboxReader().byteGas()),
             share(pinned.version()),
             isAfterVersion20(pinned.version()),
             new PriceNotices().read(pinned, destination, now)));
@@ -98,12 +96,12 @@ public final class OutboxTerms {
 
   private static PriceSchedule.Stage stage(PinnedChain pinned, BigInteger destination)
       throws IOException {
-    if (ContractState.outgoing(pinned.outbox(), destination).count().signum() > 0) {
+    if (pinned.read(pinned.outboxReader().stream(destination)).count() > 0) {
       return PriceSchedule.Stage.STARTED;
     }
     boolean isBound =
         pinned.version().has(NOTICE)
-            && ContractViews.isNonZero(callView(pinned.outbox().bridge()))
+            && !pinned.read(pinned.outboxReader().bridge()).equals(BridgeAddress.ZERO)
             && !pinned.peer(destination).equals(BridgeAddress.ZERO);
     return isBound ? PriceSchedule.Stage.BOUND : PriceSchedule.Stage.UNBOUND;
   }

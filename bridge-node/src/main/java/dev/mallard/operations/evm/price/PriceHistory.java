@@ -1,7 +1,6 @@
 package dev.mallard.operations.evm.price;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.client.RefusedException;
@@ -38,8 +37,8 @@ public final class PriceHistory {
 
   /** Returns the price in a {@code PriceSet} log. */
   public static Price priceIn(Log log) {
-    Outbox.PriceSetEventResponse set = Outbox.getPriceSetEventFromLog(log);
-    return new Price(set.weiPerGas, set.messageGas.longValueExact());
+    OutboxReader.PriceSet set = OutboxReader.PRICE_SET.decode(log);
+    return new Price(set.weiPerGas(), set.messageGas());
   }
 
   /**
@@ -85,19 +84,19 @@ public final class PriceHistory {
     BigInteger empty;
     BigInteger perGas;
     try {
-      empty = quote(BigInteger.ZERO);
-      perGas = quote(BigInteger.ONE).subtract(empty);
+      empty = quote(0);
+      perGas = quote(1).subtract(empty);
     } catch (RefusedException backlogIsFull) {
       return Optional.empty();
     }
-    BigInteger held = callView(source.outbox().feesHeld(destination));
-    BigInteger surchargeThreshold = callView(source.outbox().CALM_GAS()).multiply(perGas);
+    BigInteger held = source.read(source.outboxReader().feesHeld(destination));
+    BigInteger surchargeThreshold = source.read(source.outboxReader().calmGas()).multiply(perGas);
     return held.shiftLeft(1).compareTo(surchargeThreshold) < 0
         ? Optional.of(new Price(perGas, empty.divide(perGas).longValueExact()))
         : Optional.empty();
   }
 
-  private BigInteger quote(BigInteger gas) throws IOException {
-    return callView(source.outbox().quote(destination, gas, BigInteger.ZERO, BigInteger.ZERO));
+  private BigInteger quote(long gas) throws IOException {
+    return source.read(source.outboxReader().quote(destination, gas, 0, 0));
   }
 }

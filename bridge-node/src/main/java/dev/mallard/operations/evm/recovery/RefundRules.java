@@ -1,13 +1,13 @@
 package dev.mallard.operations.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.TokenTransfer;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.model.audit.TokenAccounts;
 import dev.mallard.operations.family.model.guide.AnswerPayload;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -37,9 +37,9 @@ public record RefundRules(DeployedChain source, RsmId remote) {
    * before version 2.1.
    */
   public boolean accepts(AnswerPayload answer) throws IOException {
-    byte[] refund =
-        TokenAccounts.refundId(answer.index(), PayloadHash.KECCAK.digest(answer.echo())).toBytes();
+    Hash32 refund =
+        TokenAccounts.refundId(answer.index(), PayloadHash.KECCAK.digest(answer.echo()));
     return !checksTransfers()
-        || callView(source.bridge().isSent(BigInteger.valueOf(remote.value()), refund));
+        || source.read(source.bridgeReader().isSent(BigInteger.valueOf(remote.value()), refund));
   }
 }

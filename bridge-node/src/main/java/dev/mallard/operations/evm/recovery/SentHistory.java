@@ -4,7 +4,6 @@ import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.deploy.ChainCapacity;
@@ -52,11 +51,11 @@ public final class SentHistory {
   /** Reads all of the stream's logs, and checks them against the Outbox's accumulator. */
   private void replay() throws IOException {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
-    var state = ContractState.outgoing(source.outbox(), to);
+    var state = source.read(source.outboxReader().stream(to));
     lastBlock = source.chain().latestBlock();
     source.events(source.outbox(), Outbox.SENT_EVENT, to).forEach(lastBlock, this::add);
     cut();
-    if (!hasAccumulator(state.count().longValueExact(), state.acc())) {
+    if (!hasAccumulator(state.count(), state.acc())) {
       throw new IOException(
           "the logs from "
               + source.rpcLabel()

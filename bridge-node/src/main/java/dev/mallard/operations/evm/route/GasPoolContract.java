@@ -1,7 +1,6 @@
 package dev.mallard.operations.evm.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
+import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -47,7 +46,7 @@ public final class GasPoolContract implements GasPoolPort {
 
   private final DeployedChain chain;
   private final BridgeAddress address;
-  private final GasPool contract;
+  private final GasPoolReader contract;
   private final CachedReads reads;
   private volatile Optional<Compilation> build = Optional.empty();
 
@@ -59,8 +58,8 @@ public final class GasPoolContract implements GasPoolPort {
   private GasPoolContract(DeployedChain chain, BridgeAddress address, Access access) {
     this.chain = chain;
     this.address = address;
-    this.contract = chain.load(GasPool::load, address);
-    this.reads = new CachedReads(access);
+    this.contract = new GasPoolReader(address);
+    this.reads = new CachedReads(chain, access);
   }
 
   /** Returns the gas pools that a chain's file lists. */
@@ -97,12 +96,12 @@ public final class GasPoolContract implements GasPoolPort {
 
   @Override
   public BridgeAddress sponsor() throws IOException {
-    return BridgeAddress.fromHex(reads.call(contract.sponsor()));
+    return reads.call(contract.sponsor());
   }
 
   @Override
   public Optional<BridgeAddress> peer(RsmId remote) throws IOException {
-    return Optional.of(BridgeAddress.fromHex(reads.call(contract.peers(number(remote)))))
+    return Optional.of(reads.call(contract.peers(number(remote))))
         .filter(peer -> !peer.equals(BridgeAddress.ZERO));
   }
 
@@ -113,22 +112,20 @@ public final class GasPoolContract implements GasPoolPort {
     var caps = reads.call(contract.caps(other));
     return new GasPoolTerms(
         reads.call(contract.isPaused()),
-        offer.component1(),
-        ChainTime.instant(offer.component2()),
-        caps.component1(),
-        caps.component2(),
+        offer.rate(),
+        ChainTime.instant(offer.expiresAt()),
+        caps.purchaseMax(),
+        caps.dailyMax(),
         reads.call(contract.leftToday(other, false)),
         reads.call(contract.available()));
   }
 
   @Override
   public long arrivalGas(RsmId destination) throws IOException {
-    return reads
-        .call(
-            hasFixedArrivalGas()
-                ? contract.ARRIVAL_GAS()
-                : contract.arrivalGas(number(destination)))
-        .longValueExact();
+    return reads.call(
+        hasFixedArrivalGas()
+            ? contract.defaultArrivalGas()
+            : contract.arrivalGas(number(destination)));
   }
 
   @Override
@@ -143,12 +140,12 @@ public final class GasPoolContract implements GasPoolPort {
   @Override
   public Quote.GasOffer quote(RsmId destination, BigInteger amount) throws IOException {
     try {
-      var cost = callView(contract.quote(number(destination), amount));
-      BigInteger price = cost.component1();
+      var cost = chain.read(contract.quote(number(destination), amount));
+      BigInteger price = cost.price();
       if (isOf050() && price.compareTo(refundRoom(destination)) > 0) {
         throw aboveRefundRoom(destination);
       }
-      BigInteger fee = cost.component2();
+      BigInteger fee = cost.fee();
       BigInteger gas =
           chain.chain().feePerGas().multiply(BigInteger.valueOf(chain.chain().reprice(BUY_GAS)));
       return new Quote.GasOffer(
@@ -195,7 +192,8 @@ public final class GasPoolContract implements GasPoolPort {
             + (" on " + destination.label() + " from the gas pool " + address.toHex()),
         address,
         offer.value(),
-        contract
+        chain
+            .load(GasPool::load, address)
             .buy(
                 number(destination.id()),
                 recipient.address().toHex(),

@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation;
@@ -49,8 +47,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
       return Optional.empty();
     }
     BigInteger remote = BigInteger.valueOf(request.to().value());
-    boolean isPaused =
-        route.reads().get("outbox " + remote, () -> callView(chain.outbox().isPaused(remote)));
+    boolean isPaused = route.reads().call(chain.outboxReader().isPaused(remote));
     TokenChecks token = new TokenChecks(route, custody);
     Optional<BridgeAddress> sender = request.sender().map(AccountAddress::address);
     return Optional.of(
@@ -87,7 +84,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
                 chain,
                 custody.token(),
                 custody.needsApproval(),
-                () -> route.reads().call(route.wrapper().quote(remote)))
+                () -> route.reads().call(route.reader().quote(remote)))
             .check(request, sent, () -> payout(request, sent, received).stream().toList());
     return Optional.of(
         new Inbound(
@@ -98,7 +95,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
                     new Inbound.Precision(custody.decimals(), dropped, route.metadata().symbol()))
                 : Optional.empty(),
             received,
-            route.reads().get("inbox " + remote, () -> callView(chain.inbox().isPaused(remote))),
+            route.reads().call(chain.inboxReader().isPaused(remote)),
             route.limit(request.from()),
             /* canDelay= */ true,
             /* isCalled= */ false,

@@ -1,9 +1,10 @@
 package dev.mallard.operations.evm.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
+import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.ChainTime;
@@ -50,6 +51,7 @@ public final class RouteContract implements RoutePort {
   private final DeployedChain chain;
   private final BridgeAddress address;
   private final TokenRoute contract;
+  private final TokenRouteReader reader;
   private final CachedReads reads;
   private final CachedReads names;
   private final RouteIntake intake;
@@ -64,9 +66,10 @@ public final class RouteContract implements RoutePort {
     this.chain = chain;
     this.address = address;
     this.contract = chain.load(TokenRoute::load, address);
-    this.reads = new CachedReads(access);
+    this.reader = new TokenRouteReader(address);
+    this.reads = new CachedReads(chain, access);
     this.intake = new RouteIntake(chain, address);
-    this.names = new CachedReads(access, NAME_TTL);
+    this.names = new CachedReads(chain, access, NAME_TTL);
   }
 
   /** Returns the routes that a chain's file lists. */
@@ -93,6 +96,10 @@ public final class RouteContract implements RoutePort {
 
   public TokenRoute wrapper() {
     return contract;
+  }
+
+  public TokenRouteReader reader() {
+    return reader;
   }
 
   public PayoutReader payouts() {
@@ -130,14 +137,12 @@ public final class RouteContract implements RoutePort {
 
   @Override
   public Optional<BridgeAddress> successor() throws IOException {
-    return isOf050()
-        ? Optional.empty()
-        : unlessZero(BridgeAddress.fromHex(reads.call(contract.successor())));
+    return isOf050() ? Optional.empty() : unlessZero(reads.call(reader.successor()));
   }
 
   /** Returns whether this contract is a successor that does not have the token yet. */
   public boolean awaitsHandOver() throws IOException {
-    return predecessor().isPresent() && reads.call(contract.awaitsHandOver());
+    return predecessor().isPresent() && reads.call(reader.awaitsHandOver());
   }
 
   /** Returns whether this contract or a predecessor has created the token. */
@@ -187,10 +192,10 @@ public final class RouteContract implements RoutePort {
   @Override
   public BigInteger supply() throws IOException {
     RouteCustody custody = custody().orElseThrow();
-    return callView(
+    return chain.read(
         custody.mode() == RouteMode.RESERVE
-            ? contract.circulating()
-            : chain.token(custody.token()).totalSupply());
+            ? reader.circulating()
+            : new Erc20Reader(custody.token()).totalSupply());
   }
 
   @Override
@@ -203,9 +208,7 @@ public final class RouteContract implements RoutePort {
   public BigInteger funded() throws IOException {
     // Read at one block, because a transfer between the two reads would change their sum.
     PinnedChain pinned = PinnedChain.newest(chain.file(), chain.chain(), chain.version());
-    return pinned
-        .balance(BridgeAddress.ZERO, address)
-        .add(callView(pinned.load(TokenRoute::load, address).circulating()));
+    return pinned.balance(BridgeAddress.ZERO, address).add(pinned.read(reader.circulating()));
   }
 
   @Override
@@ -233,47 +236,36 @@ public final class RouteContract implements RoutePort {
     Optional<Payout> held =
         payout.remote() > 0 ? held(new RsmId(payout.remote()), payout.id()) : Optional.empty();
     return held.isPresent()
-        && !callView(
-            chain
-                .inbox()
-                .isVoid(BigInteger.valueOf(payout.remote()), held.get().cause().toBytes()));
+        && !chain.read(
+            chain.inboxReader().isVoid(BigInteger.valueOf(payout.remote()), held.get().cause()));
   }
 
   @Override
   public RouteRoles roles() throws IOException {
     return new RouteRoles(
-        BridgeAddress.fromHex(reads.call(contract.issuer())),
-        unlessZero(BridgeAddress.fromHex(reads.call(contract.guardian()))),
-        unlessZero(BridgeAddress.fromHex(reads.call(contract.verifier()))));
+        reads.call(reader.issuer()),
+        unlessZero(reads.call(reader.guardian())),
+        unlessZero(reads.call(reader.verifier())));
   }
 
   @Override
   public List<RsmId> linkedChains() throws IOException {
-    List<RsmId> chains = new ArrayList<>();
-    for (Object id : reads.call(contract.linkedChains())) {
-      if (id instanceof BigInteger number
-          && number.signum() > 0
-          && number.bitLength() < Long.SIZE) {
-        chains.add(new RsmId(number.longValue()));
-      }
-    }
-    return chains;
+    return reads.call(reader.linkedChains());
   }
 
   @Override
   public Optional<RouteLink> link(RsmId remote) throws IOException {
-    var values = reads.call(contract.links(BigInteger.valueOf(remote.value())));
-    BridgeAddress peer = BridgeAddress.fromHex(values.component1());
-    if (peer.equals(BridgeAddress.ZERO)) {
+    var link = reads.call(reader.links(BigInteger.valueOf(remote.value())));
+    if (link.peer().equals(BridgeAddress.ZERO)) {
       return Optional.empty();
     }
     return Optional.of(
         new RouteLink(
-            peer,
-            values.component2().intValue(),
-            values.component3(),
-            values.component4(),
-            values.component5().longValue(),
+            link.peer(),
+            link.decimals(),
+            link.isLocking(),
+            link.isPaused(),
+            link.arrivalGas(),
             stageOf(remote)));
   }
 
@@ -281,7 +273,7 @@ public final class RouteContract implements RoutePort {
     if (isOf050()) {
       return RouteLink.Stage.USED;
     }
-    int stage = reads.call(contract.stageOf(BigInteger.valueOf(remote.value()))).intValue();
+    int stage = reads.call(reader.stageOf(BigInteger.valueOf(remote.value())));
     if (stage >= RouteLink.Stage.values().length) {
       throw new IOException(chain.rpcLabel() + " returned an invalid stage of a link");
     }
@@ -290,17 +282,17 @@ public final class RouteContract implements RoutePort {
 
   @Override
   public Optional<LimitBucket> limit(RsmId remote) throws IOException {
-    TokenRoute.Limit limit = reads.call(contract.limitOf(BigInteger.valueOf(remote.value())));
-    if (limit.capacity.signum() == 0) {
+    TokenRouteReader.Limit limit = reads.call(reader.limitOf(BigInteger.valueOf(remote.value())));
+    if (limit.capacity().signum() == 0) {
       return Optional.empty();
     }
     BigInteger now = reads.get("now", () -> ChainTime.now(chain.chain()));
     return Optional.of(
         new LimitBucket(
-            limit.capacity,
-            limit.perSecond,
-            level(limit.used, limit.perSecond, now),
-            Optional.of(level(limit.queued, limit.perSecond, now)),
+            limit.capacity(),
+            limit.perSecond(),
+            level(limit.used(), limit.perSecond(), now),
+            Optional.of(level(limit.queued(), limit.perSecond(), now)),
             /* isExact= */ true));
   }
 
@@ -321,11 +313,10 @@ public final class RouteContract implements RoutePort {
     List<RouteTransfer> transfers = new ArrayList<>();
     BigInteger to = BigInteger.valueOf(destination.value());
     for (Log log : chain.events(contract, TokenRoute.TRANSFERSENT_EVENT, to).all()) {
-      var sent = TokenRoute.getTransferSentEventFromLog(log);
-      if (BridgeAddress.fromHex(sent.sender).equals(account)) {
-        MessageId id = new MessageId(new StreamId(chain.id(), destination), sent.index.longValue());
-        RouteTransfer transfer =
-            new RouteTransfer(id, sent.amount, account, BridgeAddress.fromHex(sent.recipient));
+      var sent = TokenBridgeReader.TRANSFER_SENT.decode(log);
+      if (sent.sender().equals(account)) {
+        MessageId id = new MessageId(new StreamId(chain.id(), destination), sent.index());
+        RouteTransfer transfer = new RouteTransfer(id, sent.amount(), account, sent.recipient());
         if (progress(transfer).state() != RouteTransfer.State.UNKNOWN) {
           transfers.add(transfer);
         }
@@ -345,19 +336,19 @@ public final class RouteContract implements RoutePort {
             BigInteger.valueOf(transfer.id().index()),
             Numeric.toBigInt(keyOf(transfer)))
         .newest()
-        .map(TokenRoute::getTransferRejectedEventFromLog)
-        .map(rejected -> new MessageId(stream.reverse(), rejected.message.longValue()));
+        .map(TokenRouteReader.TRANSFER_REJECTED::decode)
+        .map(rejected -> new MessageId(stream.reverse(), rejected.message()));
   }
 
   @Override
   public RouteTransfer.Progress progress(RouteTransfer transfer) throws IOException {
-    var values = callView(contract.records(keyOf(transfer)));
-    int state = values.component1().intValue();
+    var stored = chain.read(reader.records(Hash32.of(keyOf(transfer))));
+    int state = stored.state();
     if (state >= RouteTransfer.State.values().length) {
       throw new IOException(chain.rpcLabel() + " returned an invalid record of a transfer");
     }
     return new RouteTransfer.Progress(
-        List.of(RouteTransfer.State.values()).get(state), values.component2().longValue());
+        List.of(RouteTransfer.State.values()).get(state), stored.payout());
   }
 
   @Override
@@ -392,8 +383,9 @@ public final class RouteContract implements RoutePort {
             .toArrayUnsafe());
   }
 
-  private static BigInteger level(TokenRoute.Bucket bucket, BigInteger perSecond, BigInteger now) {
-    return LimitBucket.drained(bucket.level, perSecond, now.subtract(bucket.since).longValue());
+  private static BigInteger level(
+      TokenRouteReader.Bucket bucket, BigInteger perSecond, BigInteger now) {
+    return LimitBucket.drained(bucket.level(), perSecond, now.subtract(bucket.since()).longValue());
   }
 
   private static Optional<BridgeAddress> unlessZero(BridgeAddress account) {

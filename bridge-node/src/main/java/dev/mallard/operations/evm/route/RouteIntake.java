@@ -4,7 +4,8 @@ import dev.mallard.chain.evm.EvmReader;
 import dev.mallard.chain.evm.LogSearch;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
-import dev.mallard.contracts.TokenRoute;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
+import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -30,14 +31,14 @@ public final class RouteIntake {
   /** The effect of each event that changes the intake and is no payout. */
   private static final Map<Hash32, Function<Log, BigInteger>> CHANGES =
       Map.of(
-          topicOf(TokenRoute.TRANSFERSENT_EVENT),
-          log -> TokenRoute.getTransferSentEventFromLog(log).amount,
-          topicOf(TokenRoute.RESERVEFUNDED_EVENT),
-          log -> TokenRoute.getReserveFundedEventFromLog(log).amount,
-          topicOf(TokenRoute.INHERITED_EVENT),
-          log -> TokenRoute.getInheritedEventFromLog(log).amount,
-          topicOf(TokenRoute.HANDEDOVER_EVENT),
-          log -> TokenRoute.getHandedOverEventFromLog(log).amount.negate());
+          TokenBridgeReader.TRANSFER_SENT.topic(),
+          log -> TokenBridgeReader.TRANSFER_SENT.decode(log).amount(),
+          TokenRouteReader.RESERVE_FUNDED.topic(),
+          TokenRouteReader.RESERVE_FUNDED::decode,
+          TokenRouteReader.INHERITED.topic(),
+          TokenRouteReader.INHERITED::decode,
+          TokenRouteReader.HANDED_OVER.topic(),
+          log -> TokenRouteReader.HANDED_OVER.decode(log).negate());
 
   private final DeployedChain chain;
   private final BridgeAddress address;

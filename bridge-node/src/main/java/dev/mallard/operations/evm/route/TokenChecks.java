@@ -1,7 +1,8 @@
 package dev.mallard.operations.evm.route;
 
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.RefusedException;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation.Refused;
 import dev.mallard.operations.family.model.guide.Quote.Warning;
@@ -15,6 +16,8 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.web3j.abi.datatypes.Address;
+import org.web3j.abi.datatypes.Type;
 import org.web3j.crypto.Hash;
 import org.web3j.utils.Numeric;
 
@@ -117,7 +120,7 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
       case XERC20 -> xerc20Limit("burning", amount);
       case FIAT_TOKEN -> isPaused() ? Optional.of(paused()) : minterRole();
       case RESERVE -> {
-        BigInteger circulating = route.reads().call(route.wrapper().circulating());
+        BigInteger circulating = route.reads().call(route.reader().circulating());
         yield circulating.compareTo(amount) >= 0
             ? Optional.empty()
             : Optional.of(
@@ -252,33 +255,23 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
   }
 
   private boolean isPaused() throws IOException {
-    return route
-        .reads()
-        .get("paused", () -> view(selector("paused()")))
-        .equals(Optional.of(BigInteger.ONE));
+    return route.reads().get("paused", () -> view("paused")).equals(Optional.of(BigInteger.ONE));
   }
 
   private boolean isBlocklisted(BridgeAddress account) throws IOException {
-    return view(selector("isBlacklisted(address)") + word(account))
-        .equals(Optional.of(BigInteger.ONE));
+    return view("isBlacklisted", new Address(account.toHex())).equals(Optional.of(BigInteger.ONE));
   }
 
   /** Calls a view of the token whose argument is the route. */
   private Optional<BigInteger> routeView(String function) throws IOException {
-    return route
-        .reads()
-        .get(function, () -> view(selector(function + "(address)") + word(route.address())));
+    return route.reads().get(function, () -> view(function, new Address(route.address().toHex())));
   }
 
   /** Returns the word that a view of the token returns, or empty if the token lacks that view. */
-  private Optional<BigInteger> view(String data) throws IOException {
-    try {
-      return Optional.ofNullable(chain().call(custody.token().toHex(), data))
-          .filter(result -> result.matches("0x\\p{XDigit}{64}"))
-          .map(Numeric::toBigInt);
-    } catch (RefusedException notImplemented) {
-      return Optional.empty();
-    }
+  private Optional<BigInteger> view(String function, Type<?>... arguments) throws IOException {
+    return ContractViews.tryRead(
+            chain(), new Erc20Reader(custody.token()).number(function, arguments))
+        .flatMap(word -> word);
   }
 
   private static boolean isBelow(Optional<BigInteger> known, BigInteger amount) {

@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.runbook;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.operations.evm.admin.CouncilCall;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.admin.EvmPauseSwitch;
@@ -68,11 +66,11 @@ public final class SideReader {
     boolean hasBridge = !chain.file().bridge().equals(BridgeAddress.ZERO);
     Set<Actor> roles = EnumSet.noneOf(Actor.class);
     List<RecoverySide.Proposal> proposals = List.of();
-    String admin = callView(chain.outbox().admin());
-    Optional<CouncilClient> council = CouncilClient.at(chain, admin);
+    BridgeAddress admin = chain.read(chain.outboxReader().admin());
+    Optional<CouncilClient> council = CouncilClient.at(chain, admin.toHex());
     if (council.isPresent()) {
       roles.add(Actor.ADMINISTRATOR);
-      if (hasBridge && admin.equalsIgnoreCase(callView(chain.bridge().guardian()))) {
+      if (hasBridge && admin.equals(chain.read(chain.bridgeReader().guardian()))) {
         roles.add(Actor.GUARDIAN);
       }
       proposals = proposals(council.get(), now, sets);

@@ -1,13 +1,12 @@
 package dev.mallard.operations.evm.stake;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.model.guide.StakeCoverage;
 import dev.mallard.operations.family.model.guide.StakeSource;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -32,21 +31,22 @@ public final class CoverageReader {
    * calls for each member.
    */
   public static StakeCoverage ofRunningNodes(DeployedChain deployment) throws IOException {
-    StakeRegistry registry = deployment.registry();
-    Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    StakeRegistryReader registry = deployment.registryReader();
+    Optional<StakeModule> module = StakeModule.of(deployment, registry);
     if (module.isPresent() && hasStaleList(module.get())) {
       return new StakeCoverage(module.get().source().kind(), Optional.empty());
     }
-    List<String> running = new ArrayList<>();
+    List<BridgeAddress> running = new ArrayList<>();
     if (module.isPresent()) {
       BigInteger since = ChainTime.newest(deployment.chain()).subtract(HEARTBEAT_SECONDS);
-      for (String key : members(registry)) {
-        if (ContractState.nodeOf(registry, key).awakeAt().compareTo(since) >= 0) {
-          running.add(key);
+      for (ValidatorSet.Member member : deployment.validators()) {
+        long awakeAt = deployment.read(registry.nodes(member.key())).awakeAt();
+        if (BigInteger.valueOf(awakeAt).compareTo(since) >= 0) {
+          running.add(member.key());
         }
       }
     }
-    return of(module, registry, running);
+    return of(module, deployment, running);
   }
 
   /**
@@ -84,20 +84,9 @@ public final class CoverageReader {
   }
 
   /** Returns the coverage that the given bridge keys have once all their nodes run. */
-  public static StakeCoverage ofKeys(DeployedChain deployment, List<String> keys)
+  public static StakeCoverage ofKeys(DeployedChain deployment, List<BridgeAddress> keys)
       throws IOException {
-    return of(
-        StakeModule.of(deployment.chain(), deployment.registry()), deployment.registry(), keys);
-  }
-
-  /** Returns the bridge keys of the current validator set; none before the first epoch. */
-  public static List<String> members(StakeRegistry registry) throws IOException {
-    BigInteger epoch = callView(registry.epoch());
-    return epoch.signum() == 0
-        ? List.of()
-        : ContractState.tableOf(registry, epoch).validators().stream()
-            .map(member -> member.bridgeKey)
-            .toList();
+    return of(StakeModule.of(deployment, deployment.registryReader()), deployment, keys);
   }
 
   /**
@@ -105,7 +94,8 @@ public final class CoverageReader {
    * set.
    */
   private static StakeCoverage of(
-      Optional<StakeModule> module, StakeRegistry registry, List<String> keys) throws IOException {
+      Optional<StakeModule> module, DeployedChain deployment, List<BridgeAddress> keys)
+      throws IOException {
     if (module.isEmpty()) {
       return new StakeCoverage(StakeSource.BONDS, Optional.empty());
     }
@@ -116,8 +106,9 @@ public final class CoverageReader {
       return unknown;
     }
     BigInteger covered = BigInteger.ZERO;
-    for (String key : keys) {
-      Optional<BigInteger> stake = module.get().stakeOf(callView(registry.ownerOf(key)));
+    for (BridgeAddress key : keys) {
+      BridgeAddress operator = deployment.read(deployment.registryReader().ownerOf(key));
+      Optional<BigInteger> stake = module.get().stakeOf(operator.toHex());
       if (stake.isEmpty()) {
         return unknown;
       }

@@ -1,14 +1,13 @@
 package dev.mallard.operations.evm.stake;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import static dev.mallard.operations.evm.client.ContractViews.tryRead;
 
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.evm.internal.contracts.StakingReader;
-import dev.mallard.contracts.QbftContractStake;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.code.ContractBuild;
 import dev.mallard.operations.family.model.Step;
@@ -26,31 +25,43 @@ import org.web3j.abi.datatypes.Address;
  */
 public record StakeModule(BridgeAddress address, Source source) {
   /** Returns the registry's stake module, or empty if its validators post bonds. */
-  public static Optional<StakeModule> of(ChainClient chain, StakeRegistry registry)
+  public static Optional<StakeModule> of(ContractViews views, StakeRegistryReader registry)
       throws IOException {
-    BridgeAddress address = callAddressView(registry.stakeModule());
+    BridgeAddress address = views.read(registry.stakeModule());
     return address.equals(BridgeAddress.ZERO)
         ? Optional.empty()
         : Optional.of(
-            new StakeModule(address, recognize(chain, address, registry.getContractAddress())));
+            new StakeModule(address, recognize(views.chain(), address, registry.contract())));
   }
 
-  private static Source recognize(ChainClient chain, BridgeAddress module, String registry)
+  /**
+   * Like {@link #of(ContractViews, StakeRegistryReader)}, for a wrapper's contract at the newest
+   * block.
+   */
+  public static Optional<StakeModule> of(ChainClient chain, StakeRegistry registry)
+      throws IOException {
+    BridgeAddress address = BridgeAddress.fromHex(registry.getContractAddress());
+    return of(ContractViews.latest(chain), new StakeRegistryReader(address));
+  }
+
+  private static Source recognize(ChainClient chain, BridgeAddress module, BridgeAddress registry)
       throws IOException {
     String code = chain.code(module.toHex());
     if (isRuntimeOf(code, "CosmosStaking")) {
       return new CosmosSource(chain);
     }
+    ContractViews views = ContractViews.latest(chain);
+    StakingReader adapter = new StakingReader(module);
     // An adapter that serves another registry would tombstone and limit keys there, not here.
-    QbftContractStake adapter = chain.load(QbftContractStake::load, module.toHex());
-    if (isRuntimeOf(code, "SonicStake") && isSame(callView(adapter.registry()), registry)) {
+    View<BridgeAddress> served = adapter.address("registry");
+    if (isRuntimeOf(code, "SonicStake") && views.read(served).equals(registry)) {
       return new SonicSource(chain);
     }
-    if (isRuntimeOf(code, "QbftHeaderStake") && isSame(callView(adapter.registry()), registry)) {
+    if (isRuntimeOf(code, "QbftHeaderStake") && views.read(served).equals(registry)) {
       return new QbftHeaderSource(chain);
     }
-    if (isRuntimeOf(code, "QbftContractStake") && isSame(callView(adapter.registry()), registry)) {
-      return new QbftContractSource(chain, callAddressView(adapter.validatorContract()));
+    if (isRuntimeOf(code, "QbftContractStake") && views.read(served).equals(registry)) {
+      return new QbftContractSource(chain, views.read(adapter.address("validatorContract")));
     }
     return new CustomSource(chain, module, List.of());
   }

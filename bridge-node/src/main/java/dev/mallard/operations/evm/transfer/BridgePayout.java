@@ -1,6 +1,5 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.transfer.ArrivalSimulation.NEW_ACCOUNT;
 
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -218,8 +217,8 @@ record BridgePayout(
   }
 
   private BigInteger escrow() throws IOException {
-    return callView(
-        destination.bridge().escrowed(token.toHex(), BigInteger.valueOf(request.from().value())));
+    return destination.read(
+        destination.bridgeReader().escrowed(token, BigInteger.valueOf(request.from().value())));
   }
 
   private boolean holdsLessThan(BigInteger amount) throws IOException {

@@ -1,13 +1,10 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
-
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.contracts.TokenBridge;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -68,10 +65,8 @@ public record BridgeSuccession(
    * origin chain is not {@link #origin}.
    */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
-    var home = ContractState.homeOf(holder.bridge(), wrapped.toHex());
-    return home.chain().equals(origin.number())
-        ? Optional.of(BridgeAddress.fromHex(home.token()))
-        : Optional.empty();
+    var home = holder.read(holder.bridgeReader().homeOf(wrapped));
+    return home.chain().equals(origin.number()) ? Optional.of(home.token()) : Optional.empty();
   }
 
   private static void requireSuccessor(WritableChain old, ChainFile next) throws IOException {
@@ -94,10 +89,11 @@ public record BridgeSuccession(
 
   private static void requirePeer(ChainClient chain, ChainFile local, ChainFile remote)
       throws IOException {
-    TokenBridge bridge = chain.load(TokenBridge::load, local.bridge().toHex());
+    ContractViews views = ContractViews.latest(chain);
+    TokenBridgeReader bridge = new TokenBridgeReader(local.bridge());
     if (!chain.hasCode(local.bridge().toHex())
-        || !isSame(callView(bridge.peers(remote.number())), remote.bridge().toHex())
-        || !isSame(callView(bridge.outbox()), local.outbox().toHex())) {
+        || !views.read(bridge.peers(remote.number())).equals(remote.bridge())
+        || !views.read(bridge.outbox()).equals(local.outbox())) {
       throw new IOException(
           "bridge "
               + local.bridge().toHex()

@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.startView;
-
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.TransferRequest;
@@ -28,8 +26,9 @@ record EvmInbound(
   static Optional<EvmInbound> read(DeployedChain destination, RsmId from, TokenId origin)
       throws IOException {
     BigInteger source = BigInteger.valueOf(from.value());
-    IoFuture<Boolean> isBridgePaused = startView(destination.bridge().isPaused(source));
-    IoFuture<Boolean> isInboxPaused = startView(destination.inbox().isPaused(source));
+    IoFuture<Boolean> isBridgePaused =
+        destination.start(destination.bridgeReader().isPaused(source));
+    IoFuture<Boolean> isInboxPaused = destination.start(destination.inboxReader().isPaused(source));
 
     Optional<BridgeAddress> token =
         origin.chain().equals(from)

@@ -1,9 +1,6 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.startView;
-
-import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.family.model.IoFunction;
@@ -38,11 +35,11 @@ public record EvmOutbound(
   static Optional<EvmOutbound> read(DeployedChain source, RsmId to, BridgeAddress token)
       throws IOException {
     BigInteger destination = BigInteger.valueOf(to.value());
-    IoFuture<Boolean> isRegistered = startView(source.bridge().isHome(token.toHex()));
-    IoFuture<Boolean> isBridgePaused = startView(source.bridge().isPaused(destination));
-    IoFuture<Boolean> isOutboxPaused = startView(source.outbox().isPaused(destination));
-    IoFuture<BigInteger> arrivalGas = startView(source.bridge().arrivalGas(destination));
-    var origin = ContractState.homeOf(source.bridge(), token.toHex());
+    IoFuture<Boolean> isRegistered = source.start(source.bridgeReader().isHome(token));
+    IoFuture<Boolean> isBridgePaused = source.start(source.bridgeReader().isPaused(destination));
+    IoFuture<Boolean> isOutboxPaused = source.start(source.outboxReader().isPaused(destination));
+    IoFuture<Long> arrivalGas = source.start(source.bridgeReader().arrivalGas(destination));
+    var origin = source.read(source.bridgeReader().homeOf(token));
     boolean isReturn = origin.chain().equals(destination);
     if (!isReturn && !(origin.chain().equals(source.number()) && isRegistered.get())) {
       return Optional.empty();
@@ -50,10 +47,10 @@ public record EvmOutbound(
     return Optional.of(
         new EvmOutbound(
             source,
-            new TokenId(isReturn ? to : source.id(), BridgeAddress.fromHex(origin.token())),
+            new TokenId(isReturn ? to : source.id(), origin.token()),
             // The bridge pulls only a token that leaves its origin chain; it burns a wrapped token.
             !isReturn && !token.equals(BridgeAddress.ZERO),
-            arrivalGas.get(),
+            BigInteger.valueOf(arrivalGas.get()),
             isOutboxPaused.get()
                 || (isBridgePaused.get() && !passesPause(source, destination, token))));
   }
@@ -105,10 +102,8 @@ public record EvmOutbound(
         IoFuture.start(
             sender.filter(_ -> needsApproval),
             owner ->
-                callView(
-                    source
-                        .token(request.token())
-                        .allowance(owner.toHex(), calls.carrier(request).toHex())));
+                source.read(
+                    new Erc20Reader(request.token()).allowance(owner, calls.carrier(request))));
 
     QuoteWarnings warnings = new QuoteWarnings(request.stream());
 

@@ -1,9 +1,6 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.startView;
-
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.IoFuture;
@@ -30,16 +27,12 @@ public final class MessageQuote {
   public static Quote sending(QuoteRequest.OfMessage message, DeployedChain source)
       throws IOException {
     BigInteger destination = BigInteger.valueOf(message.to().value());
-    IoFuture<Boolean> isPaused = startView(source.outbox().isPaused(destination));
+    IoFuture<Boolean> isPaused = source.start(source.outboxReader().isPaused(destination));
     IoFuture<BigInteger> fee =
-        startView(
+        source.start(
             source
-                .outbox()
-                .quote(
-                    destination,
-                    BigInteger.valueOf(message.gas()),
-                    BigInteger.valueOf(message.flags()),
-                    BigInteger.valueOf(message.payloadBytes())));
+                .outboxReader()
+                .quote(destination, message.gas(), message.flags(), message.payloadBytes()));
     var funds =
         IoFuture.start(message.account(), account -> source.balance(BridgeAddress.ZERO, account));
     QuoteWarnings warnings = new QuoteWarnings(message.stream());
@@ -63,8 +56,8 @@ public final class MessageQuote {
         IoFuture.start(
             message.recipient(), holder -> destination.chain().isContract(holder.toHex()));
     QuoteWarnings warnings = new QuoteWarnings(message.stream());
-    if (ContractViews.callView(
-        destination.inbox().isPaused(BigInteger.valueOf(message.from().value())))) {
+    if (destination.read(
+        destination.inboxReader().isPaused(BigInteger.valueOf(message.from().value())))) {
       warnings.destinationPaused(/* isFatal= */ false);
     }
     if (!isContract.get().orElse(true)) {

@@ -3,7 +3,6 @@ package dev.mallard.operations.evm.transfer;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.family.model.guide.Quote;
@@ -58,8 +57,7 @@ public final class OverdueCheck {
 
   private static boolean isSent(PinnedChain chain, MessageId id) throws IOException {
     BigInteger destination = BigInteger.valueOf(id.stream().destination().value());
-    return id.index()
-        <= ContractState.outgoing(chain.outbox(), destination).count().longValueExact();
+    return id.index() <= chain.read(chain.outboxReader().stream(destination)).count();
   }
 
   /**

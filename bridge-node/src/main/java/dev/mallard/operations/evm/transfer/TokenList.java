@@ -2,7 +2,6 @@ package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.chainfile.NativeToken;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.evm.client.RefusedException;
@@ -132,8 +131,7 @@ public final class TokenList implements AutoCloseable {
 
     /** Returns false if a reorg has undone a logged registration. */
     boolean isRegistered(BridgeAddress token) {
-      return tryRead(() -> ContractViews.callView(chain.bridge().isHome(token.toHex())))
-          .orElse(true);
+      return tryRead(() -> chain.read(chain.bridgeReader().isHome(token))).orElse(true);
     }
 
     Optional<LocalToken> original(BridgeAddress token) {

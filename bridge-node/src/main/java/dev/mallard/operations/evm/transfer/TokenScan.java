@@ -2,6 +2,7 @@ package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.stake.BridgeAddress;
@@ -107,7 +108,7 @@ final class TokenScan implements AutoCloseable {
       }
       isComplete = true;
     } catch (IOException | RuntimeException e) {
-      // web3j throws a RuntimeException for a malformed log.
+      // A malformed log causes a RuntimeException.
       LOG.debug("the tokens of chain {} could not be read: {}", file.id(), e.getMessage());
     }
   }
@@ -136,13 +137,9 @@ final class TokenScan implements AutoCloseable {
 
   private synchronized void add(Log log) {
     if (found.size() < TOKENS_MAX) {
-      found.putIfAbsent(tokenOf(log), log.getBlockNumber().longValueExact());
+      found.putIfAbsent(
+          TokenBridgeReader.HOME_REGISTERED.decode(log), log.getBlockNumber().longValueExact());
     }
-  }
-
-  /** Returns the token that a {@code HomeRegistered} log names. */
-  static BridgeAddress tokenOf(Log log) {
-    return BridgeAddress.fromHex(TokenBridge.getHomeRegisteredEventFromLog(log).token);
   }
 
   @Override

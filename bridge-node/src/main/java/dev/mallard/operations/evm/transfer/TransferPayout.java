@@ -2,6 +2,7 @@ package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Delayed;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
@@ -87,7 +88,7 @@ public final class TransferPayout {
     long before = 0;
     // A rewind first logs the count from which it starts.
     for (Log log : deployment.events(deployment.inbox(), Inbox.UNWOUND_EVENT, source).all()) {
-      long count = Inbox.getUnwoundEventFromLog(log).count.longValueExact();
+      long count = InboxReader.UNWOUND.decode(log);
       undone += count < id.index() && id.index() <= before ? 1 : 0;
       before = count;
     }

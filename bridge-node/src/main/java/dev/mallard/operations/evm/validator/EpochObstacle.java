@@ -1,14 +1,13 @@
 package dev.mallard.operations.evm.validator;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.family.model.validator.EpochOutlook.Member;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -40,19 +39,18 @@ record EpochObstacle(
    *     long time without a heartbeat
    */
   static Optional<String> find(
-      StakeRegistry registry,
+      StakeRegistryReader registry,
       ChainClient chain,
       List<Member> members,
       Instant startedAt,
       Instant now,
       boolean excludesOffline)
       throws IOException {
+    String address = registry.contract().toHex();
     try {
       String _ =
           chain.call(
-              BridgeAddress.ZERO.toHex(),
-              registry.getContractAddress(),
-              registry.endEpoch().encodeFunctionCall());
+              address, chain.load(StakeRegistry::load, address).endEpoch().encodeFunctionCall());
       return Optional.empty();
     } catch (RefusedException refused) {
       byte[] data = refused.revertData();
@@ -71,7 +69,8 @@ record EpochObstacle(
               .filter(one -> excludesOffline && now.isAfter(one.silentAfter()))
               .toList();
       Instant latestEnd =
-          startedAt.plusSeconds(callView(registry.epochSecondsMax()).longValueExact());
+          startedAt.plusSeconds(
+              ContractViews.latest(chain).read(registry.epochSecondsMax()).longValueExact());
       return Optional.of(
           new EpochObstacle(
                   retainedStake(offline),

@@ -1,15 +1,15 @@
 package dev.mallard.operations.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.contracts.Outbox;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
+import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -50,6 +50,7 @@ public final class KeyReuse {
           EventEncoder.encode(StakeRegistry.KEYREPLACED_EVENT));
 
   private final ChainClient chain;
+  private final ContractViews views;
   private final BridgeAddress registry;
   private final Consumer<String> lines;
 
@@ -74,6 +75,7 @@ public final class KeyReuse {
    */
   public KeyReuse(ChainClient chain, BridgeAddress registry, Consumer<String> lines) {
     this.chain = chain;
+    this.views = ContractViews.latest(chain);
     this.registry = registry;
     this.lines = lines;
   }
@@ -87,8 +89,7 @@ public final class KeyReuse {
    *     registrations is incomplete
    */
   public void requireSafe(BridgeAddress key) throws IOException {
-    Digests ownDigests =
-        digests(callView(chain.load(StakeRegistry::load, registry.toHex()).outbox()));
+    Digests ownDigests = digests(DeployedChain.outboxOf(registry, chain));
     if (ownDigests == Digests.NAMED) {
       return;
     }
@@ -97,7 +98,7 @@ public final class KeyReuse {
     for (BridgeAddress writer : otherRegistries) {
       boolean isRisky = false;
       try {
-        Optional<String> outbox = outboxOf(writer);
+        Optional<BridgeAddress> outbox = outboxOf(writer);
         isRisky =
             outbox.isPresent()
                 && (ownDigests == Digests.UNNAMED || digests(outbox.get()) == Digests.UNNAMED);
@@ -157,28 +158,26 @@ public final class KeyReuse {
    * Returns the Outbox that belongs to a contract, or empty if the contract is not a real
    * StakeRegistry. It counts as real if it names an Outbox that in turn names it as its registry.
    */
-  private Optional<String> outboxOf(BridgeAddress contract) throws IOException {
-    Optional<String> outbox =
-        ContractViews.address(
-                chain, contract.toHex(), chain.load(StakeRegistry::load, contract.toHex()).outbox())
-            .map(BridgeAddress::toHex);
+  private Optional<BridgeAddress> outboxOf(BridgeAddress contract) throws IOException {
+    Optional<BridgeAddress> outbox =
+        views.readIfImplemented(new StakeRegistryReader(contract).outbox());
     if (outbox.isEmpty()) {
       return outbox;
     }
-    return ContractViews.address(
-            chain, outbox.get(), chain.load(Outbox::load, outbox.get()).registry())
+    return views
+        .readIfImplemented(new OutboxReader(outbox.get()).registry())
         .filter(contract::equals)
         .flatMap(named -> outbox);
   }
 
-  private Digests digests(String address) throws IOException {
-    if (!ContractsVersion.read(chain.web3j(), address).has(OPENING)) {
+  private Digests digests(BridgeAddress address) throws IOException {
+    if (!ContractsVersion.read(chain.web3j(), address.toHex()).has(OPENING)) {
       return Digests.UNNAMED;
     }
-    Outbox outbox = chain.load(Outbox::load, address);
-    List<BigInteger> remotes = ContractViews.destinations(outbox);
+    OutboxReader outbox = new OutboxReader(address);
+    List<BigInteger> remotes = views.connectedChains(outbox);
     for (BigInteger remote : remotes) {
-      if (!isNonZero(callView(outbox.outboxAt(remote)))) {
+      if (views.read(outbox.outboxAt(remote)).equals(BridgeAddress.ZERO)) {
         return Digests.UNNAMED;
       }
     }

@@ -1,11 +1,9 @@
 package dev.mallard.operations.evm.validator;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.evm.RegistryReader;
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -24,16 +22,17 @@ public final class LostStake {
    */
   public static boolean affects(ChainClient chain, BridgeAddress registryAddress, BridgeAddress key)
       throws IOException {
-    StakeRegistry registry = chain.load(StakeRegistry::load, registryAddress.toHex());
-    Optional<StakeModule> module = StakeModule.of(chain, registry);
+    ContractViews views = ContractViews.latest(chain);
+    StakeRegistryReader registry = new StakeRegistryReader(registryAddress);
+    Optional<StakeModule> module = StakeModule.of(views, registry);
     if (module.isEmpty()) {
       return false;
     }
-    BridgeAddress operator = callAddressView(registry.ownerOf(key.toHex()));
+    BridgeAddress operator = views.read(registry.ownerOf(key));
     if (operator.equals(BridgeAddress.ZERO) || operator.equals(RegistryReader.NOBODY)) {
       return false;
     }
-    BigInteger minimum = callView(registry.bondMin()).max(BigInteger.ONE);
+    BigInteger minimum = views.read(registry.bondMin()).max(BigInteger.ONE);
     return module
         .get()
         .stakeOf(operator.toHex())

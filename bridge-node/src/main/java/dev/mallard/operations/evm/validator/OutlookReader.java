@@ -1,18 +1,16 @@
 package dev.mallard.operations.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
-import dev.mallard.contracts.Outbox;
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
@@ -55,7 +53,13 @@ public final class OutlookReader {
    */
   private static final BigInteger PERIOD_SECONDS_MAX = BigInteger.TWO.pow(40);
 
-  private OutlookReader() {}
+  private final ContractViews views;
+  private final StakeRegistryReader registry;
+
+  private OutlookReader(ContractViews views, StakeRegistryReader registry) {
+    this.views = views;
+    this.registry = registry;
+  }
 
   /**
    * Reads the outlook from the chain.
@@ -65,29 +69,34 @@ public final class OutlookReader {
    */
   public static EpochOutlook read(
       BridgeAddress registry, ChainClient chain, Optional<BridgeAddress> own) throws IOException {
-    StakeRegistry contract = chain.load(StakeRegistry::load, registry.toHex());
-    BigInteger epoch = callView(contract.epoch());
+    return new OutlookReader(ContractViews.latest(chain), new StakeRegistryReader(registry))
+        .read(own);
+  }
+
+  private EpochOutlook read(Optional<BridgeAddress> own) throws IOException {
+    ChainClient chain = views.chain();
+    BigInteger epoch = views.read(registry.epoch());
     Instant now = time(ChainTime.now(chain)).orElseThrow();
-    Map<BridgeAddress, BigInteger> present = table(contract, epoch);
+    Map<BridgeAddress, BigInteger> present = table(epoch);
     TreeSet<BridgeAddress> keys = new TreeSet<>(present.keySet());
     own.ifPresent(keys::add);
-    keys.addAll(stakes(callView(contract.candidates())).keySet());
+    keys.addAll(stakes(views.read(registry.candidates())).keySet());
     for (long back = 1; back <= EPOCHS_BACK && back < epoch.longValueExact(); back++) {
-      keys.addAll(table(contract, epoch.subtract(BigInteger.valueOf(back))).keySet());
+      keys.addAll(table(epoch.subtract(BigInteger.valueOf(back))).keySet());
     }
     Rules rules =
         new Rules(
-            chain.load(Outbox::load, callView(contract.outbox())),
+            new OutboxReader(views.read(registry.outbox())),
             epoch,
             now,
-            callView(contract.AWAKE_SECONDS()),
-            callView(contract.epochSecondsMin()),
-            callView(contract.SILENT_SECONDS()),
-            ContractState.epochOf(contract, BigInteger.ONE).startedAt());
+            views.read(registry.awakeSeconds()),
+            views.read(registry.epochSecondsMin()),
+            views.read(registry.silentSeconds()),
+            views.read(registry.startOf(BigInteger.ONE)));
     List<Member> members = new ArrayList<>();
     List<Member> formerKeys = new ArrayList<>();
     for (BridgeAddress key : keys) {
-      Member member = member(contract, key, present.getOrDefault(key, BigInteger.ZERO), rules);
+      Member member = member(key, present.getOrDefault(key, BigInteger.ZERO), rules);
       if (member.isActive()
           || member.bonded().signum() > 0
           || own.filter(key::equals).isPresent()) {
@@ -97,17 +106,17 @@ public final class OutlookReader {
       }
     }
     ContractsVersion version =
-        ContractsVersion.read(chain.web3j(), rules.outbox().getContractAddress());
+        ContractsVersion.read(chain.web3j(), rules.outbox().contract().toHex());
     BigInteger total = present.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
-    Instant startedAt = time(ContractState.epochOf(contract, epoch).startedAt()).orElseThrow();
+    Instant startedAt = time(BigInteger.valueOf(views.read(registry.startOf(epoch)))).orElseThrow();
     Optional<StakeSource> source =
-        StakeModule.of(chain, contract).map(module -> module.source().kind());
+        StakeModule.of(views, registry).map(module -> module.source().kind());
     return new EpochOutlook(
         chain.chainId(),
         epoch.longValueExact(),
         startedAt,
         now,
-        EpochObstacle.find(contract, chain, members, startedAt, now, version.has(STAKE_LIMITS)),
+        EpochObstacle.find(registry, chain, members, startedAt, now, version.has(STAKE_LIMITS)),
         source.isPresent(),
         source
             .filter(kind -> kind == StakeSource.QBFT_CONTRACT || kind == StakeSource.QBFT_HEADERS)
@@ -115,68 +124,68 @@ public final class OutlookReader {
         isConfirmedByAllChains(rules.outbox(), epoch),
         members,
         formerKeys,
-        Duration.ofSeconds(callView(contract.evidenceSeconds()).longValue()),
+        Duration.ofSeconds(views.read(registry.evidenceSeconds()).longValue()),
         new RegistryTraits(
             version.toString(),
             version.weaknesses(),
             chain.currency(),
             version.has(ContractsFeature.RETURNING_BONDS),
             /* shortensUnbondingOnRequest= */ false),
-        version.has(STAKE_LIMITS) ? Optional.of(limits(contract, total)) : Optional.empty(),
+        version.has(STAKE_LIMITS) ? Optional.of(limits(total)) : Optional.empty(),
         Optional.empty());
   }
 
   private record Rules(
-      Outbox outbox,
+      OutboxReader outbox,
       BigInteger epoch,
       Instant now,
       BigInteger heartbeatSeconds,
       BigInteger epochMin,
       BigInteger silentSeconds,
-      BigInteger firstEpochAt) {}
+      long firstEpochAt) {}
 
-  private static Member member(
-      StakeRegistry contract, BridgeAddress key, BigInteger stake, Rules rules) throws IOException {
-    var link = ContractState.linkOf(contract, key.toHex());
-    var node = ContractState.nodeOf(contract, key.toHex());
-    boolean isListed = isNonZero(link.next());
+  private Member member(BridgeAddress key, BigInteger stake, Rules rules) throws IOException {
+    var link = views.read(registry.links(key));
+    var node = views.read(registry.nodes(key));
+    boolean isListed = link.isListed();
+    boolean hasInherited = BigInteger.valueOf(node.inheritedIn()).equals(rules.epoch());
     Optional<Instant> unbondsAt =
-        isListed ? Optional.empty() : time(callView(contract.bondFreeAt(key.toHex())));
+        isListed ? Optional.empty() : time(views.read(registry.bondFreeAt(key)));
     return new Member(
         key,
         stake,
-        node.inheritedIn().equals(rules.epoch()) ? node.inherited() : stake,
+        hasInherited ? node.inherited() : stake,
         link.stake(),
         isListed,
-        callAddressView(contract.ownerOf(key.toHex())).equals(RegistryReader.NOBODY),
-        node.inherited().signum() > 0 && node.inheritedIn().equals(rules.epoch()),
-        time(node.bondedAt().add(rules.epochMin())).orElseThrow(),
-        !rules.now().isAfter(time(node.awakeAt().add(rules.heartbeatSeconds())).orElseThrow()),
-        time(node.awakeAt().max(rules.firstEpochAt()).add(rules.silentSeconds())).orElseThrow(),
+        views.read(registry.ownerOf(key)).equals(RegistryReader.NOBODY),
+        node.inherited().signum() > 0 && hasInherited,
+        time(rules.epochMin().add(BigInteger.valueOf(node.bondedAt()))).orElseThrow(),
+        !rules
+            .now()
+            .isAfter(
+                time(rules.heartbeatSeconds().add(BigInteger.valueOf(node.awakeAt())))
+                    .orElseThrow()),
+        time(rules
+                .silentSeconds()
+                .add(BigInteger.valueOf(Math.max(node.awakeAt(), rules.firstEpochAt()))))
+            .orElseThrow(),
         unbondsAt.filter(rules.now()::isBefore).isPresent()
-            && !isConfirmedByAllChains(rules.outbox(), callView(contract.leftFrom(key.toHex()))),
+            && !isConfirmedByAllChains(rules.outbox(), views.read(registry.leftFrom(key))),
         unbondsAt,
         Optional.empty());
   }
 
-  private static boolean isConfirmedByAllChains(Outbox outbox, BigInteger epoch)
-      throws IOException {
-    return callView(outbox.confirmedAt(epoch)).signum() > 0;
+  private boolean isConfirmedByAllChains(OutboxReader outbox, BigInteger epoch) throws IOException {
+    return views.read(outbox.confirmedAt(epoch)).signum() > 0;
   }
 
-  private static Map<BridgeAddress, BigInteger> table(StakeRegistry contract, BigInteger epoch)
-      throws IOException {
-    return epoch.signum() == 0
-        ? Map.of()
-        : stakes(ContractState.tableOf(contract, epoch).validators());
+  private Map<BridgeAddress, BigInteger> table(BigInteger epoch) throws IOException {
+    return epoch.signum() == 0 ? Map.of() : stakes(views.read(registry.table(epoch)).members());
   }
 
-  private static Map<BridgeAddress, BigInteger> stakes(List<?> validators) {
+  private static Map<BridgeAddress, BigInteger> stakes(List<ValidatorSet.Member> validators) {
     Map<BridgeAddress, BigInteger> stakes = new TreeMap<>();
-    for (Object each : validators) {
-      StakeRegistry.Validator validator = (StakeRegistry.Validator) each;
-      stakes.put(BridgeAddress.fromHex(validator.bridgeKey), validator.stake);
-    }
+    validators.forEach(validator -> stakes.put(validator.key(), validator.stake()));
     return stakes;
   }
 
@@ -191,17 +200,17 @@ public final class OutlookReader {
    *
    * @param total the total stake of the current epoch, in wei
    */
-  private static StakeLimits limits(StakeRegistry registry, BigInteger total) throws IOException {
-    BigInteger available = callView(registry.bondRoom());
+  private StakeLimits limits(BigInteger total) throws IOException {
+    BigInteger available = views.read(registry.bondRoom());
     Optional<Cap> cap = Optional.empty();
     if (!available.equals(UNCAPPED) && total.signum() > 0) {
-      BigInteger seconds = callView(registry.growthSeconds()).min(PERIOD_SECONDS_MAX);
-      BigInteger parts = callView(registry.GROWTH_PARTS());
+      BigInteger seconds = views.read(registry.growthSeconds()).min(PERIOD_SECONDS_MAX);
+      BigInteger parts = views.read(registry.growthParts());
       BigInteger allowance = total.add(parts).subtract(BigInteger.ONE).divide(parts);
       cap =
           Optional.of(new Cap(available, allowance, Duration.ofSeconds(seconds.longValueExact())));
     }
     return new StakeLimits(
-        callView(registry.stakeFloor()), cap, callView(registry.needsAdmission()));
+        views.read(registry.stakeFloor()), cap, views.read(registry.needsAdmission()));
   }
 }

@@ -55,7 +55,7 @@ public record ReplacementCheck(Deployment local, Deployment remote, boolean acce
     }
     TrustedSet next =
         TrustedSet.of(epoch, BigInteger.valueOf(set.get().endSeconds()), set.get().table());
-    if (remote.registry().slashed(next).compareTo(next.r()) > 0) {
+    if (remote.registry().slashed(next).compareTo(next.validators().r()) > 0) {
       throw new IOException(
           "a third or more of "
               + name

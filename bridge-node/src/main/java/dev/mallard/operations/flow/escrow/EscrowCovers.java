@@ -1,6 +1,7 @@
 package dev.mallard.operations.flow.escrow;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.RegistryPort;
@@ -105,7 +106,7 @@ public record EscrowCovers(Deployment local, Deployment remote) {
           ? Slashable.nothing(Basis.FOREIGN_SET)
           : new Slashable(Basis.UNKNOWN, Optional.empty());
     }
-    if (!TrustedSet.Member.allOf(genuine.get().table()).equals(trusted.members())) {
+    if (!ValidatorSet.of(genuine.get().table()).members().equals(trusted.validators().members())) {
       return Slashable.nothing(Basis.FOREIGN_SET);
     }
     // A forgery can be reported only if the remote Outbox knows this chain's Inbox.
@@ -118,7 +119,7 @@ public record EscrowCovers(Deployment local, Deployment remote) {
       return Slashable.nothing(Basis.NOT_REPORTABLE);
     }
     // Slashed keys still count towards a quorum of their set, but have nothing left to lose.
-    BigInteger left = trusted.quorum().subtract(registry.slashed(trusted));
+    BigInteger left = trusted.validators().quorum().subtract(registry.slashed(trusted));
     return new Slashable(Basis.BONDS, Optional.of(wei(remote, left.max(BigInteger.ZERO))));
   }
 

@@ -2,6 +2,7 @@ package dev.mallard.operations.evm.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.chainfile.NativeToken;
 import dev.mallard.operations.evm.transfer.TokenList;
@@ -11,6 +12,7 @@ import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.flow.guide.TokenDirectory;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -36,15 +38,19 @@ final class TokenMetadataTest {
     return Bytes.concatenate(word(32), word(utf8(text).size()), utf8(text), Bytes32.ZERO);
   }
 
-  @Test
-  void aNameIsAStringOrABytes32() {
-    assertEquals("Tether USD", Erc20Metadata.text(string("Tether USD")));
-    assertEquals("MKR", Erc20Metadata.text(Bytes32.rightPad(utf8("MKR"))));
-    assertEquals("x".repeat(32), Erc20Metadata.text(utf8("x".repeat(32))));
+  private static String name(Bytes result) throws IOException {
+    return TokenMetadata.fit(new Erc20Reader(BridgeAddress.ZERO).name().decode(result.toArray()));
   }
 
   @Test
-  void malformedOrBlankDataDecodesToAnEmptyName() {
+  void aNameIsAStringOrABytes32() throws IOException {
+    assertEquals("Tether USD", name(string("Tether USD")));
+    assertEquals("MKR", name(Bytes32.rightPad(utf8("MKR"))));
+    assertEquals("x".repeat(32), name(utf8("x".repeat(32))));
+  }
+
+  @Test
+  void malformedOrBlankDataDecodesToAnEmptyName() throws IOException {
     Bytes huge = Bytes32.ZERO.not();
     for (Bytes returnData :
         List.of(
@@ -58,14 +64,14 @@ final class TokenMetadataTest {
             Bytes.concatenate(word(64), word(1)),
             Bytes.concatenate(huge, word(1), word(1)),
             Bytes.concatenate(word(32), huge, word(1)))) {
-      assertEquals("", Erc20Metadata.text(returnData), returnData::toHexString);
+      assertEquals("", name(returnData), returnData::toHexString);
     }
   }
 
   @Test
-  void aNameIsTruncatedAndStrippedOfControlCharacters() {
-    assertEquals("X[31mY", Erc20Metadata.text(string("X\u001b[31m\nY")));
-    assertEquals("a" + "🦆".repeat(15), Erc20Metadata.text(string("a" + "🦆".repeat(40))));
+  void aNameIsTruncatedAndStrippedOfControlCharacters() throws IOException {
+    assertEquals("X[31mY", name(string("X\u001b[31m\nY")));
+    assertEquals("a" + "🦆".repeat(15), name(string("a" + "🦆".repeat(40))));
   }
 
   @Test

@@ -116,7 +116,8 @@ final class CarelessUsersTest {
     assertEquals(0, execute(admin, connect + " " + String.join(" ", choices)));
     a = deployment(A).chain();
     b = deployment(B).chain();
-    assertEquals(1, deployment(A).inbox().trustedSet(b.id()).orElseThrow().members().size());
+    assertEquals(
+        1, deployment(A).inbox().trustedSet(b.id()).orElseThrow().validators().members().size());
 
     publicRpcOfB = network.newRpc(B);
     b.file().withRpc(URI.create(publicRpcOfB.url())).write(network.file(B));

@@ -27,6 +27,7 @@ import dev.mallard.operations.family.model.guide.StakeCoverage;
 import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.flow.send.Unrecorded;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
@@ -157,7 +158,7 @@ final class StakingModuleTest {
     assertEquals(
         new StakeCoverage(
             StakeSource.COSMOS_STAKING, Optional.of(new StakeCoverage.Amounts(votes(5), votes(7)))),
-        CoverageReader.ofKeys(deployment, List.of(key)));
+        CoverageReader.ofKeys(deployment, List.of(BridgeAddress.fromHex(key))));
   }
 
   private static BigInteger votes(long count) {

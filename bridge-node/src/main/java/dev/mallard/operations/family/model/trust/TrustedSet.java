@@ -2,22 +2,19 @@ package dev.mallard.operations.family.model.trust;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.stake.BridgeAddress;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * A remote validator set as an Inbox stores it. It may be forged, so no value is validated.
  *
  * @param end the last second in which the Inbox trusts it
  */
-public record TrustedSet(
-    BigInteger epoch, BigInteger end, List<Member> members, BigInteger u, BigInteger r) {
+public record TrustedSet(BigInteger epoch, BigInteger end, ValidatorSet validators) {
   /**
    * How often a reader starts over because the Inbox has adopted another set between two requests.
    */
@@ -33,35 +30,15 @@ public record TrustedSet(
 
   /** Returns the form in which an Inbox stores a well-formed set. */
   public static TrustedSet of(BigInteger epoch, BigInteger end, StakeTable table) {
-    return new TrustedSet(
-        epoch,
-        end,
-        Member.allOf(table),
-        table.faultModel().u().units(),
-        table.faultModel().r().units());
+    return new TrustedSet(epoch, end, ValidatorSet.of(table));
   }
 
   /** Returns whether the keys, stakes and fault bounds are those of a table. */
   public boolean matches(StakeTable table) {
-    return equals(of(epoch, end, table));
-  }
-
-  /** Returns the stake that a certificate needs. */
-  public BigInteger quorum() {
-    return members.stream().map(Member::stake).reduce(BigInteger.ZERO, BigInteger::add).subtract(u);
+    return validators.equals(ValidatorSet.of(table));
   }
 
   public boolean isExpiredAt(Instant time) {
     return BigInteger.valueOf(time.getEpochSecond()).compareTo(end) > 0;
-  }
-
-  /** A validator's bridge key and stake. */
-  public record Member(BridgeAddress key, BigInteger stake) {
-    /** Returns the members of a table, in its order. */
-    public static List<Member> allOf(StakeTable table) {
-      return IntStream.range(0, table.size())
-          .mapToObj(i -> new Member(table.keyOf(i), table.stakeOf(i).units()))
-          .toList();
-    }
   }
 }

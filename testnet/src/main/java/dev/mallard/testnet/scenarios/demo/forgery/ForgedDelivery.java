@@ -73,9 +73,9 @@ public record ForgedDelivery(
                         Hash32.ZERO.toBytes())));
     BitSet signers = new BitSet();
     List<Bytes> signatures = new ArrayList<>();
-    for (int index = 0; index < set.members().size(); index++) {
+    for (int index = 0; index < set.validators().members().size(); index++) {
       for (BridgeKey key : keys) {
-        if (key.address().equals(set.members().get(index).key())) {
+        if (key.address().equals(set.validators().members().get(index).key())) {
           signers.set(index);
           signatures.add(key.sign(digest).compact());
         }
