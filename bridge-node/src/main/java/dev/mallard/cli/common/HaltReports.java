@@ -9,7 +9,7 @@ import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.StreamFault;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -189,10 +189,10 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     for (int i = 0; i < streams.size(); i++) {
       try {
         List<String> codes = quotes.get(i).get();
-        if (codes.contains(Warning.STREAM_HALTED)) {
+        if (codes.contains(QuoteCode.STREAM_HALTED.id())) {
           sources.add(streams.get(i));
           addHalt(node, streams.get(i), "finalized blocks were replaced", /* isReorg= */ true);
-        } else if (codes.contains(Warning.NODE_UNHEALTHY)) {
+        } else if (codes.contains(QuoteCode.NODE_UNWELL.id())) {
           // A quote has STREAM_HALTED only for a reorg. Any other halt makes the node unhealthy.
           inconclusive.add("reports that it is unhealthy, which may be a halt");
         }

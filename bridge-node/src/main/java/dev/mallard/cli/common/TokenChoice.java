@@ -4,7 +4,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.flow.guide.TransferQuote;
 import dev.mallard.operations.flow.token.TokenCatalog;
 import dev.mallard.operations.flow.token.TokenText;
@@ -125,8 +125,8 @@ public record TokenChoice(CommandSupport command) {
             + chainLabel(to)
             + ": see `mallard token add`"
             + (advice.isEmpty() ? "" : ". " + advice));
-    Quote.Warning onward = TransferQuote.onward(subject, origin, to);
-    throw command.usageError((onward.text() + " " + onward.remedy() + " " + advice).strip());
+    Finding onward = TransferQuote.onward(subject, origin, to);
+    throw command.usageError((onward.detail() + " " + onward.remedy() + " " + advice).strip());
   }
 
   /** Returns the file of the chain whose id an option gives. */

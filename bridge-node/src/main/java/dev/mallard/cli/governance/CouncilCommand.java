@@ -25,7 +25,7 @@ import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.TokenPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.stream.StandingProof;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.RsmId;
@@ -231,7 +231,7 @@ public final class CouncilCommand extends CommandGroup {
                         remote.file(),
                         openChains().open(chain.file()),
                         at.bridge.findDescriptors()),
-            guards.accepts(Warning.STREAM_UNCHECKED));
+            guards.accepts(QuoteCode.STREAM_UNCHECKED.id()));
   }
 
   private int execute(Plan plan, Deployment chain, List<String> what, TransactionOptions options)
@@ -335,7 +335,8 @@ public final class CouncilCommand extends CommandGroup {
                 guards.evidence().standing(source, local, at.bridge.findDescriptors());
             yield caller
                 .inbox()
-                .replaceSet(openChains(), source, proofs, guards.accepts(Warning.STREAM_UNCHECKED));
+                .replaceSet(
+                    openChains(), source, proofs, guards.accepts(QuoteCode.STREAM_UNCHECKED.id()));
           }
         };
     return ExitCode.of(options.executor().executeLast(plan));

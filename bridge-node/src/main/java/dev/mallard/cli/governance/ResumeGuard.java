@@ -10,7 +10,7 @@ import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.Snapshot;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Refusal;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.operations.flow.audit.Containment;
@@ -233,11 +233,11 @@ public final class ResumeGuard extends CommandSupport {
 
     private void requireAcceptedDoubts(boolean lacksEvidence) throws Refusal {
       List<String> lines = new ArrayList<>();
-      if (!unchecked.isEmpty() && !accepts(Warning.STREAM_UNCHECKED)) {
+      if (!unchecked.isEmpty() && !accepts(QuoteCode.STREAM_UNCHECKED.id())) {
         lines.addAll(unchecked);
         lines.add(
             "Fix that, or add --accept "
-                + Warning.STREAM_UNCHECKED
+                + QuoteCode.STREAM_UNCHECKED.id()
                 + " to resume without that check.");
       }
       if (lacksEvidence && !accepts(NO_EVIDENCE)) {

@@ -1,6 +1,6 @@
 package dev.mallard.cli.holder;
 
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.Finding;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -21,11 +21,11 @@ public final class AcceptOption {
   }
 
   /** Prints the findings, and returns true if none of them refuses. */
-  boolean review(List<Warning> findings, PrintWriter out) {
-    findings.forEach(finding -> out.println("  " + finding.text() + " " + finding.remedy()));
-    List<Warning> refusals =
+  boolean review(List<Finding> findings, PrintWriter out) {
+    findings.forEach(finding -> out.println("  " + finding.detail() + " " + finding.remedy()));
+    List<Finding> refusals =
         findings.stream()
-            .filter(one -> one.isFatal() && !(one.isAcceptable() && accepts(one.code())))
+            .filter(one -> one.fails() && !(one.canBeAccepted() && accepts(one.code())))
             .toList();
     if (refusals.isEmpty()) {
       return true;
@@ -34,7 +34,7 @@ public final class AcceptOption {
         refusals.stream().map(one -> "--accept " + one.code()).distinct().toList();
     out.println(
         "Nothing was sent."
-            + (refusals.stream().allMatch(Warning::isAcceptable)
+            + (refusals.stream().allMatch(Finding::canBeAccepted)
                 ? " To send at your own risk, add " + String.join(" ", options)
                 : ""));
     return false;

@@ -160,11 +160,11 @@ final class ArrivalWait {
       printUnknown(doubt.get().text());
       return Result.IN_FLIGHT;
     }
-    if (doubt.isPresent() && !accepted.accepts(doubt.get().code())) {
+    if (doubt.isPresent() && !accepted.accepts(doubt.get().code().id())) {
       throw new IOException(
           doubt.get().text()
               + ". To see what may be a forged copy's outcome, add --accept "
-              + doubt.get().code());
+              + doubt.get().code().id());
     }
     ChainDescriptor destination = chains.getLast();
     String transaction = arrival.mark().transaction();

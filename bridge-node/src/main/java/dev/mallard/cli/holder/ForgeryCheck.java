@@ -6,7 +6,7 @@ import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.audit.StreamFault;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.token.Rate;
 import dev.mallard.operations.flow.audit.StreamCheck;
 import dev.mallard.operations.flow.guide.SharedRead;
@@ -36,13 +36,13 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   }
 
   /** Why a stream is not known to be genuine, with the code by which a user accepts that. */
-  record Doubt(StreamId stream, String code, String text) {
+  record Doubt(StreamId stream, QuoteCode code, String text) {
     String refusal() {
-      return text + ". To go on and risk paying forgers, add --accept " + code;
+      return text + ". To go on and risk paying forgers, add --accept " + code.id();
     }
 
     boolean hidesOutcomeOf(MessageId id) {
-      return code.equals(Warning.STREAM_DIVERGED) && stream.equals(id.stream());
+      return code == QuoteCode.STREAM_DIVERGED && stream.equals(id.stream());
     }
   }
 
@@ -70,7 +70,7 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   /** Fails unless a bound on what a stream's messages can take may be loosened. */
   public void requireSafeLoosening(StreamId stream, Predicate<String> isAccepted)
       throws IOException {
-    Optional<Doubt> doubt = of(stream).filter(one -> !isAccepted.test(one.code()));
+    Optional<Doubt> doubt = of(stream).filter(one -> !isAccepted.test(one.code().id()));
     if (doubt.isPresent()) {
       throw new IOException("nothing was changed, because " + doubt.get().refusal());
     }
@@ -114,11 +114,11 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
       try {
         read.await(read.start(), TIMEOUT)
             .ifPresent(
-                fault -> doubts.add(new Doubt(stream, Warning.STREAM_DIVERGED, fault.text())));
+                fault -> doubts.add(new Doubt(stream, QuoteCode.STREAM_DIVERGED, fault.text())));
       } catch (IOException unread) {
         String why = Printable.of(String.valueOf(unread.getMessage()));
         String text = "stream " + stream + " was not checked for forged entries: " + why;
-        doubts.add(new Doubt(stream, Warning.STREAM_UNCHECKED, text));
+        doubts.add(new Doubt(stream, QuoteCode.STREAM_UNCHECKED, text));
       }
       read.cancel();
     });

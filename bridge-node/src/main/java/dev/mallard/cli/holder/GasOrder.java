@@ -4,9 +4,11 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.Currency;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.transfer.ContractCall;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.flow.guide.GasQuote;
@@ -52,16 +54,14 @@ record GasOrder(Optional<BigInteger> amount) {
   }
 
   /** Returns the fatal warning of an order that no pool can fill. */
-  static Quote.Warning unavailable(List<String> obstacles) {
-    return new Quote.Warning(
-        "gas-unavailable",
+  static Finding unavailable(List<String> obstacles) {
+    return QuoteCode.GAS_UNAVAILABLE.error(
         "No gas can be bought"
             + (obstacles.isEmpty()
                 ? " from a listed gas pool"
                 : ": " + String.join("; ", obstacles))
             + ".",
-        "`mallard token list` shows the gas pools.",
-        true);
+        "`mallard token list` shows the gas pools.");
   }
 
   /** Reports an offer, and returns the call that accepts it. */

@@ -17,7 +17,7 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.Family;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.message.Arrival;
 import dev.mallard.operations.flow.message.MessageTrace;
 import java.io.IOException;
@@ -82,7 +82,7 @@ public final class MessageCommand extends BaseCommand {
             .filter(doubt -> doubt.hidesOutcomeOf(id))
             .map(doubt -> new Unknown(Unknown.DIVERGED_REASON, doubt.text()))
             .findFirst();
-    boolean hidesForgery = !accept.accepts(Warning.STREAM_DIVERGED);
+    boolean hidesForgery = !accept.accepts(QuoteCode.STREAM_DIVERGED.id());
     Optional<MessageLifecycle> reported =
         own.isPresent() && hidesForgery
             ? Optional.empty()
@@ -96,7 +96,7 @@ public final class MessageCommand extends BaseCommand {
           id,
           diverged,
           ": unknown, because its stream may have diverged. To see what may be a forged copy, add --accept "
-              + Warning.STREAM_DIVERGED);
+              + QuoteCode.STREAM_DIVERGED.id());
     }
     if (reported.isPresent()) {
       if (isUnrecognizedTransfer(id, reported.get())) {

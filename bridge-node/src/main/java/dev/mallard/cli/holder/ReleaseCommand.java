@@ -15,10 +15,11 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.claim.ClaimText;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.flow.claim.ClaimChains;
 import dev.mallard.operations.flow.send.Execution;
@@ -321,8 +322,8 @@ public final class ReleaseCommand extends BaseCommand {
       return true;
     }
     var stream = new StreamWarning(new StreamId(new RsmId(payout.remote()), chain.id()));
-    Warning found = isOwn ? stream.bridgeContract(account.text()) : stream.contract(account.text());
-    return accept.review(List.of(Warning.risk(found.code(), found.text(), found.remedy())), out());
+    Finding found = isOwn ? stream.bridgeContract(account.text()) : stream.contract(account.text());
+    return accept.review(List.of(found.withSeverity(Severity.RISK)), out());
   }
 
   /**
@@ -339,7 +340,7 @@ public final class ReleaseCommand extends BaseCommand {
     ForgeryCheck check = new ForgeryCheck(openChains(), bridge.findDescriptors());
     for (long remote : others.stream().map(Payout::remote).distinct().toList()) {
       var doubt = check.of(new StreamId(new RsmId(remote), chain.id()));
-      if (doubt.isPresent() && !accept.accepts(doubt.get().code())) {
+      if (doubt.isPresent() && !accept.accepts(doubt.get().code().id())) {
         others.stream().filter(payout -> payout.remote() == remote).forEach(refused::add);
         reportError(
             ("other accounts' payouts from " + chains.label(remote) + " on " + chain.label())

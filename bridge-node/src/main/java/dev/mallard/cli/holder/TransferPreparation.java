@@ -9,10 +9,11 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.TokenCarrier;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
@@ -67,16 +68,17 @@ record TransferPreparation(
     GasQuote gas = gas(order, quote, request.recipient().orElseThrow());
     boolean buys = order.isPresent() && gas.offer().isPresent();
     boolean optsIn =
-        quote.has(Warning.NOT_OPTED_IN)
+        quote.has(QuoteCode.RECIPIENT_NOT_OPTED_IN)
             && key.isPresent()
             && controlledAccount(chains, destination, key.get()).equals(request.recipient());
 
-    List<Warning> findings = new ArrayList<>();
-    for (Warning found : quote.warnings()) {
-      if (optsIn && found.code().equals(Warning.NOT_OPTED_IN)) {
+    List<Finding> findings = new ArrayList<>();
+    for (Finding found : quote.warnings()) {
+      if (optsIn && found.is(QuoteCode.RECIPIENT_NOT_OPTED_IN)) {
         findings.add(
-            new Warning(found.code(), found.text(), "It opts in before the transfer.", false));
-      } else if (!(buys && found.code().equals(Warning.WITHOUT_GAS))) {
+            QuoteCode.RECIPIENT_NOT_OPTED_IN.warning(
+                found.detail(), "It opts in before the transfer."));
+      } else if (!(buys && found.is(QuoteCode.RECIPIENT_WITHOUT_GAS))) {
         findings.add(found);
       }
     }
@@ -84,8 +86,8 @@ record TransferPreparation(
         order.isPresent()
             && !buys
             && (order.get().amount().isPresent()
-                || quote.has(Warning.WITHOUT_GAS)
-                || quote.has(Warning.DESTINATION_UNCHECKED));
+                || quote.has(QuoteCode.RECIPIENT_WITHOUT_GAS)
+                || quote.has(QuoteCode.DESTINATION_UNCHECKED));
     if (lacksGas) {
       findings.add(GasOrder.unavailable(gas.obstacles()));
     }
@@ -131,7 +133,7 @@ record TransferPreparation(
                   order.amount().orElseThrow(),
                   Optional.of(recipient.address())));
     }
-    List<Warning> findings = new ArrayList<>(quote.warnings());
+    List<Finding> findings = new ArrayList<>(quote.warnings());
     findings.addAll(nodeFindings(/* isDeposit= */ false));
     return report.review(findings, accepted)
         ? quote.gas().map(offer -> GasOrder.accept(offer, source, destination, recipient, report))
@@ -144,7 +146,7 @@ record TransferPreparation(
 
   private GasQuote gas(Optional<GasOrder> order, Quote quote, AccountAddress recipient)
       throws IOException {
-    if (quote.has(Warning.DESTINATION_UNCHECKED)) {
+    if (quote.has(QuoteCode.DESTINATION_UNCHECKED)) {
       return new GasQuote(Optional.empty(), List.of("the destination's pools cannot be read"));
     }
     return order.flatMap(GasOrder::amount).isPresent()
@@ -153,19 +155,15 @@ record TransferPreparation(
   }
 
   /** Returns what only nodes know. A node adds the same of itself to its quotes. */
-  private List<Warning> nodeFindings(boolean isDeposit) {
+  private List<Finding> nodeFindings(boolean isDeposit) {
     StreamId stream = new StreamId(source.id(), destination.id());
-    List<Warning> findings = new ArrayList<>();
+    List<Finding> findings = new ArrayList<>();
     halts.faults().forEach(halt -> findings.add(halt.asHalt(stream, isDeposit)));
     boolean refuses = isDeposit && areNodesNamed;
     for (String failure : halts.failures()) {
       findings.add(
-          new Warning(
-              Warning.STREAM_UNCHECKED,
-              StreamWarning.sentence(failure),
-              "Check --node or --config.",
-              refuses,
-              refuses));
+          QuoteCode.STREAM_UNCHECKED.riskIf(
+              refuses, StreamWarning.sentence(failure), "Check --node or --config."));
     }
     return findings;
   }

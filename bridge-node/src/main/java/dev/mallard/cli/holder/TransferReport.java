@@ -3,9 +3,11 @@ package dev.mallard.cli.holder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mallard.node.api.json.WarningJson;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.Currency;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.transfer.ContractCall;
@@ -22,7 +24,7 @@ import java.util.Optional;
 /** Prints the progress of {@code mallard transfer}, and collects it for {@code --json}. */
 final class TransferReport {
   private final PrintWriter out;
-  private final List<Quote.Warning> warnings = new ArrayList<>();
+  private final List<WarningJson> warnings = new ArrayList<>();
   private final List<PlannedCall> calls = new ArrayList<>();
   private final List<Transfer> transfers = new ArrayList<>();
   private final List<Transfer> gasPurchases = new ArrayList<>();
@@ -34,7 +36,7 @@ final class TransferReport {
   @JsonPropertyOrder("fee")
   record Report(
       @JsonUnwrapped Optional<Fee> fee,
-      List<Quote.Warning> warnings,
+      List<WarningJson> warnings,
       List<PlannedCall> calls,
       List<Transfer> transfers,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) Optional<Units> amounts,
@@ -105,8 +107,8 @@ final class TransferReport {
   }
 
   /** Records and prints the findings, and returns true if none of them refuses. */
-  boolean review(List<Quote.Warning> findings, AcceptOption accepted) {
-    warnings.addAll(findings);
+  boolean review(List<Finding> findings, AcceptOption accepted) {
+    findings.forEach(found -> warnings.add(WarningJson.of(found)));
     return accepted.review(findings, out);
   }
 

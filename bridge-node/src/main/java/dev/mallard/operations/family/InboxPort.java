@@ -5,7 +5,6 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.connect.SourceLimits;
-import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.price.GasCosts;
 import dev.mallard.operations.family.model.price.GasNeeds;
@@ -90,7 +89,7 @@ public interface InboxPort {
   SetTrust trust(RsmId remote) throws IOException;
 
   /** Returns the warnings that this chain's rules and state give for a message to it. */
-  List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
+  List<Finding> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
       throws IOException;
 
   /**

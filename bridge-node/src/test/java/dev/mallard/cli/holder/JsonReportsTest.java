@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.cli.audit.AuditJson;
 import dev.mallard.cli.client.MessageLifecycle;
 import dev.mallard.node.api.json.Json;
+import dev.mallard.node.api.json.WarningJson;
 import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.CodeCheck;
@@ -16,7 +17,7 @@ import dev.mallard.operations.family.model.audit.Shortfall;
 import dev.mallard.operations.family.model.audit.StreamProgress;
 import dev.mallard.operations.family.model.guide.EscrowCover;
 import dev.mallard.operations.family.model.guide.Governance;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StakeCoverage;
 import dev.mallard.operations.family.model.guide.StakeSource;
 import dev.mallard.operations.family.model.token.RateLimit;
@@ -121,11 +122,11 @@ final class JsonReportsTest {
 
   @Test
   void aTransferBeginsWithItsFeeIfItHasOne() {
-    List<Quote.Warning> warnings = List.of(new Quote.Warning("c", "t", "r", true));
+    List<WarningJson> warnings = List.of(WarningJson.of(QuoteCode.PAUSED.error("t", "r")));
     assertJson(
         """
         {'chain': 1, 'fee': '10',
-         'warnings': [{'code': 'c', 'text': 't', 'remedy': 'r', 'isFatal': true, 'isAcceptable': false}],
+         'warnings': [{'code': 'paused', 'text': 't', 'remedy': 'r', 'isFatal': true, 'isAcceptable': false}],
          'calls': [], 'transfers': []}
         """,
         new TransferReport.Report(

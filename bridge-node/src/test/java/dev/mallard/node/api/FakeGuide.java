@@ -4,11 +4,13 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.transfer.TokenList;
 import dev.mallard.operations.family.chain.ChainListing;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.BridgeDirectory;
 import dev.mallard.operations.family.model.guide.BridgeGuide;
 import dev.mallard.operations.family.model.guide.EscrowCover;
 import dev.mallard.operations.family.model.guide.MessageDetails;
 import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.flow.guide.ChainGuide;
@@ -52,9 +54,8 @@ public final class FakeGuide implements BridgeGuide {
       new CopyOnWriteArrayList<>(List.of(FakeNodeView.LOCAL, FakeNodeView.REMOTE));
   private int deployments;
   private boolean isUnreachable;
-  private final List<Quote.Warning> warnings =
-      new CopyOnWriteArrayList<>(
-          List.of(new Quote.Warning("limit", "It waits.", "Send less.", false)));
+  private final List<Finding> warnings =
+      new CopyOnWriteArrayList<>(List.of(QuoteCode.LIMIT.warning("It waits.", "Send less.")));
   private final CountDownLatch quoteLatch = new CountDownLatch(1);
   private volatile boolean isSlow;
   private volatile boolean isDeposit;
@@ -212,7 +213,7 @@ public final class FakeGuide implements BridgeGuide {
     isDeposit = true;
   }
 
-  void addWarning(Quote.Warning warning) {
+  void addWarning(Finding warning) {
     warnings.add(warning);
   }
 

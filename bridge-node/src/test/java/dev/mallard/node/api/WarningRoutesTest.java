@@ -11,9 +11,9 @@ import dev.mallard.node.metrics.NodeMetrics;
 import dev.mallard.node.status.CoverageStatus;
 import dev.mallard.node.status.IndexStatus;
 import dev.mallard.node.store.index.MessageStage;
-import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.StakeCoverage;
 import dev.mallard.operations.family.model.guide.StakeSource;
+import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.stake.StreamId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -150,7 +150,7 @@ final class WarningRoutesTest {
   void anOverdueMessageOnTheChainsOmitsTheDurationAndYieldsToTheNodesWarning() throws Exception {
     recordALatencySample();
     String transfer = "/v1/quote?from=1&to=2" + NATIVE_AMOUNT;
-    guide.addWarning(Quote.Warning.overdue(StreamId.parse("1-2"), 99, "unknown"));
+    guide.addWarning(new StreamWarning(StreamId.parse("1-2")).overdue(99, "unknown"));
     JsonObject quote = rest.json(transfer);
     assertEquals(List.of("limit", "overdue"), codes(quote));
     assertFalse(quote.containsKey("seconds"));

@@ -24,8 +24,8 @@ import dev.mallard.operations.evm.transfer.ArrivalSimulation;
 import dev.mallard.operations.evm.transfer.GasShortage;
 import dev.mallard.operations.evm.transfer.TokenSender;
 import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.family.model.transfer.Carrier;
@@ -413,13 +413,10 @@ final class OutgrownGasTest {
 
   /** Returns the codes of the fatal warnings of a quote for a third party. */
   private static List<String> fatal(TransferRequest request) throws IOException {
-    return warnings(request).stream()
-        .filter(Quote.Warning::isFatal)
-        .map(Quote.Warning::code)
-        .toList();
+    return warnings(request).stream().filter(Finding::fails).map(Finding::code).toList();
   }
 
-  private static List<Quote.Warning> warnings(TransferRequest request) throws IOException {
+  private static List<Finding> warnings(TransferRequest request) throws IOException {
     try (ChainGuide guide = ChainGuide.open(List.of(listed.file(A), listed.file(B)))) {
       return guide.quote(request).warnings();
     }

@@ -16,6 +16,7 @@ import dev.mallard.operations.evm.deploy.Safeguards;
 import dev.mallard.operations.evm.transfer.TokenSender;
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.BridgeDirectory.Token;
 import dev.mallard.operations.family.model.guide.MessageDetails;
@@ -99,7 +100,7 @@ final class ChainGuideTest {
       throws IOException {
     return service.quote(request).warnings().stream()
         .filter(warning -> warning.code().equals("balance"))
-        .map(Quote.Warning::remedy)
+        .map(Finding::remedy)
         .toList();
   }
 
@@ -109,7 +110,7 @@ final class ChainGuideTest {
   }
 
   private static List<String> codes(Quote quote) {
-    return quote.warnings().stream().map(Quote.Warning::code).toList();
+    return quote.warnings().stream().map(Finding::code).toList();
   }
 
   @Test
@@ -253,7 +254,7 @@ final class ChainGuideTest {
               _ -> Optional.empty(),
               /* mayBuyGas= */ false);
       assertEquals(List.of("paused"), codes(quote));
-      assertTrue(quote.warnings().getFirst().isFatal());
+      assertTrue(quote.warnings().getFirst().fails());
     }
   }
 

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.node.status.HealthCode;
 import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +43,23 @@ final class CodesTest {
         """,
         Stream.of(Finding.Code.values()).map(Finding.Code::id),
         "Configuration checks");
+  }
+
+  @Test
+  void quoteCodesAreThoseOfTheRestSchema() throws IOException {
+    Path openApi =
+        SpecMapTest.ROOT.resolve("bridge-node/src/main/resources/dev/mallard/api/openapi.yaml");
+    Stream<String> documented =
+        Files.readAllLines(openApi).stream()
+            .dropWhile(line -> !line.equals("    Warning:"))
+            .map(String::strip)
+            .dropWhile(line -> !line.startsWith("- "))
+            .takeWhile(line -> line.startsWith("- "))
+            .map(line -> line.substring(2));
+    // Only `mallard transfer` reports gas-unavailable.
+    assertEquals(
+        Stream.concat(documented, Stream.of("gas-unavailable")).sorted().toList(),
+        Stream.of(QuoteCode.values()).map(QuoteCode::id).sorted().toList());
   }
 
   private static void assertCodes(String pinned, Stream<String> actual, String heading)

@@ -7,6 +7,7 @@ import dev.mallard.node.api.http.Exchange;
 import dev.mallard.node.api.http.Operation;
 import dev.mallard.node.api.http.Problem;
 import dev.mallard.node.api.json.DetailsJson;
+import dev.mallard.node.api.json.WarningJson;
 import dev.mallard.node.api.query.ChainQueries;
 import dev.mallard.node.api.query.IndexReads;
 import dev.mallard.node.reload.View;
@@ -15,13 +16,16 @@ import dev.mallard.node.status.NodeStatus;
 import dev.mallard.node.status.NodeView;
 import dev.mallard.node.status.PeerSide;
 import dev.mallard.node.store.index.MessageRecord;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.audit.StreamFault;
 import dev.mallard.operations.family.model.guide.BridgeDirectory;
 import dev.mallard.operations.family.model.guide.BridgeGuide;
 import dev.mallard.operations.family.model.guide.EscrowCover;
 import dev.mallard.operations.family.model.guide.MessageDetails;
 import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
+import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.route.RouteHold;
 import dev.mallard.operations.family.model.route.RouteTransfer;
 import dev.mallard.stake.BridgeAddress;
@@ -43,12 +47,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The REST operations that read from the chains through a {@link BridgeGuide}. */
 public final class ChainRoutes {
-  private static final Quote.Warning NODE_UNHEALTHY =
-      new Quote.Warning(
-          Quote.Warning.NODE_UNHEALTHY,
+  private static final Finding NODE_UNHEALTHY =
+      QuoteCode.NODE_UNWELL.warning(
           "This node is currently unhealthy, and its data may be out of date.",
-          "Retry later, or query another node; sent messages are not lost.",
-          false);
+          "Retry later, or query another node; sent messages are not lost.");
 
   private final NodeView view;
   private final MessageReader reader;
@@ -72,7 +74,7 @@ public final class ChainRoutes {
       Optional<BigInteger> balanceThere,
       Optional<Quote.Route> route,
       Optional<Quote.GasOffer> gas,
-      List<Quote.Warning> warnings) {}
+      List<WarningJson> warnings) {}
 
   private record Deployment(
       List<BridgeDirectory.Chain> chains,
@@ -167,18 +169,18 @@ public final class ChainRoutes {
   }
 
   private Problem withOverdue(StreamId stream, Problem problem) {
-    return overdue(stream).map(warning -> problem.withNote(warning.text())).orElse(problem);
+    return overdue(stream).map(warning -> problem.withNote(warning.detail())).orElse(problem);
   }
 
-  private Optional<Quote.Warning> overdue(StreamId stream) {
+  private Optional<Finding> overdue(StreamId stream) {
     // The node counts only from when it saw the message, so the chains may show a greater age.
     long onChains = guide.get(present -> present.overdueSeconds(stream));
     return view.overdue().stream()
         .filter(late -> late.stream().equals(stream))
         .findFirst()
         .map(late ->
-            Quote.Warning.overdue(
-                stream, Math.max(onChains, late.waitedMillis() / 1_000), late.summary()));
+            new StreamWarning(stream)
+                .overdue(Math.max(onChains, late.waitedMillis() / 1_000), late.summary()));
   }
 
   /**
@@ -186,12 +188,12 @@ public final class ChainRoutes {
    * method may block on the message index.
    */
   private QuoteJson json(StreamId stream, Quote quote) {
-    List<Quote.Warning> warnings = new ArrayList<>(quote.warnings());
+    List<Finding> warnings = new ArrayList<>(quote.warnings());
     // The latency estimate and parts of the quote are cached, so they can miss a new delay. Each
     // request therefore checks afresh whether a message of this stream is overdue.
     // The node's own warning replaces that of the chains, because it names the cause.
-    Predicate<Quote.Warning> isOverdue = warning -> warning.code().equals(Quote.Warning.OVERDUE);
-    Optional<Quote.Warning> overdue =
+    Predicate<Finding> isOverdue = warning -> warning.is(QuoteCode.OVERDUE);
+    Optional<Finding> overdue =
         overdue(stream).or(() -> warnings.stream().filter(isOverdue).findFirst());
     warnings.removeIf(isOverdue);
     overdue.ifPresent(warnings::add);
@@ -206,7 +208,7 @@ public final class ChainRoutes {
             .map(ChainRoutes::reorg)
             .toList();
     boolean isHalted = !halts.isEmpty();
-    Optional<Quote.Warning> noQuorum = noQuorum(stream, status.identity());
+    Optional<Finding> noQuorum = noQuorum(stream, status.identity());
     noQuorum.ifPresent(warnings::add);
     if (isHalted) {
       halts.forEach(halt -> warnings.add(halt.asHalt(stream, quote.isDeposit())));
@@ -214,7 +216,7 @@ public final class ChainRoutes {
       warnings.add(NODE_UNHEALTHY);
     }
     if (!view.serves(stream)) {
-      warnings.add(Quote.Warning.untracked(stream, quote.isDeposit()));
+      warnings.add(new StreamWarning(stream).untracked(quote.isDeposit()));
     }
     boolean isHeldUp = isHalted || overdue.isPresent() || noQuorum.isPresent();
     Optional<Quote.Transfer> transfer = quote.transfer();
@@ -240,7 +242,7 @@ public final class ChainRoutes {
         quote.balanceThere(),
         quote.route(),
         quote.gas(),
-        warnings);
+        warnings.stream().map(WarningJson::of).toList());
   }
 
   private static StreamFault reorg(StreamId halted) {
@@ -254,11 +256,11 @@ public final class ChainRoutes {
    * Returns a warning if the validators that this node reaches cannot certify a stream's bundles at
    * its source, or cannot acknowledge them at its destination.
    */
-  private Optional<Quote.Warning> noQuorum(StreamId stream, NodeStatus.Identity self) {
+  private Optional<Finding> noQuorum(StreamId stream, NodeStatus.Identity self) {
     return PeerSide.of(self, view.peers()).stream()
         .filter(side -> side.blocks(stream))
         .findFirst()
-        .map(side -> Quote.Warning.noQuorum(side.rsm()));
+        .map(side -> StreamWarning.noQuorum(side.rsm()));
   }
 
   private void details(Exchange exchange) {

@@ -12,7 +12,8 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.token.Assets;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.token.TokenMetadata;
@@ -37,7 +38,7 @@ public record AlgorandInbound(AssetRoute route) {
   public Inbound quote(TransferRequest transfer, Outbound sent, SetTrust trust) throws IOException {
     BigInteger amount = sent.originUnits().divide(route.token().scale());
     Payment recipient = checkRecipient(transfer, sent, amount);
-    List<Warning> warnings = new ArrayList<>();
+    List<Finding> warnings = new ArrayList<>();
     checkHold(transfer, amount).ifPresent(warnings::add);
     checkFunds(transfer, amount).ifPresent(warnings::add);
     warnings.addAll(recipient.warnings());
@@ -87,22 +88,20 @@ public record AlgorandInbound(AssetRoute route) {
   }
 
   /** A held payout needs a slot. The quote itself warns if the rate limit needs one. */
-  private Optional<Warning> checkHold(TransferRequest transfer, BigInteger amount) {
+  private Optional<Finding> checkHold(TransferRequest transfer, BigInteger amount) {
     if (route.state().heldUntil().isEmpty()
         || canDelay()
         || limit().filter(limit -> limit.delaySeconds(amount) > 0).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
-        new Warning(
-            "limit-full",
+        QuoteCode.LIMIT_FULL.error(
             ("Payouts are paused on " + chainLabel(transfer.to()))
                 + ", which has no free slot for another delayed payout.",
-            "Send later, or pay for more slots with `mallard token slots`.",
-            true));
+            "Send later, or pay for more slots with `mallard token slots`."));
   }
 
-  private Optional<Warning> checkFunds(TransferRequest transfer, BigInteger amount)
+  private Optional<Finding> checkFunds(TransferRequest transfer, BigInteger amount)
       throws IOException {
     StreamWarning stream = new StreamWarning(transfer.stream());
     boolean isWrapped = route.origin().chain().equals(transfer.from());
@@ -119,17 +118,15 @@ public record AlgorandInbound(AssetRoute route) {
     return escrow.isFrozen() ? Optional.of(route.escrowFrozen()) : Optional.empty();
   }
 
-  private Warning aboveReserve() {
+  private Finding aboveReserve() {
     TokenMetadata unit =
         route
             .asset()
             .map(asset -> new TokenMetadata("", asset.symbol(), OptionalInt.of(asset.decimals())))
             .orElse(TokenMetadata.UNKNOWN);
-    return new Warning(
-        "amount-too-large",
+    return QuoteCode.AMOUNT_TOO_LARGE.error(
         "The amount exceeds the unissued supply of asset " + route.token().asset() + ".",
-        "Send at most " + unit.format(route.traffic().available()) + ".",
-        true);
+        "Send at most " + unit.format(route.traffic().available()) + ".");
   }
 
   private Payment checkRecipient(TransferRequest transfer, Outbound sent, BigInteger amount)
@@ -140,14 +137,14 @@ public record AlgorandInbound(AssetRoute route) {
     Optional<Address> recipient = AssetRoute.addressOf(transfer.recipient());
     if (recipient.isEmpty()) {
       return refused(
-          Warning.RECIPIENT_INCOMPLETE,
+          QuoteCode.RECIPIENT_INCOMPLETE,
           chainTitle(transfer.to()) + " cannot pay a 20-byte address or an application id.",
           "Name the recipient by its Algorand address of 58 characters.");
     }
     if (recipient.get().equals(Address.ZERO)
         || Assets.isBridgeAccount(route.reader(), recipient.get())) {
       return refused(
-          Warning.NOT_ALLOWED,
+          QuoteCode.RECIPIENT_NOT_ALLOWED,
           recipient.get() + " is the zero address or an account of the bridge.",
           "Choose another recipient.");
     }
@@ -161,22 +158,20 @@ public record AlgorandInbound(AssetRoute route) {
         : checkHolding(recipient.get(), transfer.to());
   }
 
-  private static Payment refused(String code, String text, String remedy) {
-    return new Payment(Optional.empty(), List.of(new Warning(code, text, remedy, true)));
+  private static Payment refused(QuoteCode code, String text, String remedy) {
+    return new Payment(Optional.empty(), List.of(code.error(text, remedy)));
   }
 
   private Payment checkMinimum(Address recipient, BigInteger amount) throws IOException {
     Account account = route.account(recipient);
     BigInteger missing =
         BigInteger.valueOf(Math.max(account.minBalance(), Deposits.ACCOUNT) - account.amount());
-    List<Warning> warnings = new ArrayList<>();
+    List<Finding> warnings = new ArrayList<>();
     if (amount.compareTo(missing) < 0) {
       warnings.add(
-          new Warning(
-              "recipient-below-minimum",
+          QuoteCode.RECIPIENT_BELOW_MINIMUM.error(
               recipient + " is a new or closed account, and would stay below its minimum balance.",
-              "Send at least " + AlgorandChain.ALGO.exact(missing) + ".",
-              true));
+              "Send at least " + AlgorandChain.ALGO.exact(missing) + "."));
     }
     return new Payment(Optional.of(BigInteger.valueOf(account.amount())), warnings);
   }
@@ -184,29 +179,29 @@ public record AlgorandInbound(AssetRoute route) {
   private Payment checkHolding(Address recipient, RsmId chain) throws IOException {
     long asset = route.token().asset();
     Optional<Holding> holding = route.holding(recipient);
-    List<Warning> warnings = new ArrayList<>();
+    List<Finding> warnings = new ArrayList<>();
     if (holding.isEmpty()) {
       boolean isClosed = route.account(recipient).amount() == 0;
       warnings.add(
-          new Warning(
-              Warning.NOT_OPTED_IN,
+          QuoteCode.RECIPIENT_NOT_OPTED_IN.error(
               recipient
                   + (isClosed ? " is a new or closed account, and" : "")
                   + (" has not opted in to asset " + asset + "."),
               (isClosed ? "Its owner must fund it with ALGO, and opt in" : "Its owner must opt in")
-                  + (" with a wallet or `mallard token opt-in " + asset + " --at " + chain + "`."),
-              true));
+                  + (" with a wallet or `mallard token opt-in "
+                      + asset
+                      + " --at "
+                      + chain
+                      + "`.")));
     }
     if (holding
         .map(Holding::isFrozen)
         .or(() -> route.asset().map(Asset::isFrozenByDefault))
         .orElse(false)) {
       warnings.add(
-          new Warning(
-              "recipient-frozen",
+          QuoteCode.RECIPIENT_FROZEN.error(
               "Asset " + asset + " is frozen for " + recipient + ".",
-              "Ask its issuer to unfreeze it, or choose another recipient.",
-              true));
+              "Ask its issuer to unfreeze it, or choose another recipient."));
     }
     return new Payment(holding.map(Holding::amount), warnings);
   }

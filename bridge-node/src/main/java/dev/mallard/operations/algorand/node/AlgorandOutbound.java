@@ -11,9 +11,10 @@ import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.operations.algorand.token.Assets;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
@@ -56,15 +57,12 @@ public record AlgorandOutbound(AssetRoute route) {
   }
 
   private Outbound.Cost cost(TransferRequest transfer, int accountBytes) throws IOException {
-    List<Warning> warnings = new ArrayList<>();
+    List<Finding> warnings = new ArrayList<>();
     Optional<Quote.Price> price = price(transfer, accountBytes, warnings);
     if (transfer.amount().bitLength() > Long.SIZE) {
       warnings.add(
-          new Warning(
-              "amount-too-large",
-              "An amount on Algorand has at most 64 bits.",
-              "Send less.",
-              true));
+          QuoteCode.AMOUNT_TOO_LARGE.error(
+              "An amount on Algorand has at most 64 bits.", "Send less."));
     }
     boolean isDeposit = route.origin().chain().equals(transfer.from());
     if (isDeposit && !isPaused() && route.state().heldUntil().isPresent()) {
@@ -87,17 +85,15 @@ public record AlgorandOutbound(AssetRoute route) {
           .ifPresent(warnings::add);
     } else if (transfer.sender().isPresent()) {
       warnings.add(
-          new Warning(
-              Warning.SENDER_INCOMPLETE,
+          QuoteCode.SENDER_INCOMPLETE.error(
               "The sender is no account on " + chainLabel(transfer.from()) + ".",
-              "Name it by its Algorand address of 58 characters.",
-              true));
+              "Name it by its Algorand address of 58 characters."));
     }
     return new Outbound.Cost(price, balance, Optional.empty(), Optional.empty(), warnings);
   }
 
   private Optional<Quote.Price> price(
-      TransferRequest transfer, int accountBytes, List<Warning> warnings) {
+      TransferRequest transfer, int accountBytes, List<Finding> warnings) {
     int bytes =
         accountBytes == BridgeAddress.ADDRESS_BYTES ? EVM_PAYLOAD_BYTES : ALGORAND_PAYLOAD_BYTES;
     MessageTerms message =
@@ -126,7 +122,7 @@ public record AlgorandOutbound(AssetRoute route) {
     return Optional.of(new Quote.Price(fee, value, Optional.of(deposit)));
   }
 
-  private void checkEscrow(List<Warning> warnings) throws IOException {
+  private void checkEscrow(List<Finding> warnings) throws IOException {
     Holding escrow = route.escrow();
     if (escrow.isFrozen()) {
       warnings.add(route.escrowFrozen());
@@ -136,29 +132,25 @@ public record AlgorandOutbound(AssetRoute route) {
     if (isShort.test(route.token())
         && route.reader().token(route.origin()).filter(isShort).isPresent()) {
       warnings.add(
-          new Warning(
-              Warning.ESCROW_SHORT,
+          QuoteCode.ESCROW_SHORT.error(
               ("The escrow of asset " + route.token().asset())
                   + " has a shortfall, so the bridge accepts no deposits of it.",
-              "Ask the asset's issuer; `mallard audit` shows the shortfall.",
-              true));
+              "Ask the asset's issuer; `mallard audit` shows the shortfall."));
     }
   }
 
   /** Returns the sender's balance of the asset. */
-  private BigInteger checkHolding(Address sender, BigInteger amount, List<Warning> warnings)
+  private BigInteger checkHolding(Address sender, BigInteger amount, List<Finding> warnings)
       throws IOException {
     Optional<Holding> holding = route.holding(sender);
     BigInteger balance = holding.map(Holding::amount).orElse(BigInteger.ZERO);
     String subject = "The account's holding of asset " + route.token().asset();
     if (balance.compareTo(amount) < 0) {
-      warnings.add(
-          new Warning("balance", subject + " does not cover the amount.", "Send less.", true));
+      warnings.add(QuoteCode.BALANCE.error(subject + " does not cover the amount.", "Send less."));
     }
     if (holding.filter(Holding::isFrozen).isPresent()) {
       warnings.add(
-          new Warning(
-              "sender-frozen", subject + " is frozen.", "Ask the issuer to unfreeze it.", true));
+          QuoteCode.SENDER_FROZEN.error(subject + " is frozen.", "Ask the issuer to unfreeze it."));
     }
     return balance;
   }

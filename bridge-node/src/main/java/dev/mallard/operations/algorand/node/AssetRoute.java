@@ -9,8 +9,9 @@ import dev.mallard.chain.algorand.internal.token.PeerBox;
 import dev.mallard.chain.algorand.internal.token.RouteBox;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -56,12 +57,10 @@ public record AssetRoute(
     return holding(reader.client().address()).orElse(new Holding(0, BigInteger.ZERO, false));
   }
 
-  Warning escrowFrozen() {
-    return new Warning(
-        "escrow-frozen",
+  Finding escrowFrozen() {
+    return QuoteCode.ESCROW_FROZEN.error(
         "The issuer of asset " + token.asset() + " has frozen the bridge's escrow.",
-        "Ask the issuer to unfreeze it.",
-        true);
+        "Ask the issuer to unfreeze it.");
   }
 
   /** Reads the state, or returns empty if the token has no route to a connected chain. */

@@ -11,8 +11,9 @@ import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.operations.algorand.client.AlgorandChain;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
@@ -63,7 +64,7 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
   }
 
   /** Reads the destination, and returns the warnings for a message to it. */
-  public static List<Warning> checkDelivery(
+  public static List<Finding> checkDelivery(
       QuoteRequest.OfMessage message, ConnectionReader destination) throws IOException {
     Optional<ConnectionState> state = destination.connection(message.from());
     if (state.isEmpty()) {
@@ -96,7 +97,7 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
   /** Quotes the message from Algorand, for a sender that can spend the given microALGO. */
   Quote sending(Optional<BigInteger> spendable) {
     StreamWarning shared = new StreamWarning(message.stream());
-    List<Warning> warnings = new ArrayList<>(payloadWarning().stream().toList());
+    List<Finding> warnings = new ArrayList<>(payloadWarning().stream().toList());
     if (state.outgoing().segments() >= SEGMENTS_MAX) {
       warnings.add(backlog());
     }
@@ -114,9 +115,9 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
   }
 
   /** Returns the warnings for the message towards Algorand. */
-  List<Warning> delivery(Recipient recipient) {
+  List<Finding> delivery(Recipient recipient) {
     StreamWarning shared = new StreamWarning(message.stream());
-    List<Warning> warnings = new ArrayList<>(payloadWarning().stream().toList());
+    List<Finding> warnings = new ArrayList<>(payloadWarning().stream().toList());
     state
         .pausedUntil()
         .ifPresent(_ -> warnings.add(shared.destinationPaused(/* isFatal= */ false)));
@@ -125,67 +126,55 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
     }
     if (has(OutboxEntry.ASK)) {
       warnings.add(
-          new Warning(
-              "unsupported-flag",
+          QuoteCode.UNSUPPORTED_FLAG.error(
               "Algorand has no read-only calls, so a message with FLAG_ASK fails.",
-              "Use FLAG_ANSWER (4) to get the recipient's result.",
-              true));
+              "Use FLAG_ANSWER (4) to get the recipient's result."));
     }
     if (has(OutboxEntry.KEEP)) {
       warnings.add(
-          new Warning(
-              "unsupported-flag",
+          QuoteCode.UNSUPPORTED_FLAG.warning(
               "Algorand keeps no failed message for a retry, despite FLAG_KEEP.",
-              "Use FLAG_REFUND (2) to learn of a failure, and send the message again.",
-              false));
+              "Use FLAG_REFUND (2) to learn of a failure, and send the message again."));
     }
     switch (recipient) {
       case NO_APPLICATION ->
-          warnings.add(wrongRecipient("recipient-has-no-receiver", "no application"));
+          warnings.add(wrongRecipient(QuoteCode.RECIPIENT_HAS_NO_RECEIVER, "no application"));
       case PART_OF_BRIDGE ->
-          warnings.add(wrongRecipient("recipient-not-allowed", "part of the bridge"));
+          warnings.add(wrongRecipient(QuoteCode.RECIPIENT_NOT_ALLOWED, "part of the bridge"));
       case UNKNOWN, APPLICATION -> {}
     }
     return warnings;
   }
 
-  Warning backlog() {
-    return new Warning(
-        "backlog",
+  Finding backlog() {
+    return QuoteCode.BACKLOG.error(
         "Too many messages to " + chainLabel(message.to()) + " are waiting for a receipt.",
-        "Try again later.",
-        true);
+        "Try again later.");
   }
 
-  static Warning lowBalance(BigInteger needed) {
-    return new Warning(
-        "balance",
+  static Finding lowBalance(BigInteger needed) {
+    return QuoteCode.BALANCE.error(
         "The account has less than "
             + AlgorandChain.ALGO.exact(needed)
             + " above its minimum balance.",
-        "Fund the account; it also needs to pay the network's fees.",
-        true);
+        "Fund the account; it also needs to pay the network's fees.");
   }
 
-  private Warning wrongRecipient(String code, String kind) {
-    return new Warning(
-        code,
+  private Finding wrongRecipient(QuoteCode code, String kind) {
+    return code.error(
         "The recipient is " + kind + " on " + chainLabel(message.to()) + ".",
-        "Use the id of an application with the method on_message; accounts cannot receive.",
-        true);
+        "Use the id of an application with the method on_message; accounts cannot receive.");
   }
 
-  private Optional<Warning> payloadWarning() {
+  private Optional<Finding> payloadWarning() {
     return message.payloadBytes() <= OutboxClient.PAYLOAD_BYTES_MAX
         ? Optional.empty()
         : Optional.of(
-            new Warning(
-                "payload-too-long",
+            QuoteCode.PAYLOAD_TOO_LONG.error(
                 "A payload to or from Algorand has at most "
                     + OutboxClient.PAYLOAD_BYTES_MAX
                     + " bytes.",
-                "Shorten it, or split it into several messages.",
-                true));
+                "Shorten it, or split it into several messages."));
   }
 
   /** Returns what the Outbox's {@code quote} returns. */

@@ -13,7 +13,7 @@ import dev.mallard.operations.family.History;
 import dev.mallard.operations.family.RegistryPort;
 import dev.mallard.operations.family.model.claim.EntryLog;
 import dev.mallard.operations.family.model.guide.MessageDetails;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.message.Arrival;
 import dev.mallard.operations.family.model.message.ChainLocation;
 import dev.mallard.operations.family.model.message.Lookup;
@@ -102,7 +102,7 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
     return deployment.outbox().stream(id.stream().destination()).last() < id.index()
         ? Optional.empty()
         : new EventSearch(deployment.chain())
-            .age(id, Quote.Warning.OVERDUE_AGE, deployment.access() == Access.THIRD_PARTIES);
+            .age(id, StreamWarning.OVERDUE_AGE, deployment.access() == Access.THIRD_PARTIES);
   }
 
   @Override

@@ -18,7 +18,6 @@ import dev.mallard.operations.family.InboxPort;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.connect.SourceLimits;
-import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.price.GasCosts;
 import dev.mallard.operations.family.model.stream.InboxStream;
@@ -132,7 +131,7 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
   }
 
   @Override
-  public List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
+  public List<Finding> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
       throws IOException {
     return MessageTerms.checkDelivery(message, deployment.connections());
   }

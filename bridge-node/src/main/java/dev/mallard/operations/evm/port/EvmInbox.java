@@ -17,7 +17,6 @@ import dev.mallard.operations.family.InboxPort;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.connect.SourceLimits;
-import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.price.GasCosts;
 import dev.mallard.operations.family.model.price.GasNeeds;
@@ -141,7 +140,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
   }
 
   @Override
-  public List<Quote.Warning> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
+  public List<Finding> checkDelivery(QuoteRequest.OfMessage message, ChainDescriptor source)
       throws IOException {
     return MessageQuote.delivery(message, chain, source);
   }

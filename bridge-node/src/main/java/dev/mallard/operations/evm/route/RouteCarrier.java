@@ -13,10 +13,10 @@ import dev.mallard.operations.evm.transfer.GasShortage;
 import dev.mallard.operations.evm.transfer.TokenSender;
 import dev.mallard.operations.family.TokenCarrier;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.route.RouteCustody;
 import dev.mallard.operations.family.model.route.RouteLink;
@@ -107,7 +107,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
    * Returns the obstacle to the payout. The token is asked first, because an arrival that must wait
    * does not run its code.
    */
-  private Optional<Warning> payout(TransferRequest request, Outbound sent, BigInteger received)
+  private Optional<Finding> payout(TransferRequest request, Outbound sent, BigInteger received)
       throws IOException {
     RouteCustody custody = route.custody().orElseThrow();
     Optional<BridgeAddress> named = request.recipient().map(AccountAddress::address);
@@ -117,7 +117,7 @@ public record RouteCarrier(RouteContract route, EvmTransferTerms terms) implemen
           EvmRecipient.notAllowed(
               "the route does not pay " + recipient.toHex() + ", where tokens would be lost"));
     }
-    Optional<Warning> obstacle = new TokenChecks(route, custody).paying(named, received);
+    Optional<Finding> obstacle = new TokenChecks(route, custody).paying(named, received);
     if (obstacle.isPresent()
         || received.signum() == 0
         || sent.originUnits().bitLength() > TokenChecks.AMOUNT_BITS) {

@@ -5,7 +5,8 @@ import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation.Refused;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.route.RouteCustody;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.family.model.transfer.Outbound;
@@ -33,12 +34,12 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
   private static final String ASK_ISSUER = "Ask the token's issuer.";
 
   /** Returns why the tokens could not be taken from a sender, or else why a refund would wait. */
-  List<Warning> sending(Optional<BridgeAddress> sender, BigInteger amount, Outbound.Cost funds)
+  List<Finding> sending(Optional<BridgeAddress> sender, BigInteger amount, Outbound.Cost funds)
       throws IOException {
     if (amount.signum() == 0) {
       return List.of();
     }
-    Optional<Warning> obstacle =
+    Optional<Finding> obstacle =
         amount.bitLength() > AMOUNT_BITS ? Optional.of(tooLarge()) : burnLimit(amount);
     if (obstacle.isEmpty() && sender.isPresent() && !custody.isNative()) {
       obstacle = taking(sender.get(), amount, funds);
@@ -51,16 +52,14 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
         ? List.of()
         : paying(sender, amount).stream()
             .map(refusal ->
-                new Warning(
-                    Warning.REFUND_LIMIT,
-                    refusal.text(),
-                    "If the transfer fails, its refund waits until the token allows it.",
-                    false))
+                QuoteCode.REFUND_LIMIT.warning(
+                    refusal.detail(),
+                    "If the transfer fails, its refund waits until the token allows it."))
             .toList();
   }
 
   /** Returns why an account could not be paid now, even with the most gas. */
-  Optional<Warning> paying(Optional<BridgeAddress> account, BigInteger amount) throws IOException {
+  Optional<Finding> paying(Optional<BridgeAddress> account, BigInteger amount) throws IOException {
     if (amount.signum() == 0) {
       return Optional.empty();
     }
@@ -75,22 +74,21 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     if (refusal.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Warning> known = custody.isNative() ? Optional.empty() : block(to, "recipient-frozen");
+    Optional<Finding> known =
+        custody.isNative() ? Optional.empty() : block(to, QuoteCode.RECIPIENT_FROZEN);
     known = known.isPresent() ? known : payLimit(amount);
     if (known.isPresent()) {
       return known;
     }
     return Optional.of(
         custody.isNative()
-            ? new Warning(
-                Warning.NOT_ALLOWED,
+            ? QuoteCode.RECIPIENT_NOT_ALLOWED.error(
                 to.toHex() + " refuses the native token on " + label() + ".",
-                "Choose another recipient.",
-                true)
+                "Choose another recipient.")
             : refuses("pay this amount", refusal.get()));
   }
 
-  private Optional<Warning> taking(BridgeAddress sender, BigInteger amount, Outbound.Cost funds)
+  private Optional<Finding> taking(BridgeAddress sender, BigInteger amount, Outbound.Cost funds)
       throws IOException {
     boolean lacksApproval =
         custody.mode() == RouteMode.XERC20 && isBelow(funds.allowance(), amount);
@@ -110,11 +108,11 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     if (refusal.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Warning> known = block(sender, "sender-frozen");
+    Optional<Finding> known = block(sender, QuoteCode.SENDER_FROZEN);
     return known.isPresent() ? known : Optional.of(refuses("take this amount", refusal.get()));
   }
 
-  private Optional<Warning> burnLimit(BigInteger amount) throws IOException {
+  private Optional<Finding> burnLimit(BigInteger amount) throws IOException {
     return switch (custody.mode()) {
       case LOCK, ERC7802 -> Optional.empty();
       case XERC20 -> xerc20Limit("burning", amount);
@@ -124,22 +122,20 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
         yield circulating.compareTo(amount) >= 0
             ? Optional.empty()
             : Optional.of(
-                new Warning(
-                    "amount-too-large",
+                QuoteCode.AMOUNT_TOO_LARGE.error(
                     ("Only " + format(circulating) + " can leave " + label())
                         + ": the route takes back no more than it has paid there.",
-                    "Send less.",
-                    true));
+                    "Send less."));
       }
     };
   }
 
-  private Optional<Warning> payLimit(BigInteger amount) throws IOException {
+  private Optional<Finding> payLimit(BigInteger amount) throws IOException {
     return switch (custody.mode()) {
       case ERC7802 -> Optional.empty();
       case XERC20 -> xerc20Limit("minting", amount);
       case FIAT_TOKEN -> {
-        Optional<Warning> role = minterRole();
+        Optional<Finding> role = minterRole();
         yield role.isPresent() ? role : minterAllowance(amount);
       }
       case LOCK, RESERVE -> {
@@ -149,17 +145,15 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
         yield held.compareTo(amount) >= 0
             ? Optional.empty()
             : Optional.of(
-                new Warning(
-                    Warning.ESCROW_SHORT,
+                QuoteCode.ESCROW_SHORT.error(
                     holds + " only " + format(held) + " on " + label() + ".",
-                    "Send less, or ask the token's issuer.",
-                    true));
+                    "Send less, or ask the token's issuer."));
       }
     };
   }
 
   /** Checks xERC20's "minting" or "burning" limit, which refills over a day. */
-  private Optional<Warning> xerc20Limit(String kind, BigInteger amount) throws IOException {
+  private Optional<Finding> xerc20Limit(String kind, BigInteger amount) throws IOException {
     Optional<BigInteger> left = routeView(kind + "CurrentLimitOf");
     if (!isBelow(left, amount)) {
       return Optional.empty();
@@ -170,49 +164,45 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     }
     boolean isAboveMax = isBelow(max, amount);
     return Optional.of(
-        new Warning(
-            Warning.TOKEN_LIMIT,
+        QuoteCode.TOKEN_LIMIT.error(
             ("The token's " + kind + " limit for the route on " + label())
                 + (isAboveMax
                     ? " is " + format(max.orElseThrow()) + "."
                     : " has only " + format(left.orElseThrow()) + " left."),
-            isAboveMax ? "Send less." : "Send less, or later: the limit refills within a day.",
-            true));
+            isAboveMax ? "Send less." : "Send less, or later: the limit refills within a day."));
   }
 
-  private Optional<Warning> minterRole() throws IOException {
+  private Optional<Finding> minterRole() throws IOException {
     return isBelow(routeView("isMinter"), BigInteger.ONE)
         ? Optional.of(noRight("minting or burning"))
         : Optional.empty();
   }
 
-  private Optional<Warning> minterAllowance(BigInteger amount) throws IOException {
+  private Optional<Finding> minterAllowance(BigInteger amount) throws IOException {
     Optional<BigInteger> left = routeView("minterAllowance");
     return isBelow(left, amount)
         ? Optional.of(
-            new Warning(
-                Warning.TOKEN_LIMIT,
+            QuoteCode.TOKEN_LIMIT.error(
                 "The route's minter allowance on "
                     + label()
                     + " is only "
                     + format(left.orElseThrow())
                     + ".",
-                "Send less, or ask the token's issuer to raise it.",
-                true))
+                "Send less, or ask the token's issuer to raise it."))
         : Optional.empty();
   }
 
   /** Looks for FiatToken's pause and blocklist, which a locked token may have too. */
-  private Optional<Warning> block(BridgeAddress account, String code) throws IOException {
+  private Optional<Finding> block(BridgeAddress account, QuoteCode code) throws IOException {
     if (isPaused()) {
       return Optional.of(paused());
     }
     String blocks = "The token on " + label() + " has blocklisted ";
     if (isBlocklisted(account)) {
-      return Optional.of(new Warning(code, blocks + account.toHex() + ".", ASK_ISSUER, true));
+      return Optional.of(code.error(blocks + account.toHex() + ".", ASK_ISSUER));
     }
     return isBlocklisted(route.address())
-        ? Optional.of(new Warning("escrow-frozen", blocks + "the route.", ASK_ISSUER, true))
+        ? Optional.of(QuoteCode.ESCROW_FROZEN.error(blocks + "the route.", ASK_ISSUER))
         : Optional.empty();
   }
 
@@ -221,37 +211,30 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     return ArrivalSimulation.refusal(chain(), from, to, Bytes.fromHexString(data));
   }
 
-  private Warning refuses(String action, Refused refused) {
+  private Finding refuses(String action, Refused refused) {
     String reason =
         refused.error().startsWith("0x")
             ? "it reverts with the error " + refused.error()
             : refused.reason();
-    return new Warning(
-        Warning.TOKEN_REFUSES,
+    return QuoteCode.TOKEN_REFUSES.error(
         "The token on " + label() + " does not let the route " + action + ": " + reason + ".",
-        ASK_ISSUER,
-        true);
+        ASK_ISSUER);
   }
 
-  private Warning noRight(String kind) {
-    return new Warning(
-        Warning.TOKEN_REFUSES,
-        "The route has no " + kind + " rights on " + label() + ".",
-        ASK_ISSUER,
-        true);
+  private Finding noRight(String kind) {
+    return QuoteCode.TOKEN_REFUSES.error(
+        "The route has no " + kind + " rights on " + label() + ".", ASK_ISSUER);
   }
 
-  private Warning paused() {
-    return new Warning(
-        Warning.TOKEN_REFUSES,
+  private Finding paused() {
+    return QuoteCode.TOKEN_REFUSES.error(
         "The token is paused on " + label() + ".",
-        "Try again once its issuer has ended the pause.",
-        true);
+        "Try again once its issuer has ended the pause.");
   }
 
-  private static Warning tooLarge() {
-    return new Warning(
-        "amount-too-large", "A route's amounts must fit in 128 bits.", "Send less.", true);
+  private static Finding tooLarge() {
+    return QuoteCode.AMOUNT_TOO_LARGE.error(
+        "A route's amounts must fit in 128 bits.", "Send less.");
   }
 
   private boolean isPaused() throws IOException {

@@ -6,8 +6,9 @@ import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation.LacksGas;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation.Refused;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation.Succeeds;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.transfer.Carrier;
@@ -39,7 +40,7 @@ record BridgePayout(
   private static final String RECIPIENT_NOT_ALLOWED = "RecipientNotAllowed";
 
   /** Returns the obstacles to the payout. */
-  List<Warning> check() throws IOException {
+  List<Finding> check() throws IOException {
     // Only an EVM source knows the token's address here, and refuses this recipient itself.
     if (!isFromEvm() && recipient().equals(token)) {
       return List.of(
@@ -84,25 +85,23 @@ record BridgePayout(
    * Between EVM chains, a recovery can restore the escrow before the transfer arrives. The payout
    * is therefore checked with the amount that the escrow has now.
    */
-  private List<Warning> aboveEscrow() throws IOException {
+  private List<Finding> aboveEscrow() throws IOException {
     BigInteger escrow = escrow();
-    List<Warning> others = explain(run(escrow, Bytes.EMPTY), escrow);
+    List<Finding> others = explain(run(escrow, Bytes.EMPTY), escrow);
     boolean isOwned =
         sent.cost().get().balance().filter(held -> held.compareTo(request.amount()) < 0).isEmpty();
     if (!isOwned || escrow.compareTo(sent.originUnits()) >= 0) {
       return others;
     }
-    Warning unlessRestored =
-        new Warning(
-            Warning.ESCROW_SHORT,
-            stream().aboveEscrow().text(),
+    Finding unlessRestored =
+        QuoteCode.ESCROW_SHORT.warning(
+            stream().aboveEscrow().detail(),
             "Unless a recovery restores the escrow first, the transfer is refunded without its"
-                + " fee; `mallard audit` shows the escrow.",
-            false);
+                + " fee; `mallard audit` shows the escrow.");
     return Stream.concat(others.stream(), Stream.of(unlessRestored)).toList();
   }
 
-  private List<Warning> explain(ArrivalSimulation.Result result, BigInteger amount)
+  private List<Finding> explain(ArrivalSimulation.Result result, BigInteger amount)
       throws IOException {
     return switch (result) {
       case Succeeds _ -> refusalAfterWait().stream().toList();
@@ -113,7 +112,7 @@ record BridgePayout(
   }
 
   /** A payout that waits runs none of the token's code, but the smallest amount usually does. */
-  private Optional<Warning> refusalAfterWait() throws IOException {
+  private Optional<Finding> refusalAfterWait() throws IOException {
     if (!waits || !isOrigin() || token.equals(BridgeAddress.ZERO) || isCalled) {
       return Optional.empty();
     }
@@ -122,7 +121,7 @@ record BridgePayout(
     return refused.isEmpty() ? Optional.empty() : cause(refused.get(), BigInteger.ONE);
   }
 
-  private Optional<Warning> cause(Refused refused, BigInteger amount) throws IOException {
+  private Optional<Finding> cause(Refused refused, BigInteger amount) throws IOException {
     if (refused.error().equals(RECIPIENT_NOT_ALLOWED)) {
       return isCalled
           ? Optional.empty() // The simulation lacked the call.
@@ -140,32 +139,27 @@ record BridgePayout(
     return Optional.of(
         refusal(amount, NEW_ACCOUNT).isEmpty()
             ? EvmRecipient.notAllowed(refused.reason())
-            : new Warning(
-                Warning.TOKEN_REFUSES,
+            : QuoteCode.TOKEN_REFUSES.error(
                 ("The token on " + destination.file().label())
                     + (" does not let the TokenBridge pay this amount: " + refused.reason() + "."),
-                "Ask the token's issuer.",
-                true));
+                "Ask the token's issuer."));
   }
 
-  private Warning arrivalLacksGas(long needed) throws IOException {
+  private Finding arrivalLacksGas(long needed) throws IOException {
     Carrier bridge = new Carrier(Carrier.Kind.TOKEN_BRIDGE, request.stream(), sent.bridge());
     return new GasShortage(destination, bridge, sent.arrivalGas().longValueExact(), needed)
         .warning(request.recipient().isPresent());
   }
 
-  private Warning callFails(Refused refused) {
-    return new Warning(
-        "call-fails",
+  private Finding callFails(Refused refused) {
+    return QuoteCode.CALL_FAILS.error(
         "The call would fail on " + destination.file().label() + ": " + refused.reason() + ".",
-        "Correct the recipient or the data, or send without a call.",
-        true);
+        "Correct the recipient or the data, or send without a call.");
   }
 
-  private Warning callLacksGas(long needed) {
+  private Finding callLacksGas(long needed) {
     long callGas = needed - sent.arrivalGas().longValueExact();
-    return new Warning(
-        "call-gas",
+    return QuoteCode.CALL_GAS.error(
         String.format(
             Locale.ROOT,
             "The %s would run out of gas on %s: it has %,d, and needs %s %,d.",
@@ -174,8 +168,7 @@ record BridgePayout(
             request.callGas(),
             isCalled && call().isEmpty() ? "more than" : "about",
             callGas),
-        "Give it more gas, as with `mallard transfer --gas " + callGas + "`.",
-        true);
+        "Give it more gas, as with `mallard transfer --gas " + callGas + "`.");
   }
 
   private ArrivalSimulation.Result run(BigInteger amount, Bytes call) throws IOException {

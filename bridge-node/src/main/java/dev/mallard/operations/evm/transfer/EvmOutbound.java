@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.transfer;
 import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RefusedException;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.account.AccountAddress;
@@ -64,7 +65,7 @@ public record EvmOutbound(
       TransferRequest request,
       int accountBytes,
       IoFuture<SetTrust> trust,
-      IoFunction<Outbound.Cost, List<Quote.Warning>> obstacles) {
+      IoFunction<Outbound.Cost, List<Finding>> obstacles) {
     Optional<AccountAddress> recipient =
         request
             .recipient()

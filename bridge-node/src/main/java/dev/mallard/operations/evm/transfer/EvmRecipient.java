@@ -3,9 +3,10 @@ package dev.mallard.operations.evm.transfer;
 import dev.mallard.chain.evm.StateGas;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RefusedException;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.transfer.Inbound.Payment;
@@ -32,9 +33,9 @@ public record EvmRecipient(
   private static final int SEND_SLOTS = 3;
 
   /** Returns the warning of a recipient that cannot be paid, for a reason in a clause. */
-  public static Warning notAllowed(String reason) {
-    return new Warning(
-        Warning.NOT_ALLOWED, StreamWarning.sentence(reason), "Choose another recipient.", true);
+  public static Finding notAllowed(String reason) {
+    return QuoteCode.RECIPIENT_NOT_ALLOWED.error(
+        StreamWarning.sentence(reason), "Choose another recipient.");
   }
 
   /**
@@ -43,7 +44,7 @@ public record EvmRecipient(
    *
    * @param payout finds the obstacles to the carrier's payout
    */
-  public Payment check(TransferRequest request, Outbound sent, ReadLimit.Read<List<Warning>> payout)
+  public Payment check(TransferRequest request, Outbound sent, ReadLimit.Read<List<Finding>> payout)
       throws IOException {
     Optional<BridgeAddress> recipient = request.recipient().map(AccountAddress::address);
     var balance = IoFuture.start(recipient, holder -> destination.balance(token, holder));
@@ -57,7 +58,7 @@ public record EvmRecipient(
     // A recipient that gets the native token has gas.
     if (recipient.isPresent()
         && warnings.found().stream()
-            .noneMatch(warning -> warning.code().equals(Warning.NOT_ALLOWED))
+            .noneMatch(warning -> warning.is(QuoteCode.RECIPIENT_NOT_ALLOWED))
         && isUsableEoa(
             recipient.get(), new StreamWarning(request.stream()), sent, isContract.get(), warnings)
         && !token.equals(BridgeAddress.ZERO)) {

@@ -2,7 +2,8 @@ package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.price.MessageGas;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.transfer.Carrier;
 import java.io.IOException;
@@ -20,12 +21,11 @@ public record GasShortage(DeployedChain destination, Carrier carrier, long gas, 
    *
    * @param isRecipientNamed if not, the payout was to a new account, and others may need less gas
    */
-  public Warning warning(boolean isRecipientNamed) throws IOException {
-    return new Warning(
-        "arrival-gas",
+  public Finding warning(boolean isRecipientNamed) throws IOException {
+    return QuoteCode.ARRIVAL_GAS.errorIf(
+        isRecipientNamed,
         StreamWarning.sentence(cause(isRecipientNamed)),
-        StreamWarning.sentence(remedy()),
-        isRecipientNamed);
+        StreamWarning.sentence(remedy()));
   }
 
   /** Returns a clause that gives both amounts of gas. */

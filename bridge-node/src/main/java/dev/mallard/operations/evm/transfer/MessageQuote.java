@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.transfer;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.Quote.Price;
@@ -49,7 +50,7 @@ public final class MessageQuote {
   }
 
   /** Returns the warnings that the destination chain's state gives. */
-  public static List<Quote.Warning> delivery(
+  public static List<Finding> delivery(
       QuoteRequest.OfMessage message, DeployedChain destination, ChainDescriptor source)
       throws IOException {
     var isContract =
@@ -71,8 +72,8 @@ public final class MessageQuote {
    * Returns a warning if a chain's Inbox trusts no validator set of the other end of the stream.
    * Only streams with another family are checked.
    */
-  public static Optional<Quote.Warning> trust(
-      StreamId stream, DeployedChain chain, ChainDescriptor other) throws IOException {
+  public static Optional<Finding> trust(StreamId stream, DeployedChain chain, ChainDescriptor other)
+      throws IOException {
     if (other.family().equals(chain.file().family())) {
       return Optional.empty();
     }

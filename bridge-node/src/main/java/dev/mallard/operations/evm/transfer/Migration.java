@@ -12,14 +12,14 @@ import dev.mallard.operations.evm.client.EventLogs;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.operations.flow.guide.SendCheck;
-import dev.mallard.operations.flow.guide.TrustWarnings;
 import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -121,10 +121,10 @@ public final class Migration {
    * successor. The warning that the old bridge has outdated contracts is left out. The user's
    * balance is not checked, because the transaction plan shows it.
    */
-  public List<Quote.Warning> warnings(Chains chains) throws IOException {
-    List<Quote.Warning> warnings = new ArrayList<>();
+  public List<Finding> warnings(Chains chains) throws IOException {
+    List<Finding> warnings = new ArrayList<>();
     quote(chains, bridges.holder().file(), bridges.origin().file(), request).stream()
-        .filter(warning -> !warning.code().equals(TrustWarnings.OLD_CONTRACTS))
+        .filter(warning -> !warning.is(QuoteCode.OLD_CONTRACTS))
         .forEach(warning -> warnings.add(withPrefix("Old bridge: ", warning)));
     var secondLeg =
         TransferRequest.of(request.to(), request.from(), original, request.amount())
@@ -134,23 +134,18 @@ public final class Migration {
     return warnings;
   }
 
-  private static List<Quote.Warning> quote(
+  private static List<Finding> quote(
       Chains chains, ChainFile from, ChainFile to, TransferRequest leg) throws IOException {
     try (SendCheck check = new SendCheck(List.of(from, to), chains::open, Access.COMMAND)) {
       // The holder pays for the migration on the chain where its tokens arrive.
       return check.transfer(leg, /* mayBuyGas= */ false).warnings().stream()
-          .filter(warning -> !warning.code().equals(Quote.Warning.WITHOUT_GAS))
+          .filter(warning -> !warning.is(QuoteCode.RECIPIENT_WITHOUT_GAS))
           .toList();
     }
   }
 
-  private static Quote.Warning withPrefix(String prefix, Quote.Warning warning) {
-    return new Quote.Warning(
-        warning.code(),
-        prefix + warning.text(),
-        warning.remedy(),
-        warning.isFatal(),
-        warning.isAcceptable());
+  private static Finding withPrefix(String prefix, Finding warning) {
+    return warning.withDetail(prefix + warning.detail());
   }
 
   /**

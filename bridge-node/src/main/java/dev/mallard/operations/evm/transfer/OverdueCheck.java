@@ -5,7 +5,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.PinnedChain;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.StreamWarning;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.web3j.protocol.core.methods.response.Log;
  * because finality can advance in steps, as it does on Ethereum.
  */
 public final class OverdueCheck {
-  private static final long OVERDUE_SECONDS = Quote.Warning.OVERDUE_AGE.toSeconds();
+  private static final long OVERDUE_SECONDS = StreamWarning.OVERDUE_AGE.toSeconds();
 
   /**
    * The number of blocks that are searched for a message's log. An older message is reported with

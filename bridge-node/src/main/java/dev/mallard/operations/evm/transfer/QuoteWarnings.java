@@ -4,9 +4,10 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.family.chain.Currency;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
@@ -19,18 +20,14 @@ import java.util.Optional;
 /** Collects the warnings of one quote between two chains. An instance is used once. */
 final class QuoteWarnings {
   private final StreamId stream;
-  private final List<Warning> found = new ArrayList<>();
+  private final List<Finding> found = new ArrayList<>();
 
   QuoteWarnings(StreamId stream) {
     this.stream = stream;
   }
 
-  List<Warning> found() {
+  List<Finding> found() {
     return found;
-  }
-
-  void add(String code, String text, String remedy, boolean isFatal) {
-    found.add(new Warning(code, text, remedy, isFatal));
   }
 
   void sourcePaused() {
@@ -51,40 +48,35 @@ final class QuoteWarnings {
       BigInteger balance, Quote.Price price, BigInteger amount, Currency currency) {
     BigInteger fee = price.value().subtract(amount);
     if (balance.compareTo(fee) < 0) {
-      add(
-          "balance",
-          "The account's balance does not cover the fee and its reserve, "
-              + currency.exact(fee)
-              + ".",
-          "Fund the account; it also needs to pay for gas.",
-          true);
+      found.add(
+          QuoteCode.BALANCE.error(
+              "The account's balance does not cover the fee and its reserve, "
+                  + currency.exact(fee)
+                  + ".",
+              "Fund the account; it also needs to pay for gas."));
     } else if (balance.compareTo(price.value()) < 0) {
-      add(
-          "balance",
-          "The account's balance does not cover the fee and the amount sent.",
-          "Send less, or fund the account; it also needs to pay for gas.",
-          true);
+      found.add(
+          QuoteCode.BALANCE.error(
+              "The account's balance does not cover the fee and the amount sent.",
+              "Send less, or fund the account; it also needs to pay for gas."));
     }
   }
 
   void insufficientTokens() {
-    add(
-        "balance",
-        "The account's balance of the token does not cover the amount.",
-        "Send less.",
-        true);
+    found.add(
+        QuoteCode.BALANCE.error(
+            "The account's balance of the token does not cover the amount.", "Send less."));
   }
 
   void noContract(BridgeAddress recipient) {
-    add(
-        "recipient-has-no-receiver",
-        "There is no contract at "
-            + recipient.toHex()
-            + " on "
-            + chainLabel(stream.destination())
-            + ".",
-        "Choose a contract that accepts cross-chain calls.",
-        true);
+    found.add(
+        QuoteCode.RECIPIENT_HAS_NO_RECEIVER.error(
+            "There is no contract at "
+                + recipient.toHex()
+                + " on "
+                + chainLabel(stream.destination())
+                + ".",
+            "Choose a contract that accepts cross-chain calls."));
   }
 
   /**
@@ -95,11 +87,9 @@ final class QuoteWarnings {
     try {
       return Optional.of(quotedFee.get());
     } catch (RefusedException refused) {
-      add(
-          "backlog",
-          StreamWarning.sentence(String.valueOf(refused.getMessage())),
-          "Try again later.",
-          true);
+      found.add(
+          QuoteCode.BACKLOG.error(
+              StreamWarning.sentence(String.valueOf(refused.getMessage())), "Try again later."));
       return Optional.empty();
     }
   }

@@ -119,6 +119,10 @@ public record Finding(
     return new Finding(code, severity, name, text, remedy, title);
   }
 
+  public Finding withRemedy(String text) {
+    return new Finding(code, severity, name, detail, text, title);
+  }
+
   public Finding withSeverity(Severity level) {
     return new Finding(code, level, name, detail, remedy, title);
   }
@@ -147,6 +151,11 @@ public record Finding(
   /** Returns whether the finding fails a command or makes a node unready, which no warning does. */
   public boolean fails() {
     return severity.compareTo(Severity.WARNING) > 0;
+  }
+
+  /** Returns whether a user can override the failure with {@code --accept} and its code. */
+  public boolean canBeAccepted() {
+    return severity == Severity.RISK;
   }
 
   @JsonProperty
@@ -185,7 +194,8 @@ public record Finding(
       case OK -> List.of("ok    " + summary());
       case PENDING -> List.of("pending " + summary());
       case WARNING -> List.of("WARN  " + summary(), "      -> " + remedy);
-      case UNVERIFIED, INCOMPLETE, ERROR -> List.of("FAIL  " + summary(), "      -> " + remedy);
+      case UNVERIFIED, INCOMPLETE, RISK, ERROR ->
+          List.of("FAIL  " + summary(), "      -> " + remedy);
     };
   }
 }

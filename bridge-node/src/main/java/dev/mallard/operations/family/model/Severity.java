@@ -12,6 +12,8 @@ public enum Severity {
   UNVERIFIED,
   /** Messages cannot pass until {@code mallard connect} has finished. */
   INCOMPLETE,
+  /** A quote refuses the request, unless the sender accepts the finding's code. */
+  RISK,
   /** Something is wrong: for example, two chains disagree, or a file disagrees with its chain. */
   ERROR
 }

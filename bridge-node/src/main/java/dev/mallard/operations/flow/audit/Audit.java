@@ -191,9 +191,7 @@ public final class Audit {
     if (found.severity() == Severity.ERROR) {
       findings.add(found.withDetail(found.detail() + ";"));
     } else if (found.severity() == Severity.WARNING || found.fails()) {
-      findings.add(
-          new Finding(
-              found.code(), Severity.WARNING, found.name(), found.detail(), "", found.title()));
+      findings.add(found.withSeverity(Severity.WARNING).withRemedy(""));
     }
   }
 }

@@ -5,7 +5,7 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.stream.StandingProof;
 import dev.mallard.operations.family.model.trust.TrustedSet;
 import java.io.IOException;
@@ -88,7 +88,8 @@ public record ReplacementCheck(Deployment local, Deployment remote, boolean acce
       if (finding.severity() == Severity.WARNING && !acceptsUnchecked) {
         throw new IOException(
             (finding.detail() + ". Use an RPC node that has kept it. To go on and risk making")
-                + (" forged messages payable again, add --accept " + Warning.STREAM_UNCHECKED));
+                + (" forged messages payable again, add --accept "
+                    + QuoteCode.STREAM_UNCHECKED.id()));
       }
     }
   }

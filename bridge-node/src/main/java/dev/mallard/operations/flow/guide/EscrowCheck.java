@@ -2,8 +2,9 @@ package dev.mallard.operations.flow.guide;
 
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.RoutePort;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFunction;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.flow.route.RoutePair;
@@ -32,13 +33,12 @@ record EscrowCheck(
     BridgeAddress token,
     Optional<BridgeAddress> route) {
   /** Returns the refusal of a deposit, if the escrow is short. */
-  Optional<Warning> run() throws IOException {
+  Optional<Finding> run() throws IOException {
     if (!(route.isPresent() ? isLockShort(route.get()) : isBridgeShort())) {
       return Optional.empty();
     }
     return Optional.of(
-        Warning.risk(
-            Warning.ESCROW_SHORT,
+        QuoteCode.ESCROW_SHORT.risk(
             ("The escrow on " + source.label())
                 + " has less of this token than it owes, so earlier holders could take your deposit.",
             "Do not deposit it; `mallard audit` shows the shortfall."));

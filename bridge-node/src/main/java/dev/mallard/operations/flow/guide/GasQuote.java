@@ -3,10 +3,11 @@ package dev.mallard.operations.flow.guide;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.Currency;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.Quote.GasOffer;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.route.GasPoolTerms;
 import dev.mallard.operations.flow.route.GasPoolPair;
 import dev.mallard.stake.BridgeAddress;
@@ -127,17 +128,14 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
     }
     String reason = obstacles.stream().findFirst().orElse("none is listed between these chains");
     return Quote.refused(
-        new Warning(
-            "no-gas-offer",
+        QuoteCode.NO_GAS_OFFER.error(
             "No gas pool sells this amount: " + reason + ".",
-            "Try again later, or fund the account in another way.",
-            true));
+            "Try again later, or fund the account in another way."));
   }
 
   /** Returns the warning of a recipient that lacks gas. */
-  Warning warning(ChainDescriptor source, ChainDescriptor destination, BigInteger needed) {
-    return new Warning(
-        Warning.WITHOUT_GAS,
+  Finding warning(ChainDescriptor source, ChainDescriptor destination, BigInteger needed) {
+    return QuoteCode.RECIPIENT_WITHOUT_GAS.warning(
         ("The recipient lacks gas on " + destination.label())
             + (": sending the tokens back needs "
                 + destination.currency().estimate(needed)
@@ -147,7 +145,6 @@ public record GasQuote(Optional<GasOffer> offer, List<String> obstacles) {
             .orElse(
                 "Fund the recipient there before it needs to move the tokens"
                     + obstacles.stream().findFirst().map(obstacle -> "; " + obstacle).orElse("")
-                    + "."),
-        false);
+                    + "."));
   }
 }

@@ -2,8 +2,9 @@ package dev.mallard.operations.flow.guide;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.picsou.internal.deliver.ReceiptWait;
 import dev.mallard.picsou.internal.deliver.SuccessReceipt;
 import dev.mallard.stake.StreamId;
@@ -37,7 +38,7 @@ final class OverdueSearch {
   private final LongSupplier nanoClock;
   private volatile @Nullable Sighting last;
   private volatile @Nullable Pending pending;
-  private final SharedRead<Optional<Quote.Warning>> searches;
+  private final SharedRead<Optional<Finding>> searches;
 
   /** An overdue message, and its age when it was found. */
   private record Sighting(long index, Duration age, long atNanos) {
@@ -56,11 +57,11 @@ final class OverdueSearch {
     this.searches = new SharedRead<>(this::search, TTL, FALLBACK_TTL, nanoClock);
   }
 
-  SharedRead<Optional<Quote.Warning>> searches() {
+  SharedRead<Optional<Finding>> searches() {
     return searches;
   }
 
-  private Optional<Quote.Warning> search() throws IOException {
+  private Optional<Finding> search() throws IOException {
     StreamId stream = new StreamId(source.id(), destination.id());
     String cause =
         "it has not arrived on "
@@ -69,11 +70,11 @@ final class OverdueSearch {
     long next = destination.inbox().stream(source.id()).accepted().last() + 1;
     Optional<Duration> age = age(new MessageId(stream, next));
     if (age.isPresent()
-        && age.get().compareTo(ReceiptWait.LIMIT.plus(Quote.Warning.OVERDUE_AGE)) < 0) {
+        && age.get().compareTo(ReceiptWait.LIMIT.plus(StreamWarning.OVERDUE_AGE)) < 0) {
       long urgent = afterReceipts(stream, next);
       age = urgent == next ? age : source.history().overdue(new MessageId(stream, urgent));
     }
-    return age.map(waited -> Quote.Warning.overdue(stream, waited.toSeconds(), cause));
+    return age.map(waited -> new StreamWarning(stream).overdue(waited.toSeconds(), cause));
   }
 
   /** Returns the first index from {@code next} on that is no receipt which nodes may let wait. */
@@ -118,7 +119,7 @@ final class OverdueSearch {
   }
 
   /** Returns a search's warning, or a recent one if it has failed or is slow. */
-  Optional<Quote.Warning> await(SharedRead.Run<Optional<Quote.Warning>> run, Duration wait) {
+  Optional<Finding> await(SharedRead.Run<Optional<Finding>> run, Duration wait) {
     try {
       return searches.await(run, wait);
     } catch (IOException unknown) {

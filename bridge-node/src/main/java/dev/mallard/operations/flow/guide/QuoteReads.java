@@ -1,9 +1,9 @@
 package dev.mallard.operations.flow.guide;
 
 import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.audit.StreamFault;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.flow.audit.StreamCheck;
 import dev.mallard.picsou.internal.limit.ReadLimit;
@@ -46,7 +46,7 @@ final class QuoteReads {
   private final Deployment destination;
   private final IoFunction<RsmId, Optional<Deployment>> chains;
   private final LongSupplier nanoClock;
-  private final SequencedMap<EscrowCheck, SharedRead<Optional<Warning>>> escrows =
+  private final SequencedMap<EscrowCheck, SharedRead<Optional<Finding>>> escrows =
       new LinkedHashMap<>();
 
   QuoteReads(
@@ -71,8 +71,8 @@ final class QuoteReads {
   }
 
   /** Returns the check of a deposit's escrow. The token must be one that can cross. */
-  synchronized SharedRead<Optional<Warning>> escrow(TransferRequest deposit) {
-    SharedRead<Optional<Warning>> read =
+  synchronized SharedRead<Optional<Finding>> escrow(TransferRequest deposit) {
+    SharedRead<Optional<Finding>> read =
         escrows.computeIfAbsent(
             new EscrowCheck(source, destination, chains, deposit.token(), deposit.route()),
             check -> share(check::run));

@@ -4,9 +4,10 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import static dev.mallard.operations.flow.route.RoutePair.isAboveLimit;
 
 import dev.mallard.operations.family.Deployment;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.transfer.Inbound;
@@ -27,8 +28,7 @@ import java.util.Optional;
  *
  * @param limitSeconds how long the rate limit would delay the payout
  */
-record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) {
-  private static final String CLOSED = "route-closed";
+record RouteQuote(Quote.Route terms, long limitSeconds, List<Finding> warnings) {
   private static final String SET_A_LIMIT = "Ask the route's issuer to set a limit.";
   private static final String NEEDS_RELEASE =
       " After that, a node or any account must release it, which costs gas there.";
@@ -47,7 +47,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
     RoutePair.End from = pair.source();
     RoutePair.End to = pair.destination();
     StreamId stream = new StreamId(from.chain().id(), to.chain().id());
-    List<Warning> warnings = new ArrayList<>(checkSource(from, stream, sent));
+    List<Finding> warnings = new ArrayList<>(checkSource(from, stream, sent));
     if (to.link().isPaused()) {
       warnings.add(new StreamWarning(stream).routePaused(/* isOnSource= */ false));
     }
@@ -63,10 +63,9 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
       warnings.add(exceeded(to, received, limit));
     } else if (received.compareTo(room) > 0) {
       delay = limit.orElseThrow().delaySeconds(received);
-      Warning over =
+      Finding over =
           TransferQuote.overLimit(to.chain().id(), limit.get(), received, /* isCall= */ false);
-      warnings.add(
-          new Warning(over.code(), over.text() + NEEDS_RELEASE, over.remedy(), over.isFatal()));
+      warnings.add(over.withDetail(over.detail() + NEEDS_RELEASE));
     }
     String trust = RouteTrust.describe(List.of(from.route(), to.route()), chains);
     return new RouteQuote(
@@ -76,9 +75,9 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
   }
 
   /** Returns the refusals that the source's open link shows alone. */
-  static List<Warning> checkSource(RoutePair.End from, StreamId stream, BigInteger sent)
+  static List<Finding> checkSource(RoutePair.End from, StreamId stream, BigInteger sent)
       throws IOException {
-    List<Warning> refusals = new ArrayList<>();
+    List<Finding> refusals = new ArrayList<>();
     if (from.link().isPaused()) {
       refusals.add(new StreamWarning(stream).routePaused(/* isOnSource= */ true));
     }
@@ -87,7 +86,7 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
   }
 
   /** Refuses an amount above {@code TokenRoute.sendMax}, which a route of 0.5.0 would take. */
-  private static Optional<Warning> checkRefund(RoutePair.End from, RsmId to, BigInteger sent)
+  private static Optional<Finding> checkRefund(RoutePair.End from, RsmId to, BigInteger sent)
       throws IOException {
     if (from.route().roles().verifier().isPresent()) {
       return Optional.empty();
@@ -97,41 +96,35 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
       return Optional.empty();
     }
     return Optional.of(
-        new Warning(
-            Warning.REFUND_LIMIT,
+        QuoteCode.REFUND_LIMIT.error(
             ("The route's rate limit on " + from.chain().label())
                 + (max.signum() == 0 ? " is zero" : " is too low")
                 + ": if the transfer failed, the route could not refund it.",
             max.signum() == 0
                 ? SET_A_LIMIT
-                : "Send at most " + from.route().metadata().format(max) + " in one transfer.",
-            true));
+                : "Send at most " + from.route().metadata().format(max) + " in one transfer."));
   }
 
   /** Refuses a transfer that one of the route's contracts would not take, or would never pay. */
-  static Optional<Warning> checkOpen(RoutePair.End end, boolean isSource) throws IOException {
+  static Optional<Finding> checkOpen(RoutePair.End end, boolean isSource) throws IOException {
     Optional<BridgeAddress> successor =
         end.link().isOpen() ? Optional.empty() : end.route().successor();
     if (successor.isPresent()) {
       String next = successor.get().toHex();
       return Optional.of(
-          new Warning(
-              CLOSED,
+          QuoteCode.ROUTE_CLOSED.error(
               ("The token route has handed its token to its successor " + next)
                   + (" on " + end.chain().label() + "."),
               "Send over the successor. If it is not listed, `mallard route list "
-                  + (next + "` adds it to the chain files."),
-              true));
+                  + (next + "` adds it to the chain files.")));
     }
     return end.link().isOpen() || (!isSource && end.link().isPermanent())
         ? Optional.empty()
         : Optional.of(
-            new Warning(
-                CLOSED,
+            QuoteCode.ROUTE_CLOSED.error(
                 "The token route's link between these chains is closed on "
                     + (end.chain().label() + "."),
-                "Its issuer is setting the route up or replacing it: try again later.",
-                true));
+                "Its issuer is setting the route up or replacing it: try again later."));
   }
 
   /** Returns the terms that a route's contract on the source shows alone. */
@@ -146,9 +139,8 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
         + ", which costs gas and a message fee there.";
   }
 
-  private static Warning awaitsVerifier(RoutePair.End to, BigInteger room) throws IOException {
-    return new Warning(
-        "awaits-verifier",
+  private static Finding awaitsVerifier(RoutePair.End to, BigInteger room) throws IOException {
+    return QuoteCode.AWAITS_VERIFIER.warning(
         "The payout would wait on "
             + to.chain().label()
             + " until the route's verifier confirms it."
@@ -156,14 +148,12 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
         "The verifier confirms once the source's block is final, unless it is offline."
             + (room.signum() == 0 || to.link().isPaused()
                 ? ""
-                : " Up to " + to.route().metadata().format(room) + " would not wait."),
-        false);
+                : " Up to " + to.route().metadata().format(room) + " would not wait."));
   }
 
-  private static Warning exceeded(
+  private static Finding exceeded(
       RoutePair.End to, BigInteger amount, Optional<LimitBucket> limit) {
-    return new Warning(
-        "limit-exceeded",
+    return QuoteCode.LIMIT_EXCEEDED.error(
         ("The route's rate limit on " + to.chain().label())
             + (limit.isEmpty() ? " is zero" : " cannot pay this amount within seven days")
             + ": the transfer would fail there.",
@@ -171,17 +161,15 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
             ? SET_A_LIMIT
             : amount.compareTo(limit.get().admittedMax()) > 0
                 ? "Send less."
-                : "Send less, or later.",
-        true);
+                : "Send less, or later.");
   }
 
   /**
    * Refuses a request that names no route between its chains, or another token than the route's.
    */
-  static Warning unknown(TransferRequest request, boolean isListed) {
+  static Finding unknown(TransferRequest request, boolean isListed) {
     String route = request.route().orElseThrow().toHex();
-    return new Warning(
-        "unknown-token",
+    return QuoteCode.UNKNOWN_TOKEN.error(
         isListed
             ? "The route " + route + " carries another token than " + request.token().toHex() + "."
             : route
@@ -190,26 +178,22 @@ record RouteQuote(Quote.Route terms, long limitSeconds, List<Warning> warnings) 
                 + " to "
                 + chainLabel(request.to())
                 + ", or its two contracts are not linked correctly with each other.",
-        "Choose a route from /v1/deployment or `mallard token list`.",
-        true);
+        "Choose a route from /v1/deployment or `mallard token list`.");
   }
 
   /** Replaces the remedy for a token that the TokenBridge cannot carry, if a route can. */
-  static Warning advise(
-      Warning refusal, BridgeAddress token, Deployment source, Deployment destination) {
+  static Finding advise(
+      Finding refusal, BridgeAddress token, Deployment source, Deployment destination) {
     try {
       return RoutePair.between(source, destination).stream()
           .filter(pair -> pair.source().custody().token().equals(token))
           .filter(pair -> pair.source().link().isOpen())
           .findFirst()
           .map(pair ->
-              new Warning(
-                  refusal.code(),
-                  refusal.text(),
+              refusal.withRemedy(
                   "Send it over the token route "
                       + pair.source().route().address().toHex()
-                      + " instead.",
-                  true))
+                      + " instead."))
           .orElse(refusal);
     } catch (IOException unreadable) {
       return refusal;

@@ -7,10 +7,11 @@ import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.MismatchException;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.audit.StreamFault;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
@@ -109,16 +110,14 @@ public final class SendCheck implements AutoCloseable {
       throws IOException {
     Quote quote = TransferQuote.readSource(request, source, file(request.to()));
     String text = chainTitle(request.to()) + " could not be checked" + reason(failure);
-    String code = Warning.DESTINATION_UNCHECKED;
+    QuoteCode code = QuoteCode.DESTINATION_UNCHECKED;
     return quote.isDeposit()
-        ? quote.plus(new Warning(code, text, "Deposit once it can be reached.", true))
+        ? quote.plus(code.error(text, "Deposit once it can be reached."))
         : quote
             .plus(
-                new Warning(
-                    code,
+                code.warning(
                     text,
-                    "A failed payout is refunded, but tokens that are paid to a contract there may be lost.",
-                    false))
+                    "A failed payout is refunded, but tokens that are paid to a contract there may be lost."))
             .withOverrides();
   }
 
@@ -132,7 +131,7 @@ public final class SendCheck implements AutoCloseable {
     if (quote.gas().isEmpty()) {
       return quote;
     }
-    List<Warning> warnings =
+    List<Finding> warnings =
         new ArrayList<>(
             TrustWarnings.of(
                 source.inbox().trust(destination.id()),
@@ -174,10 +173,10 @@ public final class SendCheck implements AutoCloseable {
   private final class Findings {
     private final StreamId stream;
     private final QuoteReads outgoing;
-    private final SharedRead.Run<Optional<Warning>> overdue;
+    private final SharedRead.Run<Optional<Finding>> overdue;
     private final SharedRead.Run<Duration> stall;
     private final List<Comparison> comparisons;
-    private final List<Warning> found = new ArrayList<>();
+    private final List<Finding> found = new ArrayList<>();
 
     private record Comparison(
         StreamId stream,
@@ -216,18 +215,18 @@ public final class SendCheck implements AutoCloseable {
 
     Quote ofDeposit(Quote quote, TransferRequest request) {
       Duration wait = waitFor(/* isDecisive= */ true);
-      SharedRead<Optional<Warning>> escrow = outgoing.escrow(request);
+      SharedRead<Optional<Finding>> escrow = outgoing.escrow(request);
       var escrowRun = escrow.start();
       checkStreams(/* isDeposit= */ true);
-      if (!quote.has(Warning.ESCROW_SHORT)) {
+      if (!quote.has(QuoteCode.ESCROW_SHORT)) {
         check(
-            "escrow-unchecked",
+            QuoteCode.ESCROW_UNCHECKED,
             "The escrow was not checked",
             true,
             () -> escrow.await(escrowRun, wait));
       }
       check(
-          Warning.STREAM_UNCHECKED,
+          QuoteCode.STREAM_UNCHECKED,
           "The destination was not checked for new blocks",
           true,
           () -> stalled(outgoing.stall.await(stall, wait)));
@@ -241,7 +240,7 @@ public final class SendCheck implements AutoCloseable {
         String subject = "Stream " + one.stream() + " was not checked for ";
         boolean isGenuine =
             check(
-                Warning.STREAM_UNCHECKED,
+                QuoteCode.STREAM_UNCHECKED,
                 subject + "a forgery",
                 isDeposit,
                 () ->
@@ -254,7 +253,7 @@ public final class SendCheck implements AutoCloseable {
           // close the bridge.
           var _ =
               check(
-                  Warning.STREAM_UNCHECKED,
+                  QuoteCode.STREAM_UNCHECKED,
                   subject + "a reorg",
                   false,
                   () ->
@@ -272,8 +271,11 @@ public final class SendCheck implements AutoCloseable {
      * @param isRequired whether a failure refuses
      */
     private boolean check(
-        String code, String failure, boolean isRequired, ReadLimit.Read<Optional<Warning>> read) {
-      Optional<Warning> finding;
+        QuoteCode code,
+        String failure,
+        boolean isRequired,
+        ReadLimit.Read<Optional<Finding>> read) {
+      Optional<Finding> finding;
       try {
         finding = read.run();
       } catch (IOException unread) {
@@ -281,25 +283,24 @@ public final class SendCheck implements AutoCloseable {
         finding =
             Optional.of(
                 isRequired
-                    ? Warning.risk(code, text, "Try again later, or with another RPC.")
-                    : new Warning(code, text, "`mallard audit` checks it again.", false));
+                    ? code.risk(text, "Try again later, or with another RPC.")
+                    : code.warning(text, "`mallard audit` checks it again."));
       }
       finding.ifPresent(found::add);
       return finding.isEmpty();
     }
 
-    private Warning diverged(StreamFault fault, boolean isDeposit) {
+    private Finding diverged(StreamFault fault, boolean isDeposit) {
       boolean refuses =
           isDeposit || (isCommand && fault.isReorg() && fault.stream().equals(stream));
       return fault.asDivergence(stream, refuses);
     }
 
-    private Optional<Warning> stalled(Duration stall) {
+    private Optional<Finding> stalled(Duration stall) {
       return stall.compareTo(STALL_MAX) < 0
           ? Optional.empty()
           : Optional.of(
-              Warning.risk(
-                  "destination-stalled",
+              QuoteCode.DESTINATION_STALLED.risk(
                   (chainTitle(stream.destination()) + " shows no new block for ")
                       + (stall.toHours() + " hours, so the tokens may never arrive."),
                   "Deposit once it produces blocks again."));

@@ -7,10 +7,11 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.TokenCarrier;
 import dev.mallard.operations.family.chain.ChainDescriptor;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.token.TokenMetadata;
@@ -42,7 +43,7 @@ public final class TransferQuote {
   private final Optional<RoutePair> route;
   private final IoFunction<RsmId, Optional<Deployment>> chains;
   private final boolean mayBuyGas;
-  private final List<Warning> warnings = new ArrayList<>();
+  private final List<Finding> warnings = new ArrayList<>();
 
   private TransferQuote(
       TransferRequest request,
@@ -87,7 +88,7 @@ public final class TransferQuote {
       if (route.filter(pair -> pair.source().custody().token().equals(request.token())).isEmpty()) {
         return Quote.refused(RouteQuote.unknown(request, route.isPresent()));
       }
-      Optional<Warning> closed = RouteQuote.checkOpen(route.get().source(), /* isSource= */ true);
+      Optional<Finding> closed = RouteQuote.checkOpen(route.get().source(), /* isSource= */ true);
       if (closed.isEmpty()) {
         closed = RouteQuote.checkOpen(route.get().destination(), /* isSource= */ false);
       }
@@ -116,7 +117,7 @@ public final class TransferQuote {
         && route.filter(end -> end.custody().token().equals(asked.token())).isEmpty()) {
       return Quote.refused(RouteQuote.unknown(asked, route.isPresent()));
     }
-    Optional<Warning> refusal = checkCall(asked, source, destination.label(), there);
+    Optional<Finding> refusal = checkCall(asked, source, destination.label(), there);
     if (refusal.isEmpty() && route.isPresent()) {
       refusal = RouteQuote.checkOpen(route.get(), /* isSource= */ true);
     }
@@ -137,7 +138,7 @@ public final class TransferQuote {
         route.map(end -> !end.link().isLocking()).orElse(isDeposit(request, outbound));
     Outbound.Cost cost = outbound.cost().get();
     StreamWarning stream = new StreamWarning(request.stream());
-    List<Warning> warnings =
+    List<Finding> warnings =
         new ArrayList<>(TrustWarnings.of(outbound.trust().get(), Optional.empty(), isDeposit));
     if (dust.signum() > 0) {
       RoutePair.End end = route.orElseThrow();
@@ -171,7 +172,7 @@ public final class TransferQuote {
         isDeposit);
   }
 
-  private static Optional<Warning> checkUnreadRecipient(
+  private static Optional<Finding> checkUnreadRecipient(
       TransferRequest request, Outbound outbound, ChainDescriptor destination) throws IOException {
     AccountAddress recipient = request.recipient().orElse(null);
     if (recipient == null) {
@@ -193,15 +194,12 @@ public final class TransferQuote {
         : Optional.empty();
   }
 
-  private static Warning noRecipient(String destination) {
-    return new Warning(
-        Warning.RECIPIENT_INCOMPLETE,
-        "The request names no account on " + destination + ".",
-        "Name the recipient.",
-        true);
+  private static Finding noRecipient(String destination) {
+    return QuoteCode.RECIPIENT_INCOMPLETE.error(
+        "The request names no account on " + destination + ".", "Name the recipient.");
   }
 
-  private static Optional<Warning> checkCall(
+  private static Optional<Finding> checkCall(
       TransferRequest request, Deployment source, String destination, FamilyTraits there) {
     boolean isRouted = request.route().isPresent();
     if ((!request.isCall() && request.data().isEmpty())
@@ -211,18 +209,16 @@ public final class TransferQuote {
       return Optional.empty();
     }
     return Optional.of(
-        new Warning(
-            "call-unsupported",
+        QuoteCode.CALL_UNSUPPORTED.error(
             (isRouted
                     ? "A transfer over a token route"
                     : "A transfer from " + source.label() + " to " + destination)
                 + " cannot call its recipient.",
-            "Send it without a call.",
-            true));
+            "Send it without a call."));
   }
 
   private Quote quote() throws IOException {
-    Optional<Warning> noCall =
+    Optional<Finding> noCall =
         checkCall(request, source, destination.label(), destination.family().traits());
     if (noCall.isPresent()) {
       return Quote.refused(noCall.get());
@@ -275,7 +271,7 @@ public final class TransferQuote {
     return outbound.origin().chain().equals(request.from());
   }
 
-  private static Warning unknownToken(
+  private static Finding unknownToken(
       TransferRequest request, Deployment source, String destination) throws IOException {
     FamilyTraits family = source.family().traits();
     String token =
@@ -286,17 +282,14 @@ public final class TransferQuote {
     if (!origin.equals(request.from()) && !origin.equals(request.to())) {
       return onward("Token " + token, origin, request.to());
     }
-    return new Warning(
-        "unknown-token",
+    return QuoteCode.UNKNOWN_TOKEN.error(
         "Token " + token + " cannot be bridged to " + destination + ".",
-        "Choose a token from /v1/deployment or `mallard token list`.",
-        true);
+        "Choose a token from /v1/deployment or `mallard token list`.");
   }
 
   /** Refuses to send a wrapped token to another chain than its origin. */
-  public static Warning onward(String token, RsmId origin, RsmId destination) {
-    return new Warning(
-        "unknown-token",
+  public static Finding onward(String token, RsmId origin, RsmId destination) {
+    return QuoteCode.UNKNOWN_TOKEN.error(
         token
             + " comes from "
             + chainLabel(origin)
@@ -305,8 +298,7 @@ public final class TransferQuote {
             + chainLabel(origin)
             + " first, and from there to "
             + chainLabel(destination)
-            + ".",
-        true);
+            + ".");
   }
 
   private Quote join(Outbound outbound, Inbound inbound, BigInteger dust) throws IOException {
@@ -339,7 +331,7 @@ public final class TransferQuote {
     }
     long delay;
     Optional<Quote.Route> terms = Optional.empty();
-    List<Warning> obstacles =
+    List<Finding> obstacles =
         Stream.concat(cost.warnings().stream(), payment.warnings().stream()).toList();
     if (route.isPresent()) {
       RouteQuote rules = RouteQuote.read(route.get(), sent, inbound, chains);
@@ -401,7 +393,7 @@ public final class TransferQuote {
     warnings.add(dustWarning(destination.label(), named, sent, dust));
   }
 
-  private static Warning dustWarning(
+  private static Finding dustWarning(
       String destination, Inbound.Precision precision, BigInteger sent, BigInteger dust) {
     TokenMetadata unit =
         new TokenMetadata(
@@ -410,20 +402,15 @@ public final class TransferQuote {
         ("On " + destination + " the token has " + precision.decimals() + " decimals")
             + (", so the amount is rounded down to " + unit.format(sent) + ".");
     return sent.signum() == 0
-        ? new Warning(
-            Warning.AMOUNT_TOO_SMALL,
+        ? QuoteCode.AMOUNT_TOO_SMALL.error(
             text,
-            "Send at least " + unit.dropDecimals(precision.dropped()).format(BigInteger.ONE) + ".",
-            true)
-        : new Warning(
-            "amount-rounded",
-            text,
-            "Your account keeps the remaining " + unit.format(dust) + ".",
-            false);
+            "Send at least " + unit.dropDecimals(precision.dropped()).format(BigInteger.ONE) + ".")
+        : QuoteCode.AMOUNT_ROUNDED.warning(
+            text, "Your account keeps the remaining " + unit.format(dust) + ".");
   }
 
   /** Warns of an amount above the rate limit. The bridge delays a payout, but refunds a call. */
-  static Warning overLimit(
+  static Finding overLimit(
       RsmId destination, LimitBucket bucket, BigInteger amount, boolean isCall) {
     boolean isFull = bucket.used().compareTo(bucket.capacity()) >= 0;
     String advice =
@@ -434,8 +421,8 @@ public final class TransferQuote {
             .orElse(
                 isFull && amount.compareTo(bucket.capacity()) <= 0 ? "Send later" : "Send less");
     String wait = roundedUp(bucket.delaySeconds(amount)) + (bucket.isExact() ? "" : " or longer");
-    return new Warning(
-        "limit",
+    return QuoteCode.LIMIT.errorIf(
+        isCall,
         String.format(
             Locale.ROOT,
             "%s has a rate limit on this token%s: your transfer would %s.",
@@ -445,8 +432,7 @@ public final class TransferQuote {
         advice
             + (isCall
                 ? ", or without a call: a call cannot be delayed."
-                : ", or accept the delay; then any account can release it."),
-        isCall);
+                : ", or accept the delay; then any account can release it."));
   }
 
   /**
@@ -469,12 +455,10 @@ public final class TransferQuote {
     return count == 0 ? "" : " and " + Plural.of(count, unit);
   }
 
-  private Warning noSlot() {
-    return new Warning(
-        "limit-full",
+  private Finding noSlot() {
+    return QuoteCode.LIMIT_FULL.error(
         ("The amount exceeds the rate limit on " + destination.label())
             + ", which has no free slot for another delayed payout.",
-        "Send less or later, release a delayed payout, or pay for more with `mallard token slots`.",
-        true);
+        "Send less or later, release a delayed payout, or pay for more with `mallard token slots`.");
   }
 }

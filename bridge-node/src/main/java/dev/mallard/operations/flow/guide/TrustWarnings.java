@@ -3,8 +3,9 @@ package dev.mallard.operations.flow.guide;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import static dev.mallard.operations.family.chain.ChainNames.chainTitle;
 
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.OldContracts;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;
@@ -20,9 +21,6 @@ import java.util.stream.Stream;
  * validator sets.
  */
 public final class TrustWarnings {
-  public static final String OLD_CONTRACTS = "old-contracts";
-  private static final String EXPIRED = "set-expired";
-  private static final String REPLACEMENT = "set-replacement";
 
   private TrustWarnings() {}
 
@@ -36,10 +34,10 @@ public final class TrustWarnings {
    * @param isDeposit whether the tokens leave their origin chain. If false, they return to it, and
    *     none of the warnings is fatal
    */
-  public static List<Quote.Warning> of(
+  public static List<Finding> of(
       SetTrust onSource, Optional<SetTrust> onDestination, boolean isDeposit) {
     List<SetTrust> both = Stream.concat(Stream.of(onSource), onDestination.stream()).toList();
-    List<Quote.Warning> warnings = new ArrayList<>();
+    List<Finding> warnings = new ArrayList<>();
     Set<OldContracts> named = new HashSet<>();
     for (SetTrust set : both) {
       set.oldContracts()
@@ -75,35 +73,29 @@ public final class TrustWarnings {
    * Like {@link #of}, for a token route. Unlike the TokenBridge, it also refuses to send to the
    * chain that locks the token while its own chain's validator set has expired there.
    */
-  static List<Quote.Warning> ofRoute(SetTrust onSource, SetTrust onDestination, boolean isDeposit) {
-    List<Quote.Warning> warnings =
-        new ArrayList<>(of(onSource, Optional.of(onDestination), isDeposit));
+  static List<Finding> ofRoute(SetTrust onSource, SetTrust onDestination, boolean isDeposit) {
+    List<Finding> warnings = new ArrayList<>(of(onSource, Optional.of(onDestination), isDeposit));
     if (!isDeposit && onSource.ownSetExpiredAt().isPresent()) {
       warnings.add(unconfirmed(onSource, /* isDeposit= */ true));
     }
     if (!onSource.notice().isLapsed() && !onDestination.notice().isLapsed()) {
       String exit =
           "Unless you trust that administrator, send your tokens to the chain that locks them, if the route has one.";
-      warnings.replaceAll(one ->
-          one.code().equals(REPLACEMENT)
-              ? new Quote.Warning(REPLACEMENT, one.text(), exit, one.isFatal())
-              : one);
+      warnings.replaceAll(one -> one.is(QuoteCode.SET_REPLACEMENT) ? one.withRemedy(exit) : one);
     }
     return warnings;
   }
 
-  private static Quote.Warning oldContracts(RsmId chain, OldContracts old) {
-    return new Quote.Warning(
-        OLD_CONTRACTS,
+  private static Finding oldContracts(RsmId chain, OldContracts old) {
+    return QuoteCode.OLD_CONTRACTS.warning(
         (chainTitle(chain) + " has version " + old.version())
             + (" contracts: " + old.weaknesses().getFirst() + "."),
         "`mallard audit` lists all weaknesses. If the bridge has a successor, move there: between"
             + " EVM chains, with `mallard migrate`; for Algorand, see \"Move to a successor\" in"
-            + " docs/operate/ALGORAND.md.",
-        false);
+            + " docs/operate/ALGORAND.md.");
   }
 
-  private static Quote.Warning expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
+  private static Finding expired(SetTrust set, boolean isOnSource, boolean isDeposit) {
     String expired =
         ("The validator set of "
                 + chainLabel(set.remote())
@@ -111,27 +103,24 @@ public final class TrustWarnings {
                 + chainLabel(set.chain()))
             + (" at " + set.trustedUntil().orElseThrow());
     if (isOnSource && !isDeposit) {
-      return new Quote.Warning(
-          EXPIRED,
+      return QuoteCode.SET_EXPIRED.warning(
           expired + ". That only affects refunds: none can come back.",
-          "If the transfer fails, its refund waits until the administrator replaces the set.",
-          false);
+          "If the transfer fails, its refund waits until the administrator replaces the set.");
     }
-    return new Quote.Warning(
-        EXPIRED,
+    return QuoteCode.SET_EXPIRED.errorIf(
+        isDeposit,
         expired
             + (isOnSource
                 ? ", so no tokens or refunds can come back."
                 : ", so nothing can be delivered to the destination chain."),
         isDeposit
             ? "Deposit nothing until the administrator has replaced the set."
-            : "Delivery resumes once the administrator replaces the set.",
-        isDeposit);
+            : "Delivery resumes once the administrator replaces the set.");
   }
 
-  private static Quote.Warning unconfirmed(SetTrust set, boolean isDeposit) {
-    return new Quote.Warning(
-        EXPIRED,
+  private static Finding unconfirmed(SetTrust set, boolean isDeposit) {
+    return QuoteCode.SET_EXPIRED.errorIf(
+        isDeposit,
         ("The last validator set of "
                 + chainLabel(set.chain())
                 + " that "
@@ -141,21 +130,19 @@ public final class TrustWarnings {
                 ? ", so the bridge accepts no deposits."
                 : ", so delivery may have stopped."),
         ("Wait until " + chainLabel(set.remote()) + " has a later set, and its confirmation")
-            + (" has been delivered to " + chainLabel(set.chain()) + "."),
-        isDeposit);
+            + (" has been delivered to " + chainLabel(set.chain()) + "."));
   }
 
-  private static Quote.Warning lapsed(SetTrust set, boolean isFatal) {
-    return new Quote.Warning(
-        REPLACEMENT,
+  private static Finding lapsed(SetTrust set, boolean isFatal) {
+    return QuoteCode.SET_REPLACEMENT.errorIf(
+        isFatal,
         ("The announcement on " + chainLabel(set.chain()) + " to replace the validator set of ")
             + (chainLabel(set.remote())
                 + " lapsed at "
                 + set.notice().lapsesAt().orElseThrow()
                 + "."),
         "Deposits stay closed until it is withdrawn, which any account can do with `mallard council"
-            + (" call Outbox.withdrawReplacement " + set.remote() + " --at " + set.chain() + "`."),
-        isFatal);
+            + (" call Outbox.withdrawReplacement " + set.remote() + " --at " + set.chain() + "`."));
   }
 
   /**
@@ -163,20 +150,19 @@ public final class TrustWarnings {
    * source, but that the destination's contracts do not confirm. Either the destination is
    * unreachable, or its announcement has ended and the source has not learned that yet.
    */
-  private static Quote.Warning remoteAnnouncement(SetTrust set, boolean isFatal) {
-    return new Quote.Warning(
-        REPLACEMENT,
+  private static Finding remoteAnnouncement(SetTrust set, boolean isFatal) {
+    return QuoteCode.SET_REPLACEMENT.errorIf(
+        isFatal,
         ("The administrator of " + chainLabel(set.remote()))
             + (" has announced a replacement of the validator set of " + chainLabel(set.chain()))
             + ", so the bridge accepts no deposits.",
         "`mallard audit` shows whether the announcement still stands. If so, return your wrapped"
-            + " tokens to their origin chain unless you trust that administrator.",
-        isFatal);
+            + " tokens to their origin chain unless you trust that administrator.");
   }
 
-  private static Quote.Warning announced(SetTrust set, Instant readyAt, boolean isFatal) {
-    return new Quote.Warning(
-        REPLACEMENT,
+  private static Finding announced(SetTrust set, Instant readyAt, boolean isFatal) {
+    return QuoteCode.SET_REPLACEMENT.errorIf(
+        isFatal,
         "The administrator of "
             + chainLabel(set.chain())
             + " has announced a replacement of the validator set of "
@@ -185,7 +171,6 @@ public final class TrustWarnings {
             + readyAt
             + (isFatal ? "; Mallard accepts no deposits meanwhile." : "."),
         "Unless you trust that administrator, return your wrapped tokens to their origin chain"
-            + " before then.",
-        isFatal);
+            + " before then.");
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.operations.algorand.node.MessageTerms.Recipient;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.guide.Governance.Kind;
 import dev.mallard.operations.family.model.guide.Quote;
@@ -67,9 +68,9 @@ final class ConnectionRulesTest {
   }
 
   /** Lists the codes, with "!" after the fatal ones. */
-  private static String codes(List<Quote.Warning> warnings) {
+  private static String codes(List<Finding> warnings) {
     return warnings.stream()
-        .map(warning -> warning.code() + (warning.isFatal() ? "!" : ""))
+        .map(warning -> warning.code() + (warning.fails() ? "!" : ""))
         .collect(Collectors.joining(" "));
   }
 

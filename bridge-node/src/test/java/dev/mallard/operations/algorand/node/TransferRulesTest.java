@@ -273,7 +273,7 @@ final class TransferRulesTest {
     assertEquals(
         List.of(codes),
         quote.warnings().stream()
-            .map(warning -> warning.code() + (warning.isFatal() ? "!" : ""))
+            .map(warning -> warning.code() + (warning.fails() ? "!" : ""))
             .toList());
     return quote;
   }

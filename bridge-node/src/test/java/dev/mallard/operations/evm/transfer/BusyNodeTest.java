@@ -9,6 +9,7 @@ import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.flow.guide.ChainGuide;
@@ -135,8 +136,7 @@ final class BusyNodeTest {
   }
 
   private static boolean isRefused(Quote quote) {
-    return quote.warnings().stream()
-        .anyMatch(warning -> warning.code().equals(Quote.Warning.TOKEN_REFUSES));
+    return quote.warnings().stream().anyMatch(warning -> warning.is(QuoteCode.TOKEN_REFUSES));
   }
 
   /**
@@ -148,7 +148,7 @@ final class BusyNodeTest {
     assertFalse(isRefused(quote()));
     failing = "\"from\":\"" + INBOX.toHex();
     assertFalse(isRefused(quote()));
-    assertTrue(quote().has(Quote.Warning.DESTINATION_UNCHECKED));
+    assertTrue(quote().has(QuoteCode.DESTINATION_UNCHECKED));
     failure = error(3, "execution reverted");
     assertTrue(isRefused(quote()));
   }
@@ -165,7 +165,7 @@ final class BusyNodeTest {
       Quote quote = quote();
       assertEquals(1, quote.limitSeconds());
       assertTrue(
-          quote.warnings().stream().anyMatch(w -> w.text().endsWith("for a minute or longer.")),
+          quote.warnings().stream().anyMatch(w -> w.detail().endsWith("for a minute or longer.")),
           quote::toString);
     }
   }

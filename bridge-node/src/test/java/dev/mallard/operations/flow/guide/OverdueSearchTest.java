@@ -9,9 +9,9 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.FakePorts;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.claim.EntryLog;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
-import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.stream.InboxStream;
 import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.stake.Hash32;
@@ -43,9 +43,9 @@ final class OverdueSearchTest {
   @Test
   void aResultIsCachedAndAnOverdueMessageIsSearchedOnce() throws Exception {
     age.complete(Duration.ofMinutes(47));
-    assertTrue(result().orElseThrow().text().contains("47 minutes"));
+    assertTrue(result().orElseThrow().detail().contains("47 minutes"));
     nanos.addAndGet(Duration.ofMinutes(3).toNanos());
-    assertTrue(result().orElseThrow().text().contains("50 minutes"));
+    assertTrue(result().orElseThrow().detail().contains("50 minutes"));
 
     accepted.set(1);
     assertTrue(result().isPresent());
@@ -77,7 +77,7 @@ final class OverdueSearchTest {
   @Test
   void aWarningOutlastsFailedSearchesForAWhile() throws Exception {
     age.complete(Duration.ofMinutes(47));
-    Quote.Warning found = result().orElseThrow();
+    Finding found = result().orElseThrow();
 
     isDown = true;
     nanos.addAndGet(Duration.ofMinutes(9).toNanos());
@@ -96,7 +96,7 @@ final class OverdueSearchTest {
     assertTrue(result().isPresent());
   }
 
-  private Optional<Quote.Warning> result() throws Exception {
+  private Optional<Finding> result() throws Exception {
     var run = search.searches().start();
     run.task().get();
     return search.await(run, OverdueSearch.WAIT);

@@ -3,7 +3,7 @@ package dev.mallard.operations.flow.guide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.transfer.LimitBucket;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
@@ -34,10 +34,10 @@ final class TransferQuoteTest {
   void aCallAboveTheLimitIsRefundedAndDoesNotWait() {
     LimitBucket bucket =
         new LimitBucket(BigInteger.ONE, BigInteger.ONE, BigInteger.ZERO, Optional.empty(), true);
-    Quote.Warning warning = TransferQuote.overLimit(new RsmId(2), bucket, BigInteger.TEN, true);
+    Finding warning = TransferQuote.overLimit(new RsmId(2), bucket, BigInteger.TEN, true);
     assertEquals(
         "Chain 2 has a rate limit on this token: your transfer would fail there and be refunded.",
-        warning.text());
-    assertTrue(warning.isFatal());
+        warning.detail());
+    assertTrue(warning.fails());
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.OldContracts;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
 import dev.mallard.operations.family.model.trust.ReplacementNotice;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.stake.RsmId;
@@ -57,7 +57,7 @@ final class TrustWarningsTest {
     assertEquals(
         expected,
         TrustWarnings.of(trust(SOURCE, false, true), onDestination, isDeposit).stream()
-            .map(warning -> warning.code() + (warning.isFatal() ? "!" : ""))
+            .map(warning -> warning.code() + (warning.fails() ? "!" : ""))
             .collect(Collectors.joining(" ")));
   }
 
@@ -75,8 +75,8 @@ final class TrustWarningsTest {
     assertEquals(
         List.of("set-replacement"),
         TrustWarnings.of(trust(SOURCE, false, false), Optional.of(announced), true).stream()
-            .filter(Warning::isFatal)
-            .map(Warning::code)
+            .filter(Finding::fails)
+            .map(Finding::code)
             .toList());
   }
 
@@ -86,13 +86,13 @@ final class TrustWarningsTest {
         List.of(true),
         TrustWarnings.ofRoute(trust(SOURCE, false, true), trust(DESTINATION, false, false), false)
             .stream()
-            .map(Warning::isFatal)
+            .map(Finding::fails)
             .toList());
   }
 
   @Test
   void anExitIsNotSaidToWaitForASetThatOnlyItsRefundNeeds() {
-    Warning warning =
+    Finding warning =
         TrustWarnings.of(trust(SOURCE, true, false), Optional.empty(), false).getFirst();
     assertTrue(warning.toString().contains("only affects refunds"), warning::toString);
     assertTrue(warning.toString().contains("its refund waits"), warning::toString);
@@ -115,7 +115,7 @@ final class TrustWarningsTest {
     "2.2, 0.3.0, 0.3.0"
   })
   void eachOldVersionIsNamedOnce(String source, String destination, String named) {
-    List<Warning> warnings =
+    List<Finding> warnings =
         TrustWarnings.of(
             trust(SOURCE, false, false, released(source)),
             Optional.of(trust(DESTINATION, false, false, released(destination))),
@@ -127,7 +127,7 @@ final class TrustWarningsTest {
                     + (" has version " + version + " contracts: ")
                     + (released(version).orElseThrow().weaknesses().getFirst() + "."))
             .toList(),
-        warnings.stream().map(Warning::text).toList());
+        warnings.stream().map(Finding::detail).toList());
   }
 
   private static Optional<OldContracts> released(String version) {

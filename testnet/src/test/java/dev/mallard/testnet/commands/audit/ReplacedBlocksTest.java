@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.family.Access;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.flow.audit.StreamCheck;
 import dev.mallard.operations.flow.guide.ChainGuide;
@@ -139,7 +139,7 @@ final class ReplacedBlocksTest {
       TransferRequest exit =
           TransferRequest.of(
               b.file().id(), a.file().id(), BridgeAddress.fromHex(bridge.token(b)), BigInteger.ONE);
-      assertFalse(guide.quote(exit).warnings().stream().anyMatch(Quote.Warning::isFatal));
+      assertFalse(guide.quote(exit).warnings().stream().anyMatch(Finding::fails));
     }
     mallard(
             transfer(

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
@@ -120,8 +121,7 @@ final class NoticeCommandsTest {
 
     Quote quote = quoteExit();
     assertEquals(BigInteger.ZERO, quote.price().orElseThrow().value());
-    assertEquals(
-        List.of("set-replacement"), quote.warnings().stream().map(Quote.Warning::code).toList());
+    assertEquals(List.of("set-replacement"), quote.warnings().stream().map(Finding::code).toList());
 
     // The holder cannot pay for gas, and anvil suggests a tip even when its base fee is zero,
     // so the chain file caps the gas price at zero.

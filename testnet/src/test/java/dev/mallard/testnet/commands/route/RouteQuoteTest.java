@@ -17,9 +17,11 @@ import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.chain.ListedApplications;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.BridgeDirectory;
 import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.flow.guide.ChainGuide;
@@ -192,7 +194,7 @@ final class RouteQuoteTest {
     try (ChainGuide guide = ChainGuide.open(List.of(offline, listed.file(B)))) {
       Quote exit = guide.quote(request(mint, lock, ETHER.add(ONE)));
       assertEquals(List.of("amount-rounded", "destination-unchecked"), codes(exit));
-      assertFalse(exit.warnings().stream().anyMatch(Quote.Warning::isFatal));
+      assertFalse(exit.warnings().stream().anyMatch(Finding::fails));
       assertEquals(ETHER, exit.transfer().orElseThrow().amount());
     }
     Path file = network.file(A).resolveSibling("offline.txt");
@@ -253,7 +255,7 @@ final class RouteQuoteTest {
     BigInteger failing = TEN.add(BigInteger.valueOf(Duration.ofDays(7).toSeconds()));
     Quote longest = quote(lock, mint, failing.subtract(ONE));
     assertEquals(List.of("limit"), codes(longest));
-    assertContains(longest.warnings().getFirst().text(), "a node or any account must release it");
+    assertContains(longest.warnings().getFirst().detail(), "a node or any account must release it");
     assertEquals(Duration.ofDays(7).toSeconds() - 1, longest.limitSeconds());
     assertEquals(Optional.empty(), arrive(lock, mint, failing.subtract(ONE)));
     assertFatal(quote(lock, mint, failing), "limit-exceeded", "seven days");
@@ -267,7 +269,7 @@ final class RouteQuoteTest {
     assertFatal(verified, "refund-limit", "at most 1.0000000000006047");
     assertTrue(verified.route().orElseThrow().awaitsVerifier());
     assertEquals(0, verified.limitSeconds());
-    assertContains(verified.warnings().get(1).text(), "a node or any account must release it");
+    assertContains(verified.warnings().get(1).detail(), "a node or any account must release it");
     nameVerifier(lock);
     assertEquals(List.of("awaits-verifier"), codes(quote(lock, mint, ETHER.shiftLeft(1))));
 
@@ -276,7 +278,7 @@ final class RouteQuoteTest {
     mint.send(ZERO, mint.wrapper().setPaused(lock.chain().number(), true));
     Quote paused = quote(lock, mint, TEN);
     assertEquals(List.of("paused", "awaits-verifier"), codes(paused));
-    assertFalse(paused.warnings().getFirst().isFatal());
+    assertFalse(paused.warnings().getFirst().fails());
     lock.send(ZERO, lock.wrapper().setPaused(mint.chain().number(), true));
     assertFatal(quote(lock, mint, TEN), "paused", "issuer ends it");
   }
@@ -488,16 +490,16 @@ final class RouteQuoteTest {
   private void assertNoOffer(TransferRequest request, String reason) throws IOException {
     Quote quote = quote(request);
     assertEquals(List.of("recipient-without-gas"), codes(quote));
-    assertFalse(quote.warnings().getFirst().isFatal());
+    assertFalse(quote.warnings().getFirst().fails());
     assertContains(quote.warnings().getFirst().remedy(), reason);
     assertEquals(Optional.empty(), quote.gas());
   }
 
   private static void assertFatal(Quote quote, String code, String... parts) {
-    List<Quote.Warning> found =
-        quote.warnings().stream().filter(one -> one.isFatal() && one.code().equals(code)).toList();
+    List<Finding> found =
+        quote.warnings().stream().filter(one -> one.fails() && one.code().equals(code)).toList();
     assertFalse(found.isEmpty(), quote.warnings()::toString);
-    assertContains(found.getFirst().text() + found.getFirst().remedy(), parts);
+    assertContains(found.getFirst().detail() + found.getFirst().remedy(), parts);
   }
 
   private static void nameVerifier(TestRoute route) throws IOException {
@@ -577,8 +579,8 @@ final class RouteQuoteTest {
   /** Without nodes, a message that another test has sent becomes overdue. */
   private static List<String> codes(Quote quote) {
     return quote.warnings().stream()
-        .map(Quote.Warning::code)
-        .filter(code -> !code.equals(Quote.Warning.OVERDUE))
+        .map(Finding::code)
+        .filter(code -> !code.equals(QuoteCode.OVERDUE.id()))
         .toList();
   }
 }

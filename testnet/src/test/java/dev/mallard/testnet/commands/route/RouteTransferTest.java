@@ -16,8 +16,8 @@ import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.flow.guide.ChainGuide;
@@ -403,8 +403,8 @@ final class RouteTransferTest {
         assertEquals(
             List.of("destination-unchecked"),
             guide.quote(request).warnings().stream()
-                .filter(Quote.Warning::isFatal)
-                .map(Quote.Warning::code)
+                .filter(Finding::fails)
+                .map(Finding::code)
                 .toList());
         cli.respondWith(null);
         assertTrue(guide.quote(request).gas().isPresent());

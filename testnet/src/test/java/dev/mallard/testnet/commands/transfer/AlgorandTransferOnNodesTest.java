@@ -13,7 +13,7 @@ import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.node.MallardNode;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.AlgorandSetupChain;
 import dev.mallard.testnet.harness.AlgorandTokenBridge;
@@ -133,8 +133,8 @@ final class AlgorandTransferOnNodesTest {
         .path("warnings")
         .valueStream()
         .map(warning -> warning.path("code").asString())
-        .filter(code -> !code.equals(Quote.Warning.NODE_UNHEALTHY))
-        .filter(code -> !code.equals(Quote.Warning.NO_QUORUM))
+        .filter(code -> !code.equals(QuoteCode.NODE_UNWELL.id()))
+        .filter(code -> !code.equals(QuoteCode.NO_QUORUM.id()))
         .toList();
   }
 

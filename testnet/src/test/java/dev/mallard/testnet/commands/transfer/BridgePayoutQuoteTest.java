@@ -10,7 +10,7 @@ import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.account.AccountAddress;
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.flow.guide.ChainGuide;
 import dev.mallard.stake.BridgeAddress;
@@ -132,8 +132,8 @@ final class BridgePayoutQuoteTest {
         List.of(ChainFile.read(network.file(A)), ChainFile.read(network.file(B)));
     try (ChainGuide guide = ChainGuide.open(files)) {
       return guide.quote(request).warnings().stream()
-          .filter(warning -> !warning.code().equals(Quote.Warning.OVERDUE))
-          .map(warning -> warning.code() + (warning.isFatal() ? "!" : ""))
+          .filter(warning -> !warning.is(QuoteCode.OVERDUE))
+          .map(warning -> warning.code() + (warning.fails() ? "!" : ""))
           .toList();
     }
   }

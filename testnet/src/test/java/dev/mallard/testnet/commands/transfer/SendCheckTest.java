@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
@@ -250,10 +251,7 @@ final class SendCheckTest extends HolderTestBase {
             List.of(ChainFile.read(files.getFirst()), ChainFile.read(files.getLast())))) {
       Quote quote = guide.quote(request);
       assertTrue(quote.price().isPresent());
-      return quote.warnings().stream()
-          .filter(Quote.Warning::isFatal)
-          .map(Quote.Warning::code)
-          .toList();
+      return quote.warnings().stream().filter(Finding::fails).map(Finding::code).toList();
     }
   }
 

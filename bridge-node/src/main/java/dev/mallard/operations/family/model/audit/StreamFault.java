@@ -2,7 +2,7 @@ package dev.mallard.operations.family.model.audit;
 
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
-import dev.mallard.operations.family.model.guide.Quote.Warning;
+import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.stake.StreamId;
 
@@ -70,24 +70,22 @@ public record StreamFault(StreamId stream, Finding finding, boolean isReorg) {
   }
 
   /** Returns the finding that the stream's ends disagree, for a transfer on it or its reverse. */
-  public Warning asDivergence(StreamId transfer, boolean refuses) {
+  public Finding asDivergence(StreamId transfer, boolean refuses) {
     String remedy = effect(transfer) + "`mallard audit` shows the details.";
-    return new Warning(
-        Warning.STREAM_DIVERGED, StreamWarning.sentence(text()), remedy, refuses, refuses);
+    return QuoteCode.STREAM_DIVERGED.riskIf(refuses, StreamWarning.sentence(text()), remedy);
   }
 
   /**
    * Returns the finding that a node has halted the stream, for a transfer on it or its reverse. A
    * halt for another cause than a reorg may be that node's alone, and at most delays the transfer.
    */
-  public Warning asHalt(StreamId transfer, boolean isDeposit) {
+  public Finding asHalt(StreamId transfer, boolean isDeposit) {
     boolean refuses = isReorg && (isDeposit || stream.equals(transfer));
     String remedy =
         isReorg
             ? effect(transfer) + "Ask the bridge's operators, or other nodes."
             : "The stream waits only if other nodes have halted it too.";
-    return new Warning(
-        Warning.STREAM_HALTED, StreamWarning.sentence(text()), remedy, refuses, refuses);
+    return QuoteCode.STREAM_HALTED.riskIf(refuses, StreamWarning.sentence(text()), remedy);
   }
 
   private String effect(StreamId transfer) {

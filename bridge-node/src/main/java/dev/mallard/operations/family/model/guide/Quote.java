@@ -1,14 +1,10 @@
 package dev.mallard.operations.family.model.guide;
 
-import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
-
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,6 +25,7 @@ import java.util.stream.Stream;
  * @param balanceThere the token balance on the destination of the recipient or, if none is given,
  *     of the sender
  * @param limitSeconds how long the destination's rate limit would delay the payout; 0 for no delay
+ * @param warnings the findings of any severity, which have the ids of {@link QuoteCode}s
  * @param transfer what to send; empty for a message, and for a token that cannot cross
  * @param route present for a transfer over a token route
  * @param gas present if the recipient lacks gas, and a listed gas pool can sell it
@@ -42,14 +39,15 @@ public record Quote(
     Optional<BigInteger> allowance,
     Optional<BigInteger> balanceThere,
     long limitSeconds,
-    List<Warning> warnings,
+    List<Finding> warnings,
     Optional<Transfer> transfer,
     Optional<Route> route,
     Optional<GasOffer> gas,
     boolean isDeposit) {
   /** The refusals of a request from which no transaction can be built. */
-  private static final Set<String> INCOMPLETE =
-      Set.of(Warning.RECIPIENT_INCOMPLETE, Warning.SENDER_INCOMPLETE, Warning.AMOUNT_TOO_SMALL);
+  private static final Set<QuoteCode> INCOMPLETE =
+      Set.of(
+          QuoteCode.RECIPIENT_INCOMPLETE, QuoteCode.SENDER_INCOMPLETE, QuoteCode.AMOUNT_TOO_SMALL);
 
   public Quote {
     warnings = List.copyOf(warnings);
@@ -63,7 +61,7 @@ public record Quote(
       Optional<BigInteger> allowance,
       Optional<BigInteger> balanceThere,
       long limitSeconds,
-      List<Warning> warnings,
+      List<Finding> warnings,
       Optional<Transfer> transfer) {
     this(
         price,
@@ -81,7 +79,7 @@ public record Quote(
 
   /** Returns the quote of a message, which moves no token. */
   public static Quote ofMessage(
-      Optional<Price> price, Optional<BigInteger> balance, List<Warning> warnings) {
+      Optional<Price> price, Optional<BigInteger> balance, List<Finding> warnings) {
     return new Quote(
         price,
         Optional.empty(),
@@ -110,16 +108,16 @@ public record Quote(
   }
 
   /** Returns a quote without a price. */
-  public static Quote refused(Warning reason) {
+  public static Quote refused(Finding reason) {
     return ofMessage(Optional.empty(), Optional.empty(), List.of(reason));
   }
 
   /** Returns a copy with one more warning after the others. */
-  public Quote plus(Warning warning) {
+  public Quote plus(Finding warning) {
     return with(Stream.concat(warnings.stream(), Stream.of(warning)).toList());
   }
 
-  private Quote with(List<Warning> all) {
+  private Quote with(List<Finding> all) {
     return new Quote(
         price,
         arrives,
@@ -135,8 +133,8 @@ public record Quote(
   }
 
   /** Returns whether a warning has the code. */
-  public boolean has(String code) {
-    return warnings.stream().anyMatch(warning -> warning.code().equals(code));
+  public boolean has(QuoteCode code) {
+    return warnings.stream().anyMatch(warning -> warning.is(code));
   }
 
   /** Returns a copy whose refusals a holder can accept, if there is a transaction to send. */
@@ -147,16 +145,16 @@ public record Quote(
     return with(
         warnings.stream()
             .map(one ->
-                one.isFatal() && !INCOMPLETE.contains(one.code())
-                    ? Warning.risk(one.code(), one.text(), one.remedy())
+                one.fails() && INCOMPLETE.stream().noneMatch(one::is)
+                    ? one.withSeverity(Severity.RISK)
                     : one)
             .toList());
   }
 
   /** Returns a copy with further warnings. A pause comes first, and only once. */
-  public Quote withWarnings(List<Warning> further) {
-    List<Warning> all = Stream.concat(warnings.stream(), further.stream()).toList();
-    Predicate<Warning> isPause = warning -> warning.code().equals(StreamWarning.PAUSED);
+  public Quote withWarnings(List<Finding> further) {
+    List<Finding> all = Stream.concat(warnings.stream(), further.stream()).toList();
+    Predicate<Finding> isPause = warning -> warning.is(QuoteCode.PAUSED);
     return with(
         Stream.concat(all.stream().filter(isPause).limit(1), all.stream().filter(isPause.negate()))
             .distinct()
@@ -223,128 +221,4 @@ public record Quote(
    * in hex.
    */
   public record Call(BridgeAddress recipient, long callGas, String data) {}
-
-  /**
-   * A problem that the sender should know about before sending.
-   *
-   * @param code a machine-readable identifier of the problem
-   * @param isFatal whether it refuses the message or transfer
-   * @param isAcceptable whether the sender can override that refusal by naming its code
-   */
-  public record Warning(
-      String code, String text, String remedy, boolean isFatal, boolean isAcceptable) {
-    /** The warning code for an escrow that has less than it owes, or than a transfer needs. */
-    public static final String ESCROW_SHORT = "escrow-short";
-
-    /** The warning code for a destination that could not be read. */
-    public static final String DESTINATION_UNCHECKED = "destination-unchecked";
-
-    /** The warning code for a stream whose two ends differ. */
-    public static final String STREAM_DIVERGED = "stream-diverged";
-
-    /** The warning code for a stream whose two ends could not be compared. */
-    public static final String STREAM_UNCHECKED = "stream-unchecked";
-
-    /** The warning code for a recipient that cannot be paid, or could never move the tokens. */
-    public static final String NOT_ALLOWED = "recipient-not-allowed";
-
-    /** The warning code for a sender whose full address is missing. */
-    public static final String SENDER_INCOMPLETE = "sender-incomplete";
-
-    /** The warning code for an amount that is rounded down to nothing. */
-    public static final String AMOUNT_TOO_SMALL = "amount-too-small";
-
-    /** The warning code for a stream with an overdue message. */
-    public static final String OVERDUE = "overdue";
-
-    /** The age below which no message is overdue. */
-    public static final Duration OVERDUE_AGE = Duration.ofMinutes(1);
-
-    /** The warning code for a stream that a node has halted. */
-    public static final String STREAM_HALTED = "stream-halted";
-
-    /** The warning code for a node that fails a health check. */
-    public static final String NODE_UNHEALTHY = "node-unwell";
-
-    /** The warning code for a chain of which a node reaches too few validators. */
-    public static final String NO_QUORUM = "no-quorum";
-
-    /** The warning code for a recipient that must first opt in to the token. */
-    public static final String NOT_OPTED_IN = "recipient-not-opted-in";
-
-    /** The warning code for a recipient that could not pay for sending the tokens back. */
-    public static final String WITHOUT_GAS = "recipient-without-gas";
-
-    /** The warning code for an amount above a token's own minting or burning limit. */
-    public static final String TOKEN_LIMIT = "token-limit";
-
-    /** The warning code for a token that refuses a route for another reason than a limit. */
-    public static final String TOKEN_REFUSES = "token-refuses";
-
-    /** The warning code for a transfer over a route whose refund would fail or wait. */
-    public static final String REFUND_LIMIT = "refund-limit";
-
-    /** The warning code for a recipient whose full address is missing. */
-    public static final String RECIPIENT_INCOMPLETE = "recipient-incomplete";
-
-    /** Creates a warning that is only shown, or a refusal that cannot be overridden. */
-    public Warning(String code, String text, String remedy, boolean isFatal) {
-      this(code, text, remedy, isFatal, /* isAcceptable= */ false);
-    }
-
-    /** Returns a refusal that the sender can accept. */
-    public static Warning risk(String code, String text, String remedy) {
-      return new Warning(code, text, remedy, /* isFatal= */ true, /* isAcceptable= */ true);
-    }
-
-    /**
-     * Returns a warning that this node will not see the message, because it does not serve the
-     * stream. It refuses a deposit, because the node would not know of a halt.
-     */
-    public static Warning untracked(StreamId stream, boolean isDeposit) {
-      String source = chainLabel(stream.source());
-      String destination = chainLabel(stream.destination());
-      return new Warning(
-          "route-untracked",
-          "This node cannot track messages from "
-              + source
-              + " to "
-              + destination
-              + ", or tell whether that route is halted.",
-          "Use a node of " + source + " or " + destination + ".",
-          /* isFatal= */ isDeposit,
-          /* isAcceptable= */ isDeposit);
-    }
-
-    /** Returns a warning that this node reaches too few validators of a chain. */
-    public static Warning noQuorum(RsmId chain) {
-      return new Warning(
-          NO_QUORUM,
-          "This node reaches too few validators of " + chainLabel(chain) + ".",
-          "If they are offline, what you send waits until they return; it is not lost.",
-          false);
-    }
-
-    /**
-     * Returns a warning that a new message would queue behind an overdue message.
-     *
-     * @param cause a clause that explains the delay; it must be safe to show to any client
-     */
-    public static Warning overdue(StreamId stream, long waitedSeconds, String cause) {
-      String waited =
-          waitedSeconds < 120 ? waitedSeconds + " seconds" : waitedSeconds / 60 + " minutes";
-      return new Warning(
-          OVERDUE,
-          String.format(
-              Locale.ROOT,
-              "A message from %s to %s is overdue after %s: %s.",
-              chainLabel(stream.source()),
-              chainLabel(stream.destination()),
-              waited,
-              cause),
-          "Your message would wait behind it for an unknown time. If it is urgent, do not send it"
-              + " now.",
-          false);
-    }
-  }
 }

@@ -1,6 +1,6 @@
 package dev.mallard.operations.family.model.transfer;
 
-import dev.mallard.operations.family.model.guide.Quote;
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -43,10 +43,10 @@ public record Inbound(
    */
   public record Payment(
       Optional<BigInteger> balance,
-      List<Quote.Warning> warnings,
+      List<Finding> warnings,
       Optional<BigInteger> gasNeeded,
       Optional<IOException> gasFailure) {
-    public Payment(Optional<BigInteger> balance, List<Quote.Warning> warnings) {
+    public Payment(Optional<BigInteger> balance, List<Finding> warnings) {
       this(balance, warnings, Optional.empty(), Optional.empty());
     }
   }

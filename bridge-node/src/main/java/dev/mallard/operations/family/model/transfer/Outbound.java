@@ -1,5 +1,6 @@
 package dev.mallard.operations.family.model.transfer;
 
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.token.TokenId;
@@ -62,9 +63,9 @@ public record Outbound(
       Optional<BigInteger> balance,
       Optional<BigInteger> allowance,
       Optional<Quote.Call> call,
-      List<Quote.Warning> warnings) {
+      List<Finding> warnings) {
     /** Returns a copy with further warnings before its own. */
-    public Cost after(List<Quote.Warning> first) {
+    public Cost after(List<Finding> first) {
       return new Cost(
           price,
           balance,

@@ -1,0 +1,29 @@
+package dev.mallard.cli.holder;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.Severity;
+import dev.mallard.operations.family.model.guide.QuoteCode;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Tests which of a quote's findings let a command go on. */
+final class AcceptOptionTest {
+  @ParameterizedTest
+  @CsvSource({
+    "WARNING, paused, true",
+    "RISK, paused, false",
+    "RISK, escrow-short, true",
+    "ERROR, escrow-short, false"
+  })
+  void onlyARiskCanBeAcceptedAndOnlyByItsCode(Severity severity, String accepted, boolean goesOn) {
+    AcceptOption option = CommandLine.populateCommand(new AcceptOption(), "--accept", accepted);
+    Finding found = QuoteCode.ESCROW_SHORT.finding(severity, "detail", "remedy");
+    assertEquals(goesOn, option.review(List.of(found), new PrintWriter(Writer.nullWriter())));
+  }
+}
