@@ -2,7 +2,7 @@ package dev.mallard.testnet.app;
 
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.ExitCode;
-import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
+import dev.mallard.testnet.scenarios.ScenarioRunner;
 import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;

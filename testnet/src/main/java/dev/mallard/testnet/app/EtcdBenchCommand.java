@@ -5,7 +5,7 @@ import dev.mallard.testnet.harness.node.JavaCommand;
 import dev.mallard.testnet.harness.state.ChainFamily;
 import dev.mallard.testnet.harness.state.NetworkFolder;
 import dev.mallard.testnet.harness.state.NetworkPlan;
-import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
+import dev.mallard.testnet.scenarios.ScenarioRunner;
 import dev.mallard.testnet.scenarios.demo.report.Scorecard;
 import dev.mallard.testnet.scenarios.etcd.MirrorBench;
 import dev.mallard.testnet.scenarios.etcd.SnapshotBench;

@@ -6,7 +6,7 @@ import dev.mallard.testnet.harness.process.Parallel;
 import dev.mallard.testnet.harness.process.Progress;
 import dev.mallard.testnet.harness.process.ShutdownHook;
 import dev.mallard.testnet.harness.state.NetworkFolder;
-import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
+import dev.mallard.testnet.scenarios.ScenarioRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,7 @@ import dev.mallard.testnet.harness.process.ShutdownHook;
 import dev.mallard.testnet.harness.state.NetworkFolder;
 import dev.mallard.testnet.harness.state.NetworkPlan;
 import dev.mallard.testnet.harness.toolchain.HyperlanePrograms;
-import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
+import dev.mallard.testnet.scenarios.ScenarioRunner;
 import dev.mallard.testnet.scenarios.demo.workload.TokenBridgeClient;
 import java.io.IOException;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import dev.mallard.stake.Epoch;
 import dev.mallard.testnet.harness.LocalNetwork;
 import dev.mallard.testnet.harness.process.CommandResult;
 import dev.mallard.testnet.harness.state.NetworkPlan;
-import dev.mallard.testnet.scenarios.demo.report.ProgressView;
+import dev.mallard.testnet.scenarios.ProgressView;
 import dev.mallard.testnet.scenarios.demo.report.Scorecard;
 import java.io.IOException;
 import java.net.URI;

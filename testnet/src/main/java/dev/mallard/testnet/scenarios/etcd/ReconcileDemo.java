@@ -5,7 +5,7 @@ import dev.mallard.chain.etcd.KeyRange;
 import dev.mallard.chain.etcd.Transaction;
 import dev.mallard.testnet.harness.LocalNetwork;
 import dev.mallard.testnet.harness.process.Await;
-import dev.mallard.testnet.scenarios.demo.report.ProgressView;
+import dev.mallard.testnet.scenarios.ProgressView;
 import dev.mallard.testnet.scenarios.demo.report.Scorecard;
 import java.io.IOException;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.mallard.testnet.harness.node.JavaCommand;
 import dev.mallard.testnet.harness.process.CommandResult;
 import dev.mallard.testnet.harness.state.NetworkState;
-import dev.mallard.testnet.scenarios.demo.ScenarioRunner;
+import dev.mallard.testnet.scenarios.ScenarioRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.evidence;
 
+import dev.mallard.testnet.scenarios.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.scenarios.demo.evidence.StreamEvidence.DeliveryTransaction;
 import dev.mallard.testnet.scenarios.demo.evidence.StreamEvidence.Execution;

@@ -1,5 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.evidence;
 
+import dev.mallard.testnet.scenarios.Check;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.scenarios.demo.message;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
+import dev.mallard.testnet.scenarios.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.ScriptChecks;
 import dev.mallard.testnet.scenarios.demo.evidence.ScriptEvidence;
 import dev.mallard.testnet.scenarios.demo.evidence.ValidatorChange;

@@ -2,14 +2,14 @@ package dev.mallard.testnet.scenarios.demo.message;
 
 import dev.mallard.chain.Outcome;
 import dev.mallard.node.api.json.Json;
+import dev.mallard.testnet.scenarios.Check;
+import dev.mallard.testnet.scenarios.Report;
 import dev.mallard.testnet.scenarios.demo.evidence.BundleCounts;
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.scenarios.demo.evidence.NodeEvidence;
 import dev.mallard.testnet.scenarios.demo.evidence.ScriptEvidence;
 import dev.mallard.testnet.scenarios.demo.message.ChainHistory.Result;
 import dev.mallard.testnet.scenarios.demo.message.MessageStream.Trace;
-import dev.mallard.testnet.scenarios.demo.report.Report;
 import dev.mallard.testnet.scenarios.demo.report.ReportText;
 import dev.mallard.testnet.scenarios.demo.token.TokenBalance;
 import dev.mallard.testnet.scenarios.epochs.EpochChange;

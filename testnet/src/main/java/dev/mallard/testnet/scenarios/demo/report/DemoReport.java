@@ -1,7 +1,8 @@
 package dev.mallard.testnet.scenarios.demo.report;
 
 import dev.mallard.node.api.json.Json;
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
+import dev.mallard.testnet.scenarios.Check;
+import dev.mallard.testnet.scenarios.Report;
 import dev.mallard.testnet.scenarios.demo.evidence.Checks;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoEvidence;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.report;
 
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
+import dev.mallard.testnet.scenarios.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.Checks;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoEvidence;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer;

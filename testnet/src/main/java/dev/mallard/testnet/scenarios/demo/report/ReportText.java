@@ -1,7 +1,7 @@
 package dev.mallard.testnet.scenarios.demo.report;
 
+import dev.mallard.testnet.scenarios.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.BundleCounts;
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.Checks;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoEvidence;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer;

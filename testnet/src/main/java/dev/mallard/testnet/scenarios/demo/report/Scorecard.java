@@ -1,6 +1,7 @@
 package dev.mallard.testnet.scenarios.demo.report;
 
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
+import dev.mallard.testnet.scenarios.Check;
+import dev.mallard.testnet.scenarios.Report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;

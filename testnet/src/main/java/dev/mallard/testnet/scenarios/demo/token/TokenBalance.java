@@ -1,7 +1,7 @@
 package dev.mallard.testnet.scenarios.demo.token;
 
 import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
+import dev.mallard.testnet.scenarios.Check;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.scenarios.demo.workload;
 
 import dev.mallard.testnet.harness.process.Action;
+import dev.mallard.testnet.scenarios.Report;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.scenarios.demo.evidence.ScriptEvidence;
-import dev.mallard.testnet.scenarios.demo.report.Report;
 import java.io.IOException;
 import java.time.Duration;
 

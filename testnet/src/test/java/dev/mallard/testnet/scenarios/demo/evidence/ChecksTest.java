@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
+import dev.mallard.testnet.scenarios.Check;
 import dev.mallard.testnet.scenarios.demo.EvidenceFixtures;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Purpose;
 import dev.mallard.testnet.scenarios.demo.evidence.StreamEvidence.DeliveryTransaction;

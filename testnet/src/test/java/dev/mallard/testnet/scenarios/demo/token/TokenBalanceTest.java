@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.algorand.internal.token.Origin;
 import dev.mallard.stake.RsmId;
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
+import dev.mallard.testnet.scenarios.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.scenarios.demo.workload.DemoTraffic;
 import java.math.BigDecimal;

@@ -1,4 +1,4 @@
-package dev.mallard.testnet.scenarios.demo.evidence;
+package dev.mallard.testnet.scenarios;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,4 +1,4 @@
-package dev.mallard.testnet.scenarios.demo.report;
+package dev.mallard.testnet.scenarios;
 
 import dev.mallard.testnet.harness.process.Progress;
 import java.io.PrintWriter;

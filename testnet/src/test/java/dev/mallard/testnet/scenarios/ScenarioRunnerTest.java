@@ -1,4 +1,4 @@
-package dev.mallard.testnet.scenarios.demo;
+package dev.mallard.testnet.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

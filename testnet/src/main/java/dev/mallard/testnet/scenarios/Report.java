@@ -1,6 +1,5 @@
-package dev.mallard.testnet.scenarios.demo.report;
+package dev.mallard.testnet.scenarios;
 
-import dev.mallard.testnet.scenarios.demo.evidence.Check;
 import java.util.List;
 
 /** The measurements and check results of a demo or a benchmark on a local network. */

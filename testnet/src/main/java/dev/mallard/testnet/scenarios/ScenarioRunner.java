@@ -1,4 +1,4 @@
-package dev.mallard.testnet.scenarios.demo;
+package dev.mallard.testnet.scenarios;
 
 import dev.mallard.testnet.harness.LocalNetwork;
 import dev.mallard.testnet.harness.NetworkStarter;
@@ -7,8 +7,6 @@ import dev.mallard.testnet.harness.process.Parallel;
 import dev.mallard.testnet.harness.process.ShutdownHook;
 import dev.mallard.testnet.harness.state.NetworkFolder;
 import dev.mallard.testnet.harness.state.NetworkPlan;
-import dev.mallard.testnet.scenarios.demo.report.ProgressView;
-import dev.mallard.testnet.scenarios.demo.report.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
