@@ -4,11 +4,10 @@ import dev.mallard.cli.common.ExitCode;
 import dev.mallard.testnet.harness.LocalNetwork;
 import dev.mallard.testnet.scenarios.attack.Attack;
 import dev.mallard.testnet.scenarios.attack.Attack.Attacker;
+import dev.mallard.testnet.scenarios.attack.AttackReport;
 import dev.mallard.testnet.scenarios.attack.AttackResult;
 import dev.mallard.testnet.scenarios.attack.AttackRun;
-import dev.mallard.testnet.scenarios.attack.AttackText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,25 +66,12 @@ final class AttackCommand extends DevCommand {
   public Integer call() throws IOException {
     List<Attack> attacks = selectedAttacks();
     if (list) {
-      AttackText.list(attacks).forEach(out()::println);
+      AttackReport.list(attacks).forEach(out()::println);
       return ExitCode.OK;
     }
     requireInRange("--seconds", seconds, 1, SECONDS_MAX);
     checkWritable("--json", json);
-    List<AttackResult> results = new ArrayList<>();
-    boolean restored = run(attacks, results);
-    println("");
-    AttackText.of(results).forEach(out()::println);
-    if (json != null) {
-      Files.writeString(json, AttackText.json(results));
-      println("written to " + json);
-    }
-    boolean hasWithstood = restored && results.stream().allMatch(AttackResult::isHeld);
-    println(
-        hasWithstood
-            ? "The nodes withstood all attacks."
-            : "The nodes did NOT withstand all attacks, or an attack could not be carried out.");
-    return exitCode(hasWithstood);
+    return exitCode(runner().finish(run(attacks), json));
   }
 
   private List<Attack> selectedAttacks() {
@@ -103,7 +89,8 @@ final class AttackCommand extends DevCommand {
         .toList();
   }
 
-  private boolean run(List<Attack> attacks, List<AttackResult> results) throws IOException {
+  private AttackReport run(List<Attack> attacks) throws IOException {
+    List<AttackResult> results = new ArrayList<>();
     LocalNetwork network = LocalNetwork.adopt(folder.folder()).requireEvmContracts();
     Duration time = Duration.ofSeconds(seconds);
     try (AttackRun run = new AttackRun(network, out()::println, RECOVERY)) {
@@ -115,7 +102,7 @@ final class AttackCommand extends DevCommand {
           results.add(run.run(attack.name(), List.of(attack), time));
         }
       }
-      return run.restore();
+      return new AttackReport(results, run.restore());
     }
   }
 }

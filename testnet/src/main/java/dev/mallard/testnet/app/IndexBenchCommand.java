@@ -3,10 +3,8 @@ package dev.mallard.testnet.app;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.testnet.bench.parts.IndexBench;
-import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.scenarios.TemporaryFolder;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,13 +32,10 @@ final class IndexBenchCommand extends DevCommand {
   @Override
   public Integer call() throws IOException {
     requireInRange("--messages", messages, MESSAGES_MIN, MESSAGES_MAX);
-    Path folder = Files.createTempDirectory("mallard-index-");
-    try {
-      IndexBench.Result result = IndexBench.run(folder, messages, json.text());
+    try (TemporaryFolder folder = new TemporaryFolder("mallard-index-")) {
+      IndexBench.Result result = IndexBench.run(folder.path(), messages, json.text());
       json.print(result);
       return result.ok() ? ExitCode.OK : ExitCode.FAILED;
-    } finally {
-      NetworkFolder.deleteTree(folder);
     }
   }
 }

@@ -14,8 +14,7 @@ import dev.mallard.testnet.bench.cluster.SourceLimit;
 import dev.mallard.testnet.bench.contender.MallardContender;
 import dev.mallard.testnet.harness.process.Await;
 import dev.mallard.testnet.harness.process.Checkout;
-import dev.mallard.testnet.harness.process.ShutdownHook;
-import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.scenarios.TemporaryFolder;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -42,8 +41,6 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
    * sending.
    */
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(3);
-
-  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(2);
 
   /** Enough batches to average over, because a large message can span several. */
   private static final int RATE_BATCHES = 1_000_000;
@@ -265,17 +262,15 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
    * @return the traffic of the whole run; empty if it did not wait
    */
   private Optional<Traffic> fromStart(Action action) throws IOException {
-    Path folder =
-        Files.createTempDirectory(parentFolder(), folderPrefix(ProcessHandle.current().pid()));
     Batches batches = contender.batches(scenario.messageBytes());
     SourceLimit limit =
         new SourceLimit(
             offered * RATE_BATCHES / batches.messagesUpTo(RATE_BATCHES), System::nanoTime);
-    // The deletion is retried, because a process that is shutting down may still write there.
-    Runnable delete = () -> Await.retry(CLEANUP_TIMEOUT, () -> NetworkFolder.deleteTree(folder));
-    try (ShutdownHook _ = new ShutdownHook(delete);
-        Clusters clusters = Clusters.connected(scenario, contender, batches, folder);
-        Contender.Running running = contender.start(clusters, scenario, batches, limit, folder)) {
+    try (TemporaryFolder folder =
+            new TemporaryFolder(parentFolder(), folderPrefix(ProcessHandle.current().pid()));
+        Clusters clusters = Clusters.connected(scenario, contender, batches, folder.path());
+        Contender.Running running =
+            contender.start(clusters, scenario, batches, limit, folder.path())) {
       Run run = new Run(contender, clusters, running, batches, limit);
       action.perform(run);
       running.check();
@@ -295,8 +290,6 @@ record Measurement(Contender contender, BenchScenario scenario, int millis, doub
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
-    } finally {
-      NetworkFolder.deleteTree(folder);
     }
   }
 

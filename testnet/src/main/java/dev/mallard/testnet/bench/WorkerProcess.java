@@ -5,8 +5,8 @@ import dev.mallard.testnet.harness.node.JavaCommand;
 import dev.mallard.testnet.harness.node.JvmOptions;
 import dev.mallard.testnet.harness.process.Await;
 import dev.mallard.testnet.harness.process.Checkout;
-import dev.mallard.testnet.harness.process.ShutdownHook;
 import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.scenarios.TemporaryFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,9 +33,8 @@ final class WorkerProcess implements Meter {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
   private final Consumer<String> output;
-  private final Path temporary;
+  private final TemporaryFolder temporary;
   private final Process process;
-  private final ShutdownHook exit;
 
   /** The worker's brokers and switches, which it cannot stop itself if it runs out of memory. */
   private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
@@ -51,9 +50,9 @@ final class WorkerProcess implements Meter {
   WorkerProcess(int replicas, boolean isShort, Consumer<String> output) throws IOException {
     this.output = output;
     this.temporary =
-        Files.createTempDirectory(
+        new TemporaryFolder(
             Measurement.parentFolder(), Measurement.folderPrefix(ProcessHandle.current().pid()));
-    List<String> command = JavaCommand.shippedJvm(temporary);
+    List<String> command = JavaCommand.shippedJvm(temporary.path());
     command.addAll(JvmOptions.shipped(2 * replicas));
     command.add("-Dmallard.home=" + Checkout.home());
     command.add("-Dlogback.configurationFile=dev/mallard/testnet/sim/quiet.xml");
@@ -65,7 +64,7 @@ final class WorkerProcess implements Meter {
       command.add(BenchWorker.SHORT);
     }
     this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    this.exit = new ShutdownHook(this::stop);
+    temporary.beforeRemoval(this::stop);
   }
 
   @Override
@@ -123,11 +122,10 @@ final class WorkerProcess implements Meter {
     descendants.forEach(ProcessHandle::destroyForcibly);
     Network.removeHostsOf(process.pid());
     // A broker that is being killed may still write to its folder.
-    Await.retry(STOP_TIMEOUT, this::deleteFolders);
+    Await.retry(STOP_TIMEOUT, this::deleteWorkersFolders);
   }
 
-  private void deleteFolders() throws IOException {
-    NetworkFolder.deleteTree(temporary);
+  private void deleteWorkersFolders() throws IOException {
     try (DirectoryStream<Path> folders =
         Files.newDirectoryStream(
             Measurement.parentFolder(), Measurement.folderPrefix(process.pid()) + "*")) {
@@ -139,7 +137,6 @@ final class WorkerProcess implements Meter {
 
   @Override
   public void close() {
-    stop();
-    exit.close();
+    temporary.close();
   }
 }

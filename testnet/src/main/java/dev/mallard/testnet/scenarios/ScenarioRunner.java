@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Starts the local network of a demo or a benchmark, and cleans up after it. A successful run
  * removes the network's folder, and a failed one keeps it for the logs. If the JVM is terminated
  * during a run (Ctrl-C, SIGTERM), the network is stopped and its folder is removed.
+ *
+ * <p>An attack uses a network that is already running, and so only has its report printed here.
  */
 public final class ScenarioRunner {
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(2);
@@ -101,7 +103,7 @@ public final class ScenarioRunner {
       Files.writeString(json, report.toJson());
       out.println("written to " + json);
     }
-    out.println(report.isHeld() ? "All checks passed." : "Some checks FAILED.");
+    out.println(report.verdict());
     out.print(epilogue);
     out.flush();
     return report.isHeld();

@@ -1,5 +1,6 @@
 /**
- * The demos and attacks that run on a local network, and the changes of validators that they use.
+ * Runs demos, attacks and benchmarks, and cleans up after them. The sub-packages hold the demos,
+ * the attacks, and the changes of validators that they use.
  */
 @NullMarked
 package dev.mallard.testnet.scenarios;

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.TestInstance;
 /** Enforces the dependency rules between packages (docs/adr/0001-modules-and-walls.md). */
 @Tag("lint")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class ArchitectureTest implements ExecutorRules, OneMechanismRules, ReaderRules {
+final class ArchitectureTest
+    implements ExecutorRules, OneMechanismRules, ReaderRules, ScenarioRules {
   private static final String[] GENERATED = {
     "dev.mallard.contracts..", "dev.mallard.chain.generated..", "dev.mallard.rest.."
   };

@@ -4,9 +4,8 @@ import dev.mallard.testnet.harness.node.NodeProgram;
 import dev.mallard.testnet.harness.process.CommandResult;
 import dev.mallard.testnet.harness.process.Parallel;
 import dev.mallard.testnet.harness.process.Progress;
-import dev.mallard.testnet.harness.process.ShutdownHook;
-import dev.mallard.testnet.harness.state.NetworkFolder;
 import dev.mallard.testnet.scenarios.ScenarioRunner;
+import dev.mallard.testnet.scenarios.TemporaryFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,28 +36,17 @@ public record PackageBench(
    * @throws IOException before the first round, if a package cannot be unpacked or run
    */
   public PackageReport run(List<Path> packages, ScenarioRunner runner) throws IOException {
-    Path temporary = Files.createTempDirectory("mallard-packages-");
-    try (ShutdownHook _ = new ShutdownHook(() -> delete(temporary))) {
+    try (TemporaryFolder temporary = new TemporaryFolder("mallard-packages-")) {
       List<NodeProgram> programs = new ArrayList<>();
       List<String> names = new ArrayList<>();
       for (Path given : packages) {
-        NodeProgram.Launcher launcher = unpack(given, temporary);
+        NodeProgram.Launcher launcher = unpack(given, temporary.path());
         String version = CommandResult.run(launcher.command("--version")).orThrow();
         programs.add(launcher);
         names.add(version.lines().findFirst().orElse("") + " (" + given.getFileName() + ")");
       }
       return compare(
           names, index -> ChainsRound.measure(programs.get(index), settings, progress, runner));
-    } finally {
-      delete(temporary);
-    }
-  }
-
-  private void delete(Path temporary) {
-    try {
-      NetworkFolder.deleteTree(temporary);
-    } catch (IOException failed) {
-      progress.onStep("cannot remove " + temporary + ": " + failed.getMessage());
     }
   }
 

@@ -28,13 +28,11 @@ import dev.mallard.stake.RsmId;
 import dev.mallard.stake.Stake;
 import dev.mallard.stake.StakeTable;
 import dev.mallard.stake.StreamId;
-import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.scenarios.TemporaryFolder;
 import dev.mallard.testnet.sim.plan.SimPlan;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigInteger;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Collections;
@@ -93,7 +91,7 @@ public class PartsBench {
   private final SignatureScheme scheme = SignatureSchemes.fastest();
   private final BridgeKey key = BridgeKey.generate(scheme, new SecureRandom());
   private final Signature signed = key.sign(digest);
-  private Path folder = Path.of("");
+  private Optional<TemporaryFolder> folder = Optional.empty();
   private Optional<BridgeStore> store = Optional.empty();
   private long sequence;
 
@@ -146,21 +144,21 @@ public class PartsBench {
   /** Opens an empty store in a temporary folder. */
   @Setup(Level.Trial)
   public void open() throws IOException, StoreException {
-    folder = Files.createTempDirectory("mallard-parts");
+    folder = Optional.of(new TemporaryFolder("mallard-parts"));
     ReplicaId self = source.replica(0);
     store =
         Optional.of(
             BridgeStore.open(
-                folder,
+                folder.get().path(),
                 new StoreIdentity(self.rsm(), self.key(), List.of(STREAM, STREAM.reverse())),
                 StoreLimits.defaults()));
   }
 
   /** Closes and deletes the store. */
   @TearDown(Level.Trial)
-  public void close() throws IOException {
+  public void close() {
     store.ifPresent(BridgeStore::close);
-    NetworkFolder.deleteTree(folder);
+    folder.ifPresent(TemporaryFolder::close);
   }
 
   /** Encodes the bundle's entries. */

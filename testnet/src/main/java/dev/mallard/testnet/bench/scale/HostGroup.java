@@ -2,10 +2,8 @@ package dev.mallard.testnet.bench.scale;
 
 import dev.mallard.testnet.harness.node.JvmOptions;
 import dev.mallard.testnet.harness.process.FreePorts;
-import dev.mallard.testnet.harness.process.ShutdownHook;
-import dev.mallard.testnet.harness.state.NetworkFolder;
+import dev.mallard.testnet.scenarios.TemporaryFolder;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,14 +17,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class HostGroup implements AutoCloseable {
   private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
 
-  private final Path folder;
+  private final TemporaryFolder folder;
   private final List<HostProcess> processes = new CopyOnWriteArrayList<>();
-  private final ShutdownHook shutdownHook;
   private boolean isStopped;
 
   HostGroup() throws IOException {
-    this.folder = Files.createTempDirectory("mallard-scale-");
-    this.shutdownHook = new ShutdownHook(this::stop);
+    this.folder = new TemporaryFolder("mallard-scale-");
+    folder.beforeRemoval(this::stop);
   }
 
   /**
@@ -34,7 +31,7 @@ final class HostGroup implements AutoCloseable {
    * and shared processes for all other nodes.
    */
   synchronized void start(ScaleSettings settings) throws IOException {
-    List<List<Integer>> hosts = MachineLimits.of(folder).spread(settings);
+    List<List<Integer>> hosts = MachineLimits.of(folder.path()).spread(settings);
     Layout.Plan plan = new Layout.Plan(settings, 1, FreePorts.range(settings.nodes()));
     launch("alone", List.of(), new Host.Job(plan, List.of(settings.isolatedNode())));
     for (List<Integer> nodes : hosts) {
@@ -66,7 +63,7 @@ final class HostGroup implements AutoCloseable {
     if (isStopped) {
       throw new IOException("the benchmark was stopped");
     }
-    processes.add(new HostProcess(name, options, folder));
+    processes.add(new HostProcess(name, options, folder.path()));
     processes.getLast().send(job);
   }
 
@@ -108,16 +105,10 @@ final class HostGroup implements AutoCloseable {
   private synchronized void stop() {
     isStopped = true;
     processes.forEach(HostProcess::close);
-    try {
-      NetworkFolder.deleteTree(folder);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   @Override
   public void close() {
-    stop();
-    shutdownHook.close();
+    folder.close();
   }
 }

@@ -3,7 +3,6 @@ package dev.mallard.testnet.scenarios.demo.message;
 import dev.mallard.chain.Outcome;
 import dev.mallard.testnet.harness.LocalNetwork;
 import dev.mallard.testnet.harness.process.Action;
-import dev.mallard.testnet.harness.process.Await;
 import dev.mallard.testnet.harness.process.CommandResult;
 import dev.mallard.testnet.harness.process.Parallel;
 import dev.mallard.testnet.harness.state.NetworkFolder;
@@ -16,6 +15,7 @@ import dev.mallard.testnet.scenarios.demo.message.MessageStream.Trace;
 import dev.mallard.testnet.scenarios.demo.token.TokenBalance;
 import dev.mallard.testnet.scenarios.demo.token.TokenHolder;
 import dev.mallard.testnet.scenarios.demo.token.TokenOrder;
+import dev.mallard.testnet.scenarios.demo.workload.Pace;
 import dev.mallard.testnet.scenarios.demo.workload.Workload;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,11 +26,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /** The demo's messages and transfers between an Algorand chain and one other chain. */
 public final class MessageWorkload implements Workload {
-  /** The interval between two messages, which spreads them over several blocks. */
-  private static final Duration PACE = Duration.ofMillis(500);
-
+  private static final Pace PACE = new Pace(Duration.ofMillis(500));
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
-  private static final int MESSAGES_PER_POLL = 4;
 
   private final NetworkFolder folder;
   private final MessageExchange exchange;
@@ -99,15 +96,7 @@ public final class MessageWorkload implements Workload {
 
   @Override
   public void send(int count, Duration period, Action between) throws IOException {
-    long paceNanos = Math.max(PACE.toNanos(), period.toNanos() / Math.max(1, count));
-    for (int sent = 1; sent <= count; sent++) {
-      long next = System.nanoTime() + paceNanos;
-      unsent.removeFirst().run();
-      if (sent % MESSAGES_PER_POLL == 0) {
-        between.run();
-      }
-      Await.until(Duration.ofNanos(paceNanos), () -> System.nanoTime() - next >= 0);
-    }
+    PACE.spread(count, period, () -> unsent.removeFirst().run(), between);
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** Shows a demo's progress, and prints its report as text or JSON. */
+/** Prints a demo's report as text or JSON. */
 @NullMarked
 package dev.mallard.testnet.scenarios.demo.report;
 

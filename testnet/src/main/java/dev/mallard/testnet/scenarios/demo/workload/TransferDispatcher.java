@@ -2,7 +2,6 @@ package dev.mallard.testnet.scenarios.demo.workload;
 
 import dev.mallard.stake.StreamId;
 import dev.mallard.testnet.harness.process.Action;
-import dev.mallard.testnet.harness.process.Await;
 import dev.mallard.testnet.harness.process.Parallel;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Purpose;
@@ -10,6 +9,7 @@ import dev.mallard.testnet.scenarios.demo.monitor.Route;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -19,14 +19,7 @@ import java.util.function.Function;
 
 /** Sends transfers at a steady rate, and records each in the tracker once a block includes it. */
 public final class TransferDispatcher {
-  /** The interval between two transfers, which spreads them over several blocks. */
-  private static final Duration PACE = Duration.ofMillis(250);
-
-  /**
-   * The number of transfers sent between two calls of the progress callback. The callback polls
-   * chains and nodes, which would slow the transfers down if it ran more often.
-   */
-  private static final int TRANSFERS_PER_POLL = 4;
+  private static final Pace PACE = new Pace(Duration.ofMillis(250));
 
   /**
    * The initial time limit of a transfer that is meant to expire. It is too short for a delivery if
@@ -56,23 +49,15 @@ public final class TransferDispatcher {
    */
   public void spread(List<TransferOrder> orders, Duration period, Action between)
       throws IOException {
-    Duration pace = period.dividedBy(Math.max(1, orders.size()));
-    send(orders, pace.compareTo(PACE) < 0 ? PACE : pace, between);
-  }
-
-  private void send(List<TransferOrder> orders, Duration pace, Action between) throws IOException {
     List<Future<DemoTransfer>> pending = new ArrayList<>();
-    int sent = 0;
+    Iterator<TransferOrder> unsent = orders.iterator();
     try (ExecutorService waiting = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (TransferOrder order : orders) {
-        long next = System.nanoTime() + pace.toNanos();
-        pending.add(waiting.submit(submit(order)));
-        recordCompleted(pending);
-        if (++sent % TRANSFERS_PER_POLL == 0) {
-          between.run();
-        }
-        Await.until(pace, () -> System.nanoTime() >= next);
-      }
+      Action sendNext =
+          () -> {
+            pending.add(waiting.submit(submit(unsent.next())));
+            recordCompleted(pending);
+          };
+      PACE.spread(orders.size(), period, sendNext, between);
       while (!pending.isEmpty()) {
         tracker.onSent(Parallel.result(pending.removeFirst()));
         between.run();

@@ -1,5 +1,7 @@
 package dev.mallard.testnet.scenarios.attack;
 
+import dev.mallard.testnet.scenarios.Check;
+import dev.mallard.testnet.scenarios.Report;
 import dev.mallard.testnet.scenarios.attack.NodeMeter.Impact;
 import dev.mallard.text.TextTable;
 import java.util.ArrayList;
@@ -8,15 +10,34 @@ import java.util.Locale;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Formats attacks and their results as text tables or JSON. */
-public final class AttackText {
+/**
+ * The results of a run of attacks.
+ *
+ * @param isRestored whether the network worked again after the last attack
+ */
+public record AttackReport(List<AttackResult> results, boolean isRestored) implements Report {
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   private static final List<String> TITLES =
       List.of("memory", "cpu", "log", "disk", "unresponsive");
 
-  private AttackText() {}
+  @Override
+  public List<Check> checks() {
+    List<Check> checks = new ArrayList<>();
+    for (AttackResult result : results) {
+      checks.add(new Check(result.name(), result.isHeld(), String.join("; ", result.findings())));
+    }
+    checks.add(new Check("the network works after the attacks", isRestored, ""));
+    return checks;
+  }
+
+  @Override
+  public String verdict() {
+    return isHeld()
+        ? "The nodes withstood all attacks."
+        : "The nodes did NOT withstand all attacks, or an attack could not be carried out.";
+  }
 
   /** Returns a table of the attacks' names and descriptions. */
   public static List<String> list(List<Attack> attacks) {
@@ -29,12 +50,17 @@ public final class AttackText {
    * Returns a table with a row for each attack, or for each node if there is only one result. After
    * the table comes one line for each problem that an attack caused.
    */
-  public static List<String> of(List<AttackResult> results) {
+  @Override
+  public List<String> lines() {
     List<String> lines =
         new ArrayList<>(results.size() == 1 ? nodes(results.getFirst()) : attacks(results));
-    lines.add("");
+    List<String> problems = new ArrayList<>();
     for (AttackResult result : results) {
-      result.findings().forEach(finding -> lines.add("! " + result.name() + ": " + finding));
+      result.findings().forEach(finding -> problems.add("! " + result.name() + ": " + finding));
+    }
+    if (!problems.isEmpty()) {
+      lines.add("");
+      lines.addAll(problems);
     }
     return lines;
   }
@@ -112,7 +138,8 @@ public final class AttackText {
   }
 
   /** Returns the complete results as indented JSON. */
-  public static String json(List<AttackResult> results) {
+  @Override
+  public String toJson() {
     return JSON.writeValueAsString(results) + "\n";
   }
 }
