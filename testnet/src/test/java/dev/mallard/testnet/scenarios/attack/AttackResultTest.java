@@ -1,6 +1,7 @@
 package dev.mallard.testnet.scenarios.attack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.testnet.scenarios.attack.NodeMeter.Impact;
@@ -46,6 +47,15 @@ final class AttackResultTest {
             "transfers took 8001 ms; the baseline is 4000 ms"),
         harmed.findings());
     assertEquals(5, harmed.nodeFailures().size());
+  }
+
+  @Test
+  void aRunPassesOnlyIfEveryAttackIsWithstoodAndTheNetworkIsRestored() {
+    Impact node = new Impact("n", true, 299, 20, 1000, 1000, 100);
+    AttackResult held = result(node, 8_000, 3_000);
+    assertTrue(new AttackReport(List.of(held), true).isHeld());
+    assertFalse(new AttackReport(List.of(held), false).isHeld());
+    assertFalse(new AttackReport(List.of(held, result(node, 8_000, -1)), true).isHeld());
   }
 
   @Test
