@@ -46,7 +46,7 @@ public final class AppCheck {
     String remedy =
         "deploy a successor bridge, and move to it as docs/operate/ALGORAND.md describes";
     AlgorandChain.oldContracts(globals)
-        .ifPresent(old -> findings.addAll(Finding.weaknesses(part, old, remedy)));
+        .ifPresent(old -> findings.addAll(old.findings(part, remedy)));
     for (String shortened : ShortenedDelays.describe(globals.settings())) {
       findings.add(
           Finding.warning(Code.SHORTENED_DELAY, part, shortened, "do not bridge assets of value"));

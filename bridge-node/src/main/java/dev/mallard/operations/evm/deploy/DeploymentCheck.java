@@ -69,7 +69,7 @@ public final class DeploymentCheck {
           "");
       String remedy = "deploy version " + ContractsVersion.CURRENT + ", and see `mallard migrate`";
       OldContracts.of(version.toString(), version.weaknesses())
-          .ifPresent(old -> findings.addAll(Finding.weaknesses(part(), old, remedy)));
+          .ifPresent(old -> findings.addAll(old.findings(part(), remedy)));
       if (version.protectsHolders()) {
         checkSafeguards();
       }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import dev.mallard.operations.family.model.guide.OldContracts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -105,14 +104,6 @@ public record Finding(
 
   public static Finding error(Code code, String name, IOException cause, String remedy) {
     return error(code, name, String.valueOf(cause.getMessage()), remedy);
-  }
-
-  /** Returns a warning for each known weakness of the contracts. */
-  public static List<Finding> weaknesses(String name, OldContracts old, String remedy) {
-    String prefix = "in version " + old.version() + ", ";
-    return old.weaknesses().stream()
-        .map(weakness -> warning(Code.KNOWN_WEAKNESS, name, prefix + weakness, remedy))
-        .toList();
   }
 
   public Finding withDetail(String text) {

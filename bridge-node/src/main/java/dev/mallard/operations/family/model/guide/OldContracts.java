@@ -1,5 +1,6 @@
 package dev.mallard.operations.family.model.guide;
 
+import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.Governance.Kind;
 import dev.mallard.operations.family.model.guide.Governance.Notice;
 import java.util.List;
@@ -23,6 +24,15 @@ public record OldContracts(String version, List<String> weaknesses) {
     return weaknesses.isEmpty()
         ? Optional.empty()
         : Optional.of(new OldContracts(version, weaknesses));
+  }
+
+  /** Returns a warning for each weakness. */
+  public List<Finding> findings(String name, String remedy) {
+    String prefix = "in version " + version + ", ";
+    return weaknesses.stream()
+        .map(weakness ->
+            Finding.warning(Finding.Code.KNOWN_WEAKNESS, name, prefix + weakness, remedy))
+        .toList();
   }
 
   /** Returns the governance notice that lists the weaknesses. */
