@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("lint")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest
-    implements ExecutorRules, OneMechanismRules, ReaderRules, ScenarioRules {
+    implements ExecutorRules, FindingRules, OneMechanismRules, ReaderRules, ScenarioRules {
   private static final String[] GENERATED = {
     "dev.mallard.contracts..", "dev.mallard.chain.generated..", "dev.mallard.rest.."
   };
