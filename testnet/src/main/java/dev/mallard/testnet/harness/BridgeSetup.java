@@ -1,6 +1,6 @@
 package dev.mallard.testnet.harness;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.contracts.RevertingReceiver;
 import dev.mallard.contracts.TestToken;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.ClientNetwork.TOKEN;
 import static dev.mallard.testnet.clients.GoQuorumNetwork.VALIDATOR_CONTRACT;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

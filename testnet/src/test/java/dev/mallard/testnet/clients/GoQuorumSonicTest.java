@@ -2,13 +2,13 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.fixture.Waiter.EXPENSIVE_POLL_INTERVAL;
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.BridgeSide.ADMIN;
 import static dev.mallard.testnet.clients.BridgeSide.USER;
 import static dev.mallard.testnet.clients.ClientNetwork.TOKEN;
 import static dev.mallard.testnet.clients.ClientNetwork.VALIDATORS;
 import static dev.mallard.testnet.harness.Cli.words;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.clients;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.clients.ManualBridge.ALGORAND;
 import static dev.mallard.testnet.clients.ManualBridge.EVM;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;

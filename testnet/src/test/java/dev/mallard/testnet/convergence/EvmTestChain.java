@@ -1,5 +1,7 @@
 package dev.mallard.testnet.convergence;
 
+import static dev.mallard.testnet.harness.Wrappers.callView;
+
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
@@ -9,7 +11,6 @@ import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
@@ -152,7 +153,7 @@ final class EvmTestChain implements TestChain {
     Outbox outbox = contracts.outbox();
     BigInteger gas = BigInteger.valueOf(50_000);
     BigInteger bits = BigInteger.valueOf(flags);
-    BigInteger fee = ContractViews.callView(outbox.quote(remote, gas, bits, BigInteger.ONE));
+    BigInteger fee = callView(outbox.quote(remote, gas, bits, BigInteger.ONE));
     String call =
         outbox
             .send(remote, recipient.toHex(), gas, bits, BigInteger.ZERO, new byte[1], fee)
@@ -275,8 +276,7 @@ final class EvmTestChain implements TestChain {
     }
     for (var delay : TokenBridge.getTransferDelayedEvents(receipt)) {
       // The event does not name its stream. Users send only native tokens, so those are refunds.
-      boolean isRefund =
-          ContractViews.callView(contracts.bridge().delayed(delay.id)).component1().equals(NATIVE);
+      boolean isRefund = callView(contracts.bridge().delayed(delay.id)).component1().equals(NATIVE);
       long index = delay.index.longValue();
       Facts.Payout payout =
           isRefund

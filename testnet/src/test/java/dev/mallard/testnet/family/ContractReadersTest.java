@@ -11,7 +11,9 @@ import dev.mallard.chain.evm.internal.contracts.EventType;
 import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
 import dev.mallard.chain.evm.internal.contracts.GatewayReader;
 import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.MigratorReader;
 import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.evm.internal.contracts.StakeAdapterReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
@@ -22,7 +24,9 @@ import dev.mallard.contracts.Council;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
@@ -158,6 +162,17 @@ final class ContractReadersTest {
     same(
         reader.isCancellationDeferred(REMOTE, HASH),
         wrapper.isCancellationDeferred(REMOTE, HASH.toBytes()));
+    same(reader.pauseSecondsMax(), wrapper.PAUSE_SECONDS_MAX());
+    same(reader.feesEarned(REMOTE, ONE), wrapper.feesEarned(REMOTE, ONE));
+    same(reader.feesPaid(REMOTE, ONE, key), wrapper.feesPaid(REMOTE, ONE, key.toHex()));
+    same(reader.deliveryFees(REMOTE, ONE, key), wrapper.deliveryFees(REMOTE, ONE, key.toHex()));
+    same(
+        reader.deliveryFeesPaid(REMOTE, ONE, key),
+        wrapper.deliveryFeesPaid(REMOTE, ONE, key.toHex()));
+    same(
+        reader.feesDue(REMOTE, ONE, 0),
+        wrapper.feesDue(REMOTE, ONE, ZERO),
+        due -> due.component2());
     assertCovered(OutboxReader.class);
   }
 
@@ -187,6 +202,11 @@ final class ContractReadersTest {
     same(reader.usualTableSecondsMax(), wrapper.TABLE_SECONDS_MAX());
     same(reader.kept(HASH), wrapper.kept(HASH.toBytes()));
     same(reader.isVoid(REMOTE, HASH), wrapper.isVoid(REMOTE, HASH.toBytes()));
+    same(reader.pauseSecondsMax(), wrapper.PAUSE_SECONDS_MAX());
+    same(reader.validatorAt(REMOTE, ONE, 0), wrapper.validatorAt(REMOTE, ONE, ZERO));
+    same(
+        reader.attestationDigest(REMOTE, ONE, 2, 10, HASH, Hash32.ZERO),
+        wrapper.attestationDigest(REMOTE, ONE, BigInteger.TWO, TEN, HASH.toBytes(), new byte[32]));
     assertCovered(InboxReader.class);
   }
 
@@ -229,6 +249,14 @@ final class ContractReadersTest {
     Registry validated = chain.read(reader.registry(chain.id(), new Epoch(1)));
     assertEquals(chain.read(reader.table(ONE)), ValidatorSet.of(validated.table()));
     compared++;
+    sameOnChain(reader.listings(), wrapper.candidates(), listings -> listings);
+    same(reader.keyOf(key), wrapper.keyOf(key.toHex()));
+    same(reader.isSlashed(key), wrapper.isSlashed(key.toHex()));
+    same(reader.isAdmitted(key), wrapper.isAdmitted(key.toHex()));
+    same(reader.canClose(), wrapper.canClose());
+    same(reader.closedUntil(), wrapper.closedUntil());
+    same(reader.closedSeconds(), wrapper.CLOSED_SECONDS());
+    same(reader.questionsMax(), wrapper.QUESTIONS_MAX());
     assertCovered(StakeRegistryReader.class);
   }
 
@@ -251,6 +279,10 @@ final class ContractReadersTest {
     same(reader.escrowed(NATIVE, REMOTE), wrapper.escrowed(NATIVE.toHex(), REMOTE));
     same(reader.limitOf(NATIVE, REMOTE), wrapper.limitOf(NATIVE.toHex(), REMOTE));
     same(reader.isSent(REMOTE, HASH), wrapper.isSent(REMOTE, HASH.toBytes()));
+    same(reader.pauseSecondsMax(), wrapper.PAUSE_SECONDS_MAX());
+    same(reader.isRefunded(REMOTE, HASH), wrapper.isRefunded(REMOTE, HASH.toBytes()));
+    same(
+        reader.quote(REMOTE, 100_000, 10), wrapper.quote(REMOTE, BigInteger.valueOf(100_000), TEN));
     assertCovered(TokenBridgeReader.class);
   }
 
@@ -271,6 +303,8 @@ final class ContractReadersTest {
     same(reader.limitOf(REMOTE), wrapper.limitOf(REMOTE));
     same(reader.quote(REMOTE), wrapper.quote(REMOTE));
     same(reader.records(HASH), wrapper.records(HASH.toBytes()));
+    same(reader.quoteRejection(REMOTE), wrapper.quoteRejection(REMOTE));
+    same(reader.isPaused(REMOTE), wrapper.isPaused(REMOTE));
     assertCovered(TokenRouteReader.class);
   }
 
@@ -301,6 +335,12 @@ final class ContractReadersTest {
     same(reader.admin(), wrapper.admin());
     same(reader.isSealed(), wrapper.isSealed());
     same(reader.isFailed(HASH), wrapper.isFailed(HASH.toBytes()));
+    same(reader.installer(), wrapper.installer());
+    same(reader.isUnpaid(HASH), wrapper.isUnpaid(HASH.toBytes()));
+    same(reader.links(REMOTE), wrapper.links(REMOTE));
+    same(reader.credit(key, wrapped), wrapper.credit(key.toHex(), wrapped.toHex()));
+    BigInteger gas = BigInteger.valueOf(100_000);
+    same(reader.quote(REMOTE, gas, 10), wrapper.quote(REMOTE, gas, TEN));
     assertCovered(GatewayReader.class);
   }
 
@@ -323,7 +363,29 @@ final class ContractReadersTest {
     same(reader.count(), wrapper.count());
     sameOnChain(reader.proposal(1), wrapper.proposal(ONE), proposal -> proposal);
     same(reader.agrees(1, key), wrapper.agrees(ONE, key.toHex()));
+    same(reader.support(1), wrapper.support(ONE));
     assertCovered(CouncilReader.class);
+  }
+
+  /** An adapter needs a chain with its own staking, so it is not deployed here. */
+  @Test
+  void aStakeAdapter() throws Exception {
+    StakeAdapterReader reader = new StakeAdapterReader(NATIVE);
+    QbftContractStake wrapper = load(QbftContractStake::load, reader.contract());
+    sameWithoutChain(reader.registry(), wrapper.registry());
+    sameWithoutChain(reader.validatorContract(), wrapper.validatorContract());
+    sameWithoutChain(reader.accountOf(key), wrapper.accountOf(key.toHex()));
+    sameWithoutChain(reader.validatorOf(key), wrapper.validatorOf(key.toHex()));
+    sameWithoutChain(reader.weightOf(key), wrapper.weightOf(key.toHex()));
+    sameWithoutChain(reader.authorizations(key), wrapper.authorizations(key.toHex()));
+    assertCovered(StakeAdapterReader.class);
+  }
+
+  @Test
+  void aMigrator() throws Exception {
+    MigratorReader reader = new MigratorReader(NATIVE);
+    sameWithoutChain(reader.feeBalance(key), load(Migrator::load, NATIVE).feeBalance(key.toHex()));
+    assertCovered(MigratorReader.class);
   }
 
   @Test
@@ -392,6 +454,10 @@ final class ContractReadersTest {
         TokenRoute.TRANSFERSENT_EVENT,
         TokenRoute::getTransferSentEventFromLog,
         e -> List.of(e.index, e.sender, e.recipient, e.amount));
+  }
+
+  @Test
+  void theEventsOfApplicationsAndCouncils() throws Exception {
     sameEvent(
         TokenRouteReader.TRANSFER_REJECTED,
         TokenRoute.TRANSFERREJECTED_EVENT,
@@ -416,7 +482,32 @@ final class ContractReadersTest {
         GatewayReader.MESSAGE_FAILED,
         Gateway.MESSAGEFAILED_EVENT,
         Gateway::getMessageFailedEventFromLog,
-        e -> List.of(e.receiveId, e.entryHash, e.reason));
+        e -> List.of(e.source, e.index, e.receiveId, e.gateway, e.entryHash, e.envelope, e.reason));
+    sameEvent(
+        GatewayReader.PAYMENT_DUE,
+        Gateway.PAYMENTDUE_EVENT,
+        Gateway::getPaymentDueEventFromLog,
+        e -> List.of(e.sendId, e.destination, e.gas, e.envelope));
+    sameEvent(
+        GatewayReader.MESSAGE_DISPATCHED,
+        Gateway.MESSAGEDISPATCHED_EVENT,
+        Gateway::getMessageDispatchedEventFromLog,
+        e -> List.of(e.destination, e.index));
+    sameEvent(
+        GasPoolReader.PEER_SET,
+        GasPool.PEERSET_EVENT,
+        GasPool::getPeerSetEventFromLog,
+        e -> List.of(e.chain, e.peer));
+    sameEvent(
+        GasPoolReader.GAS_BOUGHT,
+        GasPool.GASBOUGHT_EVENT,
+        GasPool::getGasBoughtEventFromLog,
+        e -> List.of(e.destination, e.index, e.buyer));
+    sameEvent(
+        TokenBridgeReader.TRANSFER_DEPARTED,
+        TokenBridge.TRANSFERSENT_EVENT,
+        TokenBridge::getTransferSentEventFromLog,
+        e -> List.of(e.destination, e.index, e.sender));
     sameEvent(
         CouncilReader.AGREED,
         Council.AGREED_EVENT,
@@ -483,6 +574,15 @@ final class ContractReadersTest {
           view.data());
     }
     substitute = Optional.empty();
+  }
+
+  /** Compares the call data, and the decoding of a result whose two words differ. */
+  private void sameWithoutChain(View<?> view, RemoteFunctionCall<?> call) throws Exception {
+    String data = "0x%064x%064x".formatted(Long.MAX_VALUE, -2L);
+    substitute = Optional.of(data);
+    assertEquals(call.encodeFunctionCall(), view.data());
+    assertEquals(texts(call.send()), texts(view.decode(Numeric.hexStringToByteArray(data))));
+    compared++;
   }
 
   /** Replaces each struct by its fields. */

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.fork;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static java.math.BigInteger.ZERO;
 
 import dev.mallard.operations.evm.chainfile.ChainFile;

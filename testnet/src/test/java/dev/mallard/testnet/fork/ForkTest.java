@@ -1,10 +1,10 @@
 package dev.mallard.testnet.fork;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.fork.ForkBridge.ANVIL;
 import static dev.mallard.testnet.fork.ForkBridge.GETH;
 import static dev.mallard.testnet.fork.ForkBridge.LIMIT;
 import static dev.mallard.testnet.harness.Accounts.tokens;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.harness;
 
-import dev.mallard.operations.evm.client.ContractViews;
+import static dev.mallard.testnet.harness.Wrappers.callView;
+
 import dev.mallard.operations.evm.deploy.Safeguards;
 import dev.mallard.stake.registry.Endpoint;
 import dev.mallard.testnet.harness.node.ValidatorKeys;
@@ -135,11 +136,11 @@ public final class NodelessNetwork implements AutoCloseable {
   public void adoptValidatorSet(int side) throws IOException {
     BridgedChain local = contracts(side);
     BridgedChain remote = contracts(1 - side);
-    BigInteger epoch = ContractViews.callView(local.registry().epoch());
+    BigInteger epoch = callView(local.registry().epoch());
     // This network has no bridge nodes to deliver the validator set, so the council installs it.
-    String council = ContractViews.callView(remote.inbox().admin());
+    String council = callView(remote.inbox().admin());
     remote.sendAs(council, remote.outbox(), remote.outbox().announceReplacement(local.id));
-    byte[] set = ContractViews.callView(local.registry().tableUpdate(epoch));
+    byte[] set = callView(local.registry().tableUpdate(epoch));
     remote.sendAs(council, remote.inbox(), remote.inbox().renewTable(local.id, set));
     var confirmation =
         local.outbox().confirm(remote.id, epoch, remote.inbox().getContractAddress());

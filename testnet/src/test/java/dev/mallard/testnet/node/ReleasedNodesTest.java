@@ -1,7 +1,7 @@
 package dev.mallard.testnet.node;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -150,7 +150,7 @@ final class RoutineWorkTest {
   private void followGasPrices() throws Exception {
     SetupChain a = bridge.a;
     Unrecorded.run(CouncilClient.handOver(a.chainEnd()).remaining());
-    Council council = a.deployed().council(a.outbox().admin().send()).orElseThrow();
+    Council council = a.deployed().chain().load(Council::load, a.outbox().admin().send());
     Duration delay = CouncilClient.open(a.deployed()).delay();
     BigInteger first = price();
     baseFees.put(bridge.b, GWEI.multiply(BigInteger.valueOf(30)));

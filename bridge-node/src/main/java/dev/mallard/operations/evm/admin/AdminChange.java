@@ -1,8 +1,8 @@
 package dev.mallard.operations.evm.admin;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
+import dev.mallard.chain.evm.internal.contracts.GuardedReader;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.admin.CouncilClient.Proposal;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -31,6 +31,7 @@ import org.web3j.utils.Numeric;
 public final class AdminChange implements Change {
   private final WritableChain deployment;
   private final TokenBridge target;
+  private final GuardedReader guarded;
   private final CouncilCall call;
   private final String data;
   private final Step step;
@@ -62,6 +63,7 @@ public final class AdminChange implements Change {
       Step.Check isDone) {
     this.deployment = deployment;
     this.target = Objects.requireNonNull(deployment.guarded().get(contract));
+    this.guarded = Objects.requireNonNull(deployment.guardedReaders().get(contract));
     this.data = encoded.encodeFunctionCall();
     this.call = CouncilCall.bySelector(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
     this.step = new Step(description, isDone, deployment.transaction(target, encoded));
@@ -71,6 +73,7 @@ public final class AdminChange implements Change {
   private AdminChange(AdminChange change, Step step, Optional<Change> prerequisite) {
     this.deployment = change.deployment;
     this.target = change.target;
+    this.guarded = change.guarded;
     this.data = change.data;
     this.call = change.call;
     this.step = step;
@@ -109,7 +112,7 @@ public final class AdminChange implements Change {
   }
 
   private String admin() throws IOException {
-    return callView(target.admin());
+    return deployment.read(guarded.admin()).toHex();
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.mallard.operations.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.BundleLimits;
@@ -9,7 +8,6 @@ import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.evm.deploy.ChainCapacity;
@@ -130,7 +128,8 @@ public final class ChainConnection {
             set.describe() + note,
             200_000 + 9_000L * validators.table().size(),
             () ->
-                !ContractState.incoming(local.inbox(), remoteId)
+                !local
+                    .read(local.inboxReader().stream(remoteId))
                     .epoch()
                     .equals(set.replacedEpoch()),
             local.transaction(
@@ -203,7 +202,7 @@ public final class ChainConnection {
     long extra =
         MessageGas.needs(local.chain().node().stateGasAhead()).extraMessageGas(remoteNeeds);
     BigInteger messageGas =
-        callView(local.outbox().messageGasFor(BigInteger.valueOf(signers)))
+        BigInteger.valueOf(local.read(local.outboxReader().messageGasFor(signers)))
             .add(BigInteger.valueOf(extra));
     String fee = MessagePrice.exampleFee(weiPerGas, messageGas.longValueExact());
     if (weiPerGas.compareTo(Price.WEI_PER_GAS_MAX) > 0) {
@@ -220,7 +219,7 @@ public final class ChainConnection {
                 + Amounts.gwei(weiPerGas)
                 + " per gas, and ")
             + (messageGas + " gas of overhead per message)"),
-        () -> ContractState.priceBounds(local.outbox(), remoteId).setAt().signum() > 0,
+        () -> local.read(local.outboxReader().priceBounds(remoteId)).setAt().signum() > 0,
         local.transaction(
             local.outbox(), local.outbox().setPrice(remoteId, weiPerGas, messageGas)));
   }

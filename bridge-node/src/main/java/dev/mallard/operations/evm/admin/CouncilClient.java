@@ -1,18 +1,16 @@
 package dev.mallard.operations.evm.admin;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.contracts.CouncilReader;
+import dev.mallard.chain.evm.internal.contracts.GuardedReader;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.Council;
-import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.client.WritableChain;
@@ -55,11 +53,13 @@ public final class CouncilClient {
           + " guardian and recovery then need more than 2/3 of the stake and a timelock";
 
   private final DeployedChain deployment;
-  private final Council council;
+  private final CouncilReader council;
+  private final Council wrapper;
 
-  private CouncilClient(DeployedChain deployment, Council council) {
+  private CouncilClient(DeployedChain deployment, CouncilReader council) {
     this.deployment = deployment;
     this.council = council;
+    this.wrapper = deployment.load(Council::load, council.contract());
   }
 
   /**
@@ -117,7 +117,7 @@ public final class CouncilClient {
    * @throws IOException if the administrator is not a council
    */
   public static CouncilClient open(DeployedChain deployment) throws IOException {
-    String admin = callView(deployment.outbox().admin());
+    String admin = deployment.read(deployment.outboxReader().admin()).toHex();
     return at(deployment, admin)
         .orElseThrow(() ->
             new IOException(
@@ -143,7 +143,7 @@ public final class CouncilClient {
    * validators. If an earlier run has handed a contract to a council, that council is reused.
    */
   public static Plan handOver(WritableChain deployment) throws IOException {
-    Map<String, TokenBridge> administered = deployment.guarded().reversed();
+    Map<String, GuardedReader> administered = deployment.guardedReaders().reversed();
     // Until the first contract names the Council, only the record of an interrupted run does.
     String label = "council of " + deployment.file().registry().toHex();
     BigInteger nonce =
@@ -154,9 +154,9 @@ public final class CouncilClient {
             .map(earlier -> BigInteger.valueOf(earlier.signed().slot()))
             .orElse(deployment.wallet().nonce());
     BridgeAddress council = deployment.wallet().contractAt(nonce);
-    for (TokenBridge contract : administered.values()) {
-      BridgeAddress currentAdmin = callAddressView(contract.admin());
-      Optional<Council> earlier = deployment.council(currentAdmin.toHex());
+    for (GuardedReader contract : administered.values()) {
+      BridgeAddress currentAdmin = deployment.read(contract.admin());
+      Optional<CouncilReader> earlier = deployment.council(currentAdmin.toHex());
       if (earlier.isPresent()) {
         requireReleasedCode(deployment, currentAdmin.toHex());
         requireVoting(deployment, earlier.get());
@@ -165,10 +165,12 @@ public final class CouncilClient {
     }
     String councilAddress = council.toHex();
     Duration timelock =
-        Duration.ofSeconds(callView(deployment.registry().epochSecondsMin()).longValueExact());
+        Duration.ofSeconds(
+            deployment.read(deployment.registryReader().epochSecondsMin()).longValueExact());
     String effect =
         (HAND_OVER + " of " + RuleText.duration(timelock))
-            + ("; the TokenBridge's guardian remains " + callView(deployment.bridge().guardian()));
+            + ("; the TokenBridge's guardian remains "
+                + deployment.read(deployment.bridgeReader().guardian()).toHex());
     String code = creationCode(deployment.version());
     Address registry = new Address(deployment.file().registry().toHex());
     Work deploy = deployment.wallet().creation("Council", code, List.of(registry));
@@ -183,18 +185,21 @@ public final class CouncilClient {
         steps.add(
             new Step(
                     "let the validators administer the " + name,
-                    () -> isSame(callView(contract.admin()), councilAddress),
-                    deployment.transaction(contract, contract.setAdmin(councilAddress)))
+                    () -> isSame(deployment.read(contract.admin()).toHex(), councilAddress),
+                    deployment.transaction(
+                        deployment.load(TokenBridge::load, contract.contract()),
+                        deployment.bridge().setAdmin(councilAddress)))
                 .permanent(effect)));
     return deployment.plan(steps);
   }
 
-  private static void requireVoting(DeployedChain deployment, Council council) throws IOException {
+  private static void requireVoting(DeployedChain deployment, CouncilReader council)
+      throws IOException {
     if (!deployment.version().has(ContractsFeature.STAKE_LIMITS)
-        && callViewIfImplemented(council.support(BigInteger.ONE)).isEmpty()) {
+        && deployment.readIfImplemented(council.support(1)).isEmpty()) {
       throw new IOException(
           "the Council at "
-              + council.getContractAddress()
+              + council.contract().toHex()
               + " cannot count votes on these version 1 contracts, so no further role is handed to it:"
               + " move to new contracts, as docs/operate/UPGRADING.md describes");
     }
@@ -202,7 +207,7 @@ public final class CouncilClient {
 
   /** Any contract can name the registry, so only its code shows that validators control it. */
   static boolean hasReleasedCode(DeployedChain deployment, String address) throws IOException {
-    BigInteger timelock = callView(deployment.registry().epochSecondsMin());
+    BigInteger timelock = deployment.read(deployment.registryReader().epochSecondsMin());
     return ContractBuild.identify(deployment.chain().code(address), "Council").stream()
         .anyMatch(code -> new BigInteger(code.encode("delaySeconds"), 16).equals(timelock));
   }
@@ -259,19 +264,21 @@ public final class CouncilClient {
     BigInteger now = now();
     List<Pending> pending = new ArrayList<>();
     for (long id : selection().ids(voter)) {
-      Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-      if (stored.closesAt.compareTo(now) < 0) {
+      CouncilReader.Proposal stored = deployment.read(council.proposal(id));
+      if (stored.closesAt().compareTo(now) < 0) {
         break;
       }
       Optional<CouncilCall.Invocation> invocation =
-          CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data);
-      if (!stored.isMade && invocation.filter(filter).isPresent()) {
+          CouncilCall.read(
+              CouncilCall.nameOf(deployment.file(), stored.target().toHex()),
+              stored.data().toArray());
+      if (!stored.isMade() && invocation.filter(filter).isPresent()) {
         pending.add(
             new Pending(
                 id,
                 invocation.get(),
-                stored.readyAt.signum() > 0,
-                ChainTime.instant(stored.closesAt)));
+                stored.readyAt().signum() > 0,
+                ChainTime.instant(stored.closesAt())));
       }
     }
     return pending.reversed();
@@ -292,7 +299,7 @@ public final class CouncilClient {
 
   /** Returns how long an approved proposal waits. */
   public Duration delay() throws IOException {
-    return Duration.ofSeconds(callView(council.delaySeconds()).longValueExact());
+    return Duration.ofSeconds(deployment.read(council.delaySeconds()).longValueExact());
   }
 
   /**
@@ -308,27 +315,27 @@ public final class CouncilClient {
 
   /** Reads the proposal with the given id. */
   public Proposal proposal(long id) throws IOException {
-    if (id < 1 || id > callView(council.count()).longValueExact()) {
+    if (id < 1 || id > deployment.read(council.count())) {
       throw new IOException("there is no proposal " + id + ": see `mallard council show`");
     }
-    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-    var support = ContractState.supportOf(council, BigInteger.valueOf(id));
+    CouncilReader.Proposal stored = deployment.read(council.proposal(id));
+    var support = deployment.read(council.support(id));
     BigInteger total = totalStake();
     BigInteger now = now();
-    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target().toHex());
     return new Proposal(
         id,
-        CouncilCall.describe(contract, stored.data),
-        CouncilCall.read(contract, stored.data),
-        CallNotes.read(deployment, contract, stored.data),
+        CouncilCall.describe(contract, stored.data().toArray()),
+        CouncilCall.read(contract, stored.data().toArray()),
+        CallNotes.read(deployment, contract, stored.data().toArray()),
         new Share(support.stake(), total),
         new Share(support.needed(), total),
-        stored.readyAt.signum() == 0
+        stored.readyAt().signum() == 0
             ? Optional.empty()
-            : Optional.of(Instant.ofEpochSecond(stored.readyAt.longValueExact())),
-        stored.readyAt.signum() > 0 && stored.readyAt.compareTo(now) <= 0,
-        stored.closesAt.compareTo(now) < 0,
-        stored.isMade);
+            : Optional.of(Instant.ofEpochSecond(stored.readyAt().longValueExact())),
+        stored.readyAt().signum() > 0 && stored.readyAt().compareTo(now) <= 0,
+        stored.closesAt().compareTo(now) < 0,
+        stored.isMade());
   }
 
   /**
@@ -344,13 +351,15 @@ public final class CouncilClient {
 
   private BigInteger totalStake() throws IOException {
     return validators().stream()
-        .map(validator -> validator.stake)
+        .map(ValidatorSet.Member::stake)
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  private List<StakeRegistry.Validator> validators() throws IOException {
-    return ContractState.tableOf(deployment.registry(), callView(deployment.registry().epoch()))
-        .validators();
+  private List<ValidatorSet.Member> validators() throws IOException {
+    return deployment
+        .read(
+            deployment.registryReader().table(deployment.read(deployment.registryReader().epoch())))
+        .members();
   }
 
   /**
@@ -360,9 +369,9 @@ public final class CouncilClient {
   public Map<String, Share> approvers(long id) throws IOException {
     BigInteger total = totalStake();
     Map<String, Share> approvers = new LinkedHashMap<>();
-    for (StakeRegistry.Validator validator : validators()) {
-      if (callView(council.agrees(BigInteger.valueOf(id), validator.bridgeKey))) {
-        approvers.put(validator.bridgeKey, new Share(validator.stake, total));
+    for (ValidatorSet.Member validator : validators()) {
+      if (deployment.read(council.agrees(id, validator.key()))) {
+        approvers.put(validator.key().toHex(), new Share(validator.stake(), total));
       }
     }
     return approvers;
@@ -377,14 +386,14 @@ public final class CouncilClient {
    * @throws IOException if the validator set differs, or another check of {@link AdminCalls} fails
    */
   public void verifyProposal(long id, AdminCalls calls) throws IOException {
-    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
-    Optional<CouncilCall> call = CouncilCall.bySelector(contract, stored.data);
+    CouncilReader.Proposal stored = deployment.read(council.proposal(id));
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target().toHex());
+    Optional<CouncilCall> call = CouncilCall.bySelector(contract, stored.data().toArray());
     if (call.isEmpty()) {
       return;
     }
     CouncilCall.Invocation invocation =
-        CouncilCall.read(contract, stored.data)
+        CouncilCall.read(contract, stored.data().toArray())
             .orElseThrow(() ->
                 new IOException(
                     "proposal "
@@ -405,14 +414,14 @@ public final class CouncilClient {
     String revertNote =
         deployment
             .chain()
-            .revertReason(council.getContractAddress(), target, data)
+            .revertReason(council.contract().toHex(), target, data)
             .map(why -> ", which would fail now: " + why)
             .orElse("");
     byte[] bytes = Numeric.hexStringToByteArray(data);
     CallNotes notes = CallNotes.readForPlan(deployment, call.contract(), bytes);
     String description =
         "propose " + CouncilCall.describe(call.contract(), bytes) + notes.amounts() + revertNote;
-    long count = callView(council.count()).longValueExact();
+    long count = deployment.read(council.count());
     Step.Check isProposed =
         () -> {
           OptionalLong id = findApproved(validator, target, bytes, count);
@@ -423,7 +432,7 @@ public final class CouncilClient {
     // The council accepts the same proposal twice, so a lost nonce must be final before a retry.
     Work work =
         validator.confirmedTransaction(
-            council, council.propose(target, bytes), Contention.AWAIT_FINALITY, isProposed);
+            wrapper, wrapper.propose(target, bytes), Contention.AWAIT_FINALITY, isProposed);
     String label = "propose " + target + " " + data;
     // The check of the label lasts only an hour, and needs the transaction's receipt.
     Step.Check isProposedEarlier =
@@ -441,11 +450,10 @@ public final class CouncilClient {
       if (id <= after) {
         break;
       }
-      BigInteger number = BigInteger.valueOf(id);
-      Council.Proposal stored = callView(council.proposal(number));
-      if (isSame(stored.target, target)
-          && Arrays.equals(stored.data, data)
-          && callView(council.agrees(number, validator.address()))) {
+      CouncilReader.Proposal stored = deployment.read(council.proposal(id));
+      if (isSame(stored.target().toHex(), target)
+          && Arrays.equals(stored.data().toArray(), data)
+          && deployment.read(council.agrees(id, validator.account()))) {
         return OptionalLong.of(id);
       }
     }
@@ -456,8 +464,8 @@ public final class CouncilClient {
     if (id.isEmpty()) {
       return false;
     }
-    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id.getAsLong())));
-    return !stored.isMade && stored.closesAt.compareTo(now()) >= 0;
+    CouncilReader.Proposal stored = deployment.read(council.proposal(id.getAsLong()));
+    return !stored.isMade() && stored.closesAt().compareTo(now()) >= 0;
   }
 
   /**
@@ -465,38 +473,41 @@ public final class CouncilClient {
    * that approval.
    */
   public Plan planApproval(Wallet validator, long id, boolean isAgreed) throws IOException {
-    BigInteger number = BigInteger.valueOf(id);
     if (isAgreed) {
       requireValidator(validator);
     }
     Proposal proposal = proposal(id);
     String description =
         (isAgreed ? "approve " : "withdraw the approval of ") + proposal.description();
-    List<String> effects = isAgreed ? permanentEffects(number) : List.of();
-    Step.Check isDone = () -> callView(council.agrees(number, validator.address())) == isAgreed;
+    List<String> effects = isAgreed ? permanentEffects(id) : List.of();
+    Step.Check isDone = () -> deployment.read(council.agrees(id, validator.account())) == isAgreed;
     Work work =
         validator.confirmedTransaction(
-            council, council.approve(number, isAgreed), Contention.REPEATABLE, isDone);
+            wrapper,
+            wrapper.approve(BigInteger.valueOf(id), isAgreed),
+            Contention.REPEATABLE,
+            isDone);
     return validator.plan(List.of(new Step(description, 400_000, isDone, work, effects)));
   }
 
-  private List<String> permanentEffects(BigInteger id) throws IOException {
-    Council.Proposal stored = callView(council.proposal(id));
-    String contract = CouncilCall.nameOf(deployment.file(), stored.target);
-    return CallNotes.readForPlan(deployment, contract, stored.data).permanentEffects();
+  private List<String> permanentEffects(long id) throws IOException {
+    CouncilReader.Proposal stored = deployment.read(council.proposal(id));
+    String contract = CouncilCall.nameOf(deployment.file(), stored.target().toHex());
+    return CallNotes.readForPlan(deployment, contract, stored.data().toArray()).permanentEffects();
   }
 
   /** Returns a proposal's call, if it is a known one and has been executed. */
   public Optional<CouncilCall.Invocation> executedCall(long id) throws IOException {
-    Council.Proposal stored = callView(council.proposal(BigInteger.valueOf(id)));
-    return stored.isMade
-        ? CouncilCall.read(CouncilCall.nameOf(deployment.file(), stored.target), stored.data)
+    CouncilReader.Proposal stored = deployment.read(council.proposal(id));
+    return stored.isMade()
+        ? CouncilCall.read(
+            CouncilCall.nameOf(deployment.file(), stored.target().toHex()), stored.data().toArray())
         : Optional.empty();
   }
 
   /** Returns whether the wallet has the bridge key of a current validator. */
   public boolean isValidator(Wallet wallet) throws IOException {
-    return callView(deployment.registry().isActive(wallet.address()));
+    return deployment.read(deployment.registryReader().isActive(wallet.account()));
   }
 
   private void requireValidator(Wallet wallet) throws IOException {
@@ -509,18 +520,17 @@ public final class CouncilClient {
 
   /** Plans the execution of an approved proposal whose delay has passed. */
   public Plan planExecution(Wallet payer, long id) throws IOException {
-    BigInteger number = BigInteger.valueOf(id);
     Proposal proposal = proposal(id);
-    Step.Check isMade = () -> callView(council.proposal(number)).isMade;
+    Step.Check isMade = () -> deployment.read(council.proposal(id)).isMade();
     Step execute =
         new Step(
             "execute " + proposal.description(),
             1_500_000,
             isMade,
             payer.confirmedTransaction(
-                council, council.make(number), Contention.REPEATABLE, isMade),
-            permanentEffects(number));
-    Step block = ChainTime.planBlockAt(payer, callView(council.proposal(number)).readyAt);
+                wrapper, wrapper.make(BigInteger.valueOf(id)), Contention.REPEATABLE, isMade),
+            permanentEffects(id));
+    Step block = ChainTime.planBlockAt(payer, deployment.read(council.proposal(id)).readyAt());
     return payer.plan(List.of(block, execute));
   }
 }

@@ -1,15 +1,17 @@
 package dev.mallard.operations.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.chain.evm.internal.contracts.GuardedReader;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.evm.client.Wallet;
@@ -21,6 +23,7 @@ import dev.mallard.operations.family.model.pause.NotGuardianException;
 import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.pause.Pause;
 import dev.mallard.operations.family.model.recover.RecoverySide;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -56,6 +59,9 @@ public final class EvmPauseSwitch {
    */
   private final TokenBridge guarded;
 
+  private final GuardedReader reader;
+  private final ContractViews newest;
+
   public EvmPauseSwitch(DeployedChain deployment, Part part, BigInteger remote) {
     this.deployment = deployment;
     this.part = part;
@@ -64,10 +70,12 @@ public final class EvmPauseSwitch {
         deployment
             .chain()
             .load(TokenBridge::load, CouncilCall.address(deployment.file(), part.toString()));
+    this.reader = new TokenBridgeReader(BridgeAddress.fromHex(guarded.getContractAddress()));
+    this.newest = ContractViews.latest(deployment.chain());
   }
 
   private boolean isPaused() throws IOException {
-    return callView(guarded.isPaused(remote));
+    return newest.read(reader.isPaused(remote));
   }
 
   public Pause read() throws IOException {
@@ -84,7 +92,7 @@ public final class EvmPauseSwitch {
    */
   private Optional<BigInteger> pausedUntil() throws IOException {
     return deployment.version().has(NOTICE)
-        ? Optional.of(callView(guarded.pausedUntil(remote)))
+        ? Optional.of(newest.read(reader.pausedUntil(remote)))
         : Optional.empty();
   }
 
@@ -105,7 +113,7 @@ public final class EvmPauseSwitch {
   }
 
   private void requireGuardian(Wallet wallet, boolean pauses) throws IOException {
-    String guardian = callView(guarded.guardian());
+    String guardian = newest.read(reader.guardian()).toHex();
     if (isSame(guardian, wallet.address())) {
       return;
     }
@@ -215,7 +223,7 @@ public final class EvmPauseSwitch {
     BigInteger start =
         BigInteger.valueOf(
             deployment.chain().timeOf(begun.get().getBlockNumber().longValueExact()));
-    return Optional.of(start.add(callView(guarded.PAUSE_SECONDS_MAX())));
+    return Optional.of(start.add(newest.read(reader.pauseSecondsMax())));
   }
 
   /** Reads the pause and the guardian's cooldown, as a block of the given time would see them. */
@@ -224,7 +232,7 @@ public final class EvmPauseSwitch {
     if (end.isPresent()) {
       return new RecoverySide.Switch(end, /* canPause= */ false, Optional.empty());
     }
-    Optional<RefusedException> refusal = simulatePause(callView(guarded.guardian()));
+    Optional<RefusedException> refusal = simulatePause(newest.read(reader.guardian()).toHex());
     Optional<Instant> cooldown =
         refusal.flatMap(EvmPauseSwitch::cooldownEnd).map(ChainTime::instant);
     boolean canPause = refusal.isEmpty() || cooldown.filter(now::isAfter).isPresent();

@@ -1,11 +1,12 @@
 package dev.mallard.operations.evm.admin;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.client.WritableChain;
@@ -46,12 +47,14 @@ public final class FirstEpoch {
 
   private final WritableChain deployment;
   private final StakeRegistry registry;
+  private final StakeRegistryReader reader;
   private final Candidates candidates;
 
   /** Prepares the first epoch with candidates that the administrator has reviewed. */
   public FirstEpoch(WritableChain deployment, Candidates candidates) {
     this.deployment = deployment;
     this.registry = deployment.registry();
+    this.reader = deployment.registryReader();
     this.candidates = candidates;
   }
 
@@ -74,22 +77,21 @@ public final class FirstEpoch {
       DeployedChain deployment, Set<BridgeAddress> excluded, Set<BridgeAddress> admitted)
       throws IOException {
     List<Candidate> candidates = new ArrayList<>();
-    boolean hasEpoch = callView(deployment.registry().epoch()).signum() > 0;
+    boolean hasEpoch = deployment.read(deployment.registryReader().epoch()).signum() > 0;
     if (!hasEpoch) {
-      for (Object waiting : callView(deployment.registry().candidates())) {
-        var registered = (StakeRegistry.Validator) waiting;
-        BridgeAddress key = BridgeAddress.fromHex(registered.bridgeKey);
-        Optional<Endpoint> endpoint = Endpoint.parse(registered.endpoint);
+      for (var listing : deployment.read(deployment.registryReader().listings())) {
+        BridgeAddress key = listing.member().key();
+        Optional<Endpoint> endpoint = Endpoint.parse(listing.endpoint());
         boolean isExcluded =
             excluded.contains(key) || (!admitted.isEmpty() && !admitted.contains(key));
-        candidates.add(new Candidate(key, registered.stake, endpoint, isExcluded));
+        candidates.add(new Candidate(key, listing.member().stake(), endpoint, isExcluded));
       }
     }
     Candidates read = new Candidates(deployment.id(), stakeUnit(deployment), candidates);
     if (!hasEpoch) {
       read.requireStake(
           deployment.version().has(STAKE_LIMITS)
-              ? callView(deployment.registry().stakeFloor())
+              ? deployment.read(deployment.registryReader().stakeFloor())
               : BigInteger.ZERO);
     }
     return read;
@@ -97,7 +99,8 @@ public final class FirstEpoch {
 
   /** Returns the native token's unit, unless the validators' weights are not amounts of it. */
   private static Currency stakeUnit(DeployedChain deployment) throws IOException {
-    Optional<StakeModule> module = StakeModule.of(deployment.chain(), deployment.registry());
+    Optional<StakeModule> module =
+        StakeModule.of(ContractViews.latest(deployment.chain()), deployment.registryReader());
     return module.isEmpty() || module.get().source().kind().hasTokenWeights()
         ? deployment.currency()
         : Currency.EVM.withSymbol("(weight)");
@@ -125,11 +128,11 @@ public final class FirstEpoch {
         steps.add(planExclusion(candidate.key().toHex()));
       }
     }
-    Optional<StakeModule> module = StakeModule.of(deployment.chain(), registry);
+    Optional<StakeModule> module = StakeModule.of(deployment, reader);
     if (module.isPresent() && !candidates.all().isEmpty()) {
       List<Step> refresh = module.get().planRefresh(deployment.wallet());
       steps.addAll(refresh);
-      int batchSize = callView(registry.QUESTIONS_MAX()).intValueExact();
+      int batchSize = Math.toIntExact(deployment.read(reader.questionsMax()));
       for (int offset = 0; offset < candidates.all().size(); offset += batchSize) {
         steps.add(planNoteLosses(BigInteger.valueOf(offset), refresh));
       }
@@ -144,9 +147,9 @@ public final class FirstEpoch {
    */
   private Step planClosing() throws IOException {
     Work close = deployment.transaction(registry, registry.closeRegistration());
-    if (callView(registry.canClose())) {
+    if (deployment.read(reader.canClose())) {
       return new Step(
-          "close registration for an hour", () -> !callView(registry.canClose()), close);
+          "close registration for an hour", () -> !deployment.read(reader.canClose()), close);
     }
     Wallet admin = deployment.wallet();
     return new Step(
@@ -154,7 +157,7 @@ public final class FirstEpoch {
         deployment::hasEpoch,
         Work.inOrder(
             admin.payment(admin.address(), BigInteger.ZERO).costing(Step.Cost.UNKNOWN),
-            close.unless(() -> !callView(registry.canClose()))));
+            close.unless(() -> !deployment.read(reader.canClose()))));
   }
 
   /**
@@ -177,7 +180,7 @@ public final class FirstEpoch {
             .then(_ -> requireBegunAsReviewed())
             .after(() -> {
               requireClosed();
-              candidates.requireUnchanged(stakes(callView(registry.candidates())));
+              candidates.requireUnchanged(stakes(deployment.read(reader.candidates())));
             });
     return new Step(
             "begin the first epoch with " + Candidates.describe(count),
@@ -210,7 +213,7 @@ public final class FirstEpoch {
   }
 
   private void requireBegunAsReviewed() throws IOException {
-    var begun = stakes(ContractState.tableOf(registry, BigInteger.ONE).validators());
+    var begun = stakes(deployment.read(reader.table(BigInteger.ONE)).members());
     try {
       candidates.requireUnchanged(
           begun,
@@ -227,23 +230,22 @@ public final class FirstEpoch {
   }
 
   private void requireClosed() throws IOException {
-    BigInteger closedUntil = callView(registry.closedUntil());
+    BigInteger closedUntil = deployment.read(reader.closedUntil());
     BigInteger now = ChainTime.newest(deployment.chain());
     if (now.add(CLOSED_SECONDS_MIN).compareTo(closedUntil) > 0) {
       throw new Refusal(
           ("registration on " + deployment.file().label() + " is open or about to reopen, so the")
               + " candidates could still change. Repeat this command after "
-              + ChainTime.instant(closedUntil.add(callView(registry.CLOSED_SECONDS())).max(now))
+              + ChainTime.instant(closedUntil.add(deployment.read(reader.closedSeconds())).max(now))
               + ", when it can be closed again");
     }
   }
 
-  private static Map<BridgeAddress, BigInteger> stakes(List<?> validators) {
+  private static Map<BridgeAddress, BigInteger> stakes(List<ValidatorSet.Member> validators) {
     return validators.stream()
-        .map(StakeRegistry.Validator.class::cast)
         .collect(
             Collectors.toMap(
-                row -> BridgeAddress.fromHex(row.bridgeKey), row -> row.stake, BigInteger::add));
+                ValidatorSet.Member::key, ValidatorSet.Member::stake, BigInteger::add));
   }
 
   /**

@@ -30,15 +30,14 @@ final class ProposalSelection {
   private static final int PER_VALIDATOR_MAX = 32;
 
   private final DeployedChain chain;
-  private final Council wrapper;
+
   private final CouncilReader council;
   private final BigInteger now;
 
   /** Creates a selection at a time of the chain, in epoch seconds. */
-  ProposalSelection(DeployedChain chain, Council council, BigInteger now) {
+  ProposalSelection(DeployedChain chain, CouncilReader council, BigInteger now) {
     this.chain = chain;
-    this.wrapper = council;
-    this.council = new CouncilReader(BridgeAddress.fromHex(council.getContractAddress()));
+    this.council = council;
     this.now = now;
   }
 
@@ -87,7 +86,7 @@ final class ProposalSelection {
             .subtract(chain.read(council.delaySeconds()))
             .subtract(chain.read(council.openSeconds()));
     chain
-        .events(wrapper, Council.AGREED_EVENT)
+        .events(chain.load(Council::load, council.contract()), Council.AGREED_EVENT)
         .since(new BlockTimes(newest).lastBlockBefore(ChainTime.instant(proposedAt)) + 1)
         .forEach(
             newest.block(),

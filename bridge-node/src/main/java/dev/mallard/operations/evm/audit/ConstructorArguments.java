@@ -1,14 +1,13 @@
 package dev.mallard.operations.evm.audit;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.evm.EvmTransaction;
-import dev.mallard.contracts.BridgedToken;
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
+import dev.mallard.chain.evm.internal.contracts.StakeAdapterReader;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.TokenRoute;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.code.DeployedCode;
 import dev.mallard.operations.evm.gateway.GatewayContract;
@@ -56,7 +55,8 @@ public final class ConstructorArguments {
    */
   public static String read(DeployedChain chain, BridgeAddress address, DeployedCode code)
       throws IOException {
-    QbftContractStake adapter = chain.chain().load(QbftContractStake::load, address.toHex());
+    ContractViews newest = ContractViews.latest(chain.chain());
+    StakeAdapterReader adapter = new StakeAdapterReader(address);
     return switch (code.contract().name()) {
       case "BridgedToken", "CosmosStaking", "ValidatorAccount" -> "";
       case "Outbox", "Inbox", "TokenBridge" ->
@@ -75,30 +75,31 @@ public final class ConstructorArguments {
               "evidenceSeconds");
       case "TokenRoute" -> fromTransaction(chain, address, code, TokenRoute.ROLESSET_EVENT);
       case "GasPool" -> fromTransaction(chain, address, code, GasPool.SPONSORSET_EVENT);
-      case "RouteToken" -> ofToken(chain.token(address));
+      case "RouteToken" -> ofToken(chain, new Erc20Reader(address));
       case "Council" -> code.encode("registry");
       case "Gateway" -> code.encode("outbox", "admin");
       case "GatewayInstaller" -> ofInstaller(chain);
       case "Migrator" -> code.encode("OLD_BRIDGE", "NEW_BRIDGE");
-      case "SonicStake" -> encode(callView(adapter.registry()));
+      case "SonicStake" -> encode(newest.read(adapter.registry()));
       case "QbftContractStake" ->
-          encode(callView(adapter.registry())) + encode(callView(adapter.validatorContract()));
+          encode(newest.read(adapter.registry()))
+              + encode(newest.read(adapter.validatorContract()));
       default ->
           throw new IllegalArgumentException(
               code.contract().name() + " is not part of a deployment");
     };
   }
 
-  private static String encode(String address) {
-    return FunctionEncoder.encodeConstructor(List.of(new Address(address)));
+  private static String encode(BridgeAddress address) {
+    return FunctionEncoder.encodeConstructor(List.of(new Address(address.toHex())));
   }
 
-  private static String ofToken(BridgedToken token) throws IOException {
+  private static String ofToken(DeployedChain chain, Erc20Reader token) throws IOException {
     return FunctionEncoder.encodeConstructor(
         List.of(
-            new Utf8String(callView(token.name())),
-            new Utf8String(callView(token.symbol())),
-            new Uint8(callView(token.decimals()))));
+            new Utf8String(chain.read(token.name())),
+            new Utf8String(chain.read(token.symbol())),
+            new Uint8(chain.decimals(token.contract()))));
   }
 
   private static String ofInstaller(DeployedChain chain) throws IOException {

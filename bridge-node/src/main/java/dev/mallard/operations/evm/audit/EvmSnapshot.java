@@ -1,16 +1,14 @@
 package dev.mallard.operations.evm.audit;
 
 import static dev.mallard.chain.evm.ContractsFeature.RECORDED_TRANSFERS;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.EvmTransaction;
-import dev.mallard.contracts.BridgedToken;
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.recovery.DeliveryCalldata;
@@ -130,19 +128,19 @@ public final class EvmSnapshot implements Snapshot {
 
   @Override
   public BundleEnd readAccepted() throws IOException {
-    var stream = ContractState.incoming(pinned.inbox(), remote);
+    var stream = pinned.read(pinned.inboxReader().stream(remote));
     return new BundleEnd(
-        new StreamPosition(stream.count(), stream.acc()), stream.sequence().longValue());
+        new StreamPosition(BigInteger.valueOf(stream.count()), stream.acc()), stream.sequence());
   }
 
   @Override
   public InboxTrust trust() throws IOException {
-    Instant end = ChainTime.instant(callView(pinned.inbox().tableEnd(remote)));
+    Instant end = ChainTime.instant(pinned.read(pinned.inboxReader().tableEnd(remote)));
     if (!pinned.version().has(ContractsFeature.REWIND)) {
       return new InboxTrust(end, 0, /* isRewinding= */ false);
     }
-    var recovery = ContractState.recoveryOf(pinned.inbox(), remote);
-    return new InboxTrust(end, recovery.replacements().longValue(), recovery.isUnwinding());
+    var recovery = pinned.read(pinned.inboxReader().recoveryOf(remote));
+    return new InboxTrust(end, recovery.replacements(), recovery.isUnwinding());
   }
 
   @Override
@@ -218,7 +216,7 @@ public final class EvmSnapshot implements Snapshot {
     }
     Log delivery = lastDelivery();
     // They differ if a rewind has undone the last delivery ([EPOCH-9]).
-    return Hash32.of(Inbox.getDeliveredEventFromLog(delivery).acc).equals(streams.accepted().acc())
+    return InboxReader.DELIVERED.decode(delivery).acc().equals(streams.accepted().acc())
         ? new Lookup.Found<>(certificateOf(delivery))
         : new Lookup.NotYet<>();
   }
@@ -248,7 +246,7 @@ public final class EvmSnapshot implements Snapshot {
     DeliveryCalldata call = new DeliveryCalldata(Numeric.hexStringToByteArray(input));
     return new Certified(
         call.epoch().longValue(),
-        Inbox.getDeliveredEventFromLog(delivery).sequence.longValue(),
+        InboxReader.DELIVERED.decode(delivery).sequence(),
         Hash32.of(call.header()));
   }
 
@@ -261,12 +259,12 @@ public final class EvmSnapshot implements Snapshot {
   public Escrow escrow(BridgeAddress token) throws IOException {
     BigInteger forOthers = BigInteger.ZERO;
     for (BigInteger chain : thirdChains()) {
-      forOthers = forOthers.add(callView(pinned.bridge().escrowed(token.toHex(), chain)));
+      forOthers = forOthers.add(pinned.read(pinned.bridgeReader().escrowed(token, chain)));
     }
     Lookup<BigInteger> balance = pinned.reportedBalance(token, pinned.file().bridge());
     return new Escrow(
         Optional.empty(),
-        callView(pinned.bridge().escrowed(token.toHex(), remote)),
+        pinned.read(pinned.bridgeReader().escrowed(token, remote)),
         forOthers,
         balance.found().orElse(BigInteger.ZERO),
         balance.obstacle(),
@@ -281,14 +279,14 @@ public final class EvmSnapshot implements Snapshot {
     if (address.isEmpty()) {
       return Optional.empty();
     }
-    BridgedToken wrapped = pinned.token(address.get());
+    Erc20Reader wrapped = new Erc20Reader(address.get());
     return Optional.of(
         new Supply(
             address.get(),
             Optional.empty(),
-            TokenMetadata.sanitize(callView(wrapped.symbol())),
-            callView(wrapped.decimals()).intValueExact(),
-            callView(wrapped.totalSupply()),
+            TokenMetadata.sanitize(pinned.read(wrapped.symbol())),
+            pinned.decimals(address.get()),
+            pinned.read(wrapped.totalSupply()),
             pinned.limit(address.get(), remote),
             List.of()));
   }
@@ -296,18 +294,18 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public boolean isRefundable(Hash32 refund) throws IOException {
     return (!pinned.version().has(RECORDED_TRANSFERS)
-            || callView(pinned.bridge().isSent(remote, refund.toBytes())))
-        && !callView(pinned.bridge().isRefunded(remote, refund.toBytes()));
+            || pinned.read(pinned.bridgeReader().isSent(remote, refund)))
+        && !pinned.read(pinned.bridgeReader().isRefunded(remote, refund));
   }
 
   @Override
   public boolean isKept(OutboxEntry answer) throws IOException {
-    return SentSearch.keptUntil(pinned.inbox(), series.remote(), answer).signum() != 0;
+    return pinned.keptUntil(series.remote(), answer).signum() != 0;
   }
 
   @Override
   public boolean isVoid(Hash32 entry) throws IOException {
-    return callView(pinned.inbox().isVoid(remote, entry.toBytes()));
+    return pinned.read(pinned.inboxReader().isVoid(remote, entry));
   }
 
   @Override
@@ -341,7 +339,7 @@ public final class EvmSnapshot implements Snapshot {
 
   private List<BigInteger> thirdChains() throws IOException {
     if (destinations == null) {
-      destinations = ContractViews.destinations(pinned.outbox());
+      destinations = pinned.connectedChains(pinned.outboxReader());
     }
     return destinations.stream().filter(chain -> !chain.equals(remote)).toList();
   }

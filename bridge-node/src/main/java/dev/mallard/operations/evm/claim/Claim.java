@@ -1,6 +1,5 @@
 package dev.mallard.operations.evm.claim;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
@@ -8,7 +7,6 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.operations.evm.chainfile.ChainFile;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.EntryProof;
 import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.SentSearch;
@@ -37,7 +35,7 @@ final class Claim {
 
   private final WritableChain deployment;
   private final BigInteger remote;
-  private final byte[] cause;
+  private final Hash32 cause;
   private final Sent sent;
   private final boolean isForRefund;
   private List<String> nextSteps = List.of();
@@ -50,10 +48,10 @@ final class Claim {
    * @param isForRefund whether the cancelled payout was this chain's refund of the transfer {@code
    *     sent}, rather than a payout on the remote chain
    */
-  Claim(WritableChain deployment, byte[] cause, Sent sent, boolean isForRefund) {
+  Claim(WritableChain deployment, Hash32 cause, Sent sent, boolean isForRefund) {
     this.deployment = deployment;
     this.remote = BigInteger.valueOf(sent.stream().destination().value());
-    this.cause = cause.clone();
+    this.cause = cause;
     this.sent = sent;
     this.isForRefund = isForRefund;
   }
@@ -64,8 +62,8 @@ final class Claim {
     }
 
     String name = "The claim for " + sent.id() + " on " + deployment.file().label();
-    if (ContractState.recoveryOf(deployment.inbox(), remote).isUnwinding()
-        || callView(deployment.inbox().isVoid(remote, cause))) {
+    if (deployment.read(deployment.inboxReader().recoveryOf(remote)).isUnwinding()
+        || deployment.read(deployment.inboxReader().isVoid(remote, cause))) {
       return new Claimable.Blocked(
           name
               + " is blocked: the Inbox was rewound, and its cancellation must be delivered"
@@ -98,11 +96,12 @@ final class Claim {
   }
 
   private boolean isClosed() throws IOException {
-    return Hash32.of(callView(deployment.outbox().claims(remote, cause))).equals(Hash32.ZERO);
+    return deployment.read(deployment.outboxReader().claims(remote, cause)).equals(Hash32.ZERO);
   }
 
   private EvmCall call(RefundGas gas) throws IOException {
-    var claim = deployment.inbox().claim(remote, cause, sent.forInbox(), accBefore().toBytes());
+    var claim =
+        deployment.inbox().claim(remote, cause.toBytes(), sent.forInbox(), accBefore().toBytes());
     return gas.transaction(deployment.wallet(), deployment.inbox(), claim, sent.id());
   }
 

@@ -59,7 +59,7 @@ public final class ClaimSearch {
       for (Hash32 cause : Objects.requireNonNull(causes.remove(proof.getKey()))) {
         if (only.isEmpty() || sent.logged().isAbout(only.get())) {
           boolean isForRefund = !proof.getKey().equals(sent.hash());
-          found.add(new Claim(deployment, cause.toBytes(), sent, isForRefund).toClaimable(gas));
+          found.add(new Claim(deployment, cause, sent, isForRefund).toClaimable(gas));
         }
       }
     }

@@ -5,6 +5,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.chain.evm.LogSearch;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.EventQuery;
@@ -40,13 +41,13 @@ public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements
   }
 
   static Logged decode(Log log) {
-    Inbox.DeliveredEventResponse event = Inbox.getDeliveredEventFromLog(log);
-    long first = event.firstIndex.longValue();
+    InboxReader.Delivered event = InboxReader.DELIVERED.decode(log);
+    long first = event.firstIndex();
     return new Logged(
         first,
-        first + event.outcomes.length - 1,
-        event.sequence.longValue(),
-        Hash32.of(event.acc),
+        first + event.outcomes().size() - 1,
+        event.sequence(),
+        event.acc(),
         new BlockRef(log.getBlockNumber().longValue(), Hash32.fromHex(log.getBlockHash())),
         log.getTransactionIndex().longValue(),
         Optional.of(Hash32.fromHex(log.getTransactionHash())));

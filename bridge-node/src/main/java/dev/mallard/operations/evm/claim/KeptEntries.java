@@ -5,10 +5,10 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.admin.EvmPauseSwitch;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.EventQuery;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.Wallet;
@@ -172,11 +172,11 @@ public record KeptEntries(WritableChain deployment) {
     answers.forEach(
         deployment.chain().latestBlock(),
         log -> {
-          var answer = Inbox.getAnswerReceivedEventFromLog(log);
-          if (answer.handled) {
-            failed.remove(answer.entry.longValue());
+          var answer = InboxReader.ANSWER_RECEIVED.decode(log);
+          if (answer.handled()) {
+            failed.remove(answer.entry());
           } else {
-            failed.put(answer.entry.longValue(), answer.index.longValue());
+            failed.put(answer.entry(), answer.index());
           }
         });
     return failed;
@@ -246,8 +246,7 @@ public record KeptEntries(WritableChain deployment) {
     MessageId first = responses.unsent().getFirst();
     RsmId remote = first.stream().source();
     // A rewind has removed the entries beyond the Inbox's count.
-    if (first.index()
-        > ContractState.incoming(deployment.inbox(), number(remote)).count().longValue()) {
+    if (first.index() > deployment.read(deployment.inboxReader().stream(number(remote))).count()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -309,7 +308,7 @@ public record KeptEntries(WritableChain deployment) {
   }
 
   private BigInteger keptUntil(LoggedEntry entry) throws IOException {
-    return SentSearch.keptUntil(deployment.inbox(), entry.stream().source(), entry.entry());
+    return deployment.keptUntil(entry.stream().source(), entry.entry());
   }
 
   private static BigInteger number(RsmId chain) {

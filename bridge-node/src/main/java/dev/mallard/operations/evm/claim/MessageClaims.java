@@ -43,7 +43,7 @@ public record MessageClaims(WritableChain source) {
               + " has failed. Its sender is no contract, so there is no callback to run.");
     }
     Claimable claim =
-        new Claim(source, message.cause().orElseThrow().toBytes(), sent, /* isForRefund= */ false)
+        new Claim(source, message.cause().orElseThrow(), sent, /* isForRefund= */ false)
             .toClaimable(RefundGas.UNLIMITED);
     // The next steps of a token claim do not apply to whatever the callback logs or sends.
     return claim instanceof Claimable.Due due ? new Claimable.Due(due.plan(), List::of) : claim;

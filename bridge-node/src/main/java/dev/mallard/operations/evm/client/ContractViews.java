@@ -4,8 +4,6 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.contracts.View;
-import dev.mallard.contracts.Outbox;
-import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -18,12 +16,8 @@ import org.apache.tuweni.bytes.Bytes;
 import org.jspecify.annotations.Nullable;
 import org.web3j.protocol.core.DefaultBlockParameter;
 import org.web3j.protocol.core.DefaultBlockParameterName;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
-/**
- * Calls the views of the contracts' readers at one block of a chain. The static methods that take a
- * {@link RemoteFunctionCall} call a generated wrapper instead.
- */
+/** Calls the views of the contracts' readers at one block of a chain. */
 public interface ContractViews {
   /**
    * The maximum number of chains that an Outbox can connect, equal to its {@code DESTINATIONS_MAX}.
@@ -101,20 +95,10 @@ public interface ContractViews {
    * this reads elements until a call reverts.
    */
   default List<BigInteger> connectedChains(OutboxReader outbox) throws IOException {
-    return untilRevert(index -> read(outbox.destinations(index)));
-  }
-
-  /** Like {@link #connectedChains}, through a wrapper. */
-  static List<BigInteger> destinations(Outbox outbox) throws IOException {
-    return untilRevert(index -> callView(outbox.destinations(BigInteger.valueOf(index))));
-  }
-
-  private static List<BigInteger> untilRevert(IoFunction<Integer, BigInteger> element)
-      throws IOException {
     List<BigInteger> chains = new ArrayList<>();
     try {
       while (chains.size() < DESTINATIONS_MAX) {
-        chains.add(element.apply(chains.size()));
+        chains.add(read(outbox.destinations(chains.size())));
       }
       return chains;
     } catch (RefusedException end) {
@@ -128,45 +112,6 @@ public interface ContractViews {
     } catch (IllegalArgumentException notHex) {
       throw new IOException(
           "the RPC of " + chainLabel(chain.chainId()) + " returned invalid hex data", notHex);
-    }
-  }
-
-  /**
-   * Calls a view function and returns its result. Every failure is thrown as an {@code
-   * IOException}.
-   */
-  static <T> T callView(RemoteFunctionCall<T> view) throws IOException {
-    try {
-      return view.send();
-    } catch (IOException e) {
-      throw e;
-    } catch (Exception refused) { // web3j declares the general Exception.
-      throw new IOException(String.valueOf(refused.getMessage()), refused);
-    }
-  }
-
-  /** Calls a view function that returns an address. */
-  static BridgeAddress callAddressView(RemoteFunctionCall<String> view) throws IOException {
-    return BridgeAddress.fromHex(callView(view));
-  }
-
-  /**
-   * Calls a view function that the contract may not implement. Returns empty if the call reverts or
-   * its result cannot be decoded.
-   *
-   * @throws IOException if the RPC request fails
-   */
-  static <T> Optional<T> callViewIfImplemented(RemoteFunctionCall<T> view) throws IOException {
-    try {
-      return Optional.of(callView(view));
-    } catch (RefusedException reverted) {
-      return Optional.empty();
-    } catch (IOException failed) {
-      // web3j throws a RuntimeException for a result that it cannot decode.
-      if (failed.getCause() instanceof RuntimeException) {
-        return Optional.empty();
-      }
-      throw failed;
     }
   }
 
@@ -197,20 +142,5 @@ public interface ContractViews {
   /** Returns whether two hex addresses are equal, ignoring letter case. */
   static boolean isSame(String one, String other) {
     return BridgeAddress.fromHex(one).equals(BridgeAddress.fromHex(other));
-  }
-
-  /**
-   * Calls a getter of an unverified contract. Returns empty if it reverts or does not return an
-   * address.
-   */
-  static Optional<BridgeAddress> address(
-      ChainClient chain, String contract, RemoteFunctionCall<String> getter) throws IOException {
-    try {
-      return Optional.ofNullable(chain.call(contract, getter.encodeFunctionCall()))
-          .filter(word -> word.matches("0x0{24}\\p{XDigit}{40}"))
-          .map(word -> BridgeAddress.fromHex("0x" + word.substring(word.length() - 40)));
-    } catch (RefusedException noSuchGetter) {
-      return Optional.empty();
-    }
   }
 }

@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.client;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 
 import dev.mallard.chain.BlockHead;
+import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.TypedData;
 import dev.mallard.chain.evm.ContractsVersion;
@@ -19,8 +20,8 @@ import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.model.ValidatorSet;
+import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.BridgedToken;
-import dev.mallard.contracts.Council;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -215,10 +216,10 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
    * Returns the Council at an administrator's address, or empty if it is not a council of this
    * chain's validators.
    */
-  public Optional<Council> council(String admin) throws IOException {
+  public Optional<CouncilReader> council(String admin) throws IOException {
     BridgeAddress address = BridgeAddress.fromHex(admin);
     return isCouncilOf(this, file.registry(), address)
-        ? Optional.of(load(Council::load, address))
+        ? Optional.of(new CouncilReader(address))
         : Optional.empty();
   }
 
@@ -241,6 +242,15 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
     return token.equals(BridgeAddress.ZERO)
         ? chain.balance(account.toHex(), viewBlock)
         : read(new Erc20Reader(token).balanceOf(account));
+  }
+
+  /** Returns the decimals of a token; address zero is the native token. */
+  public int decimals(BridgeAddress token) throws IOException {
+    return token.equals(BridgeAddress.ZERO)
+        ? Amounts.NATIVE_DECIMALS
+        : read(new Erc20Reader(token).decimals())
+            .orElseThrow(
+                () -> new IOException("token " + token.toHex() + " reports no valid decimals"));
   }
 
   /**
@@ -281,6 +291,14 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
   /** Returns the number of entries that the Inbox has accepted from a chain. */
   public long acceptedFrom(DeployedChain source) throws IOException {
     return read(inboxReader().stream(source.number())).count();
+  }
+
+  /**
+   * Returns the time, in epoch seconds, until which the Inbox stores an entry for a retry after a
+   * failed execution; zero if the Inbox does not store it.
+   */
+  public BigInteger keptUntil(RsmId source, OutboxEntry entry) throws IOException {
+    return read(inboxReader().kept(InboxReader.keyOf(source, entry)));
   }
 
   /** Returns the version of the deployed contracts. */

@@ -1,7 +1,5 @@
 package dev.mallard.operations.evm.client;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
@@ -128,11 +126,12 @@ public final class EntryProof {
   }
 
   private long count() throws IOException {
-    return ContractState.outgoing(deployment.outbox(), destination).count().longValueExact();
+    return new SentSearch(deployment, destination).count();
   }
 
   private boolean isRecorded(long count) throws IOException {
-    byte[] acc = callView(registry.accAt(destination, BigInteger.valueOf(count)));
-    return !Hash32.of(acc).equals(Hash32.ZERO);
+    return !deployment
+        .read(deployment.registryReader().accAt(destination, count))
+        .equals(Hash32.ZERO);
   }
 }

@@ -1,18 +1,14 @@
 package dev.mallard.operations.evm.client;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
-import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.chain.evm.internal.contracts.SentLog;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.stake.Hash32;
-import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -56,15 +52,6 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
     public MessageId id() {
       return new MessageId(stream, entry.index());
     }
-  }
-
-  /**
-   * Returns the time, in epoch seconds, until which an Inbox stores an entry for a retry after a
-   * failed execution; zero if the Inbox does not store it.
-   */
-  public static BigInteger keptUntil(Inbox inbox, RsmId source, OutboxEntry entry)
-      throws IOException {
-    return callView(inbox.kept(InboxReader.keyOf(source, entry).toBytes()));
   }
 
   /**

@@ -148,8 +148,13 @@ public final class Wallet implements TransactionPort.Payer {
         testCredentials(index).getEcKeyPair().getPrivateKey(), BridgeKey.BYTES);
   }
 
+  public BridgeAddress account() {
+    return accountOf(key).orElse(NO_ACCOUNT);
+  }
+
+  /** Returns the {@link #account} in hex. */
   public String address() {
-    return accountOf(key).orElse(NO_ACCOUNT).toHex();
+    return account().toHex();
   }
 
   public ChainClient chain() {
@@ -424,7 +429,7 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   AccountSigner signer() {
-    return new AccountSigner(key, accountOf(key).orElse(NO_ACCOUNT), chain);
+    return new AccountSigner(key, account(), chain);
   }
 
   /** Returns the nonce of the account's next transaction. */

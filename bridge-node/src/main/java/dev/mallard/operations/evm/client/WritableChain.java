@@ -1,14 +1,9 @@
 package dev.mallard.operations.evm.client;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
-
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.config.input.Amounts;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -54,19 +49,12 @@ public final class WritableChain extends DeployedChain {
    * contracts.
    */
   public boolean isAdmin() throws IOException {
-    return isSame(callView(outbox().admin()), wallet.address());
-  }
-
-  /** Returns the decimals of a token; address zero is the native token. */
-  public int decimals(BridgeAddress token) throws IOException {
-    return token.equals(BridgeAddress.ZERO)
-        ? Amounts.NATIVE_DECIMALS
-        : callView(token(token).decimals()).intValueExact();
+    return read(outboxReader().admin()).equals(wallet.account());
   }
 
   /** Returns whether the first epoch has begun. */
   public boolean hasEpoch() throws IOException {
-    return callView(registry().epoch()).signum() > 0;
+    return read(registryReader().epoch()).signum() > 0;
   }
 
   /**

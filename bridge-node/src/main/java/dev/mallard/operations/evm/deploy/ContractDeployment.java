@@ -1,8 +1,5 @@
 package dev.mallard.operations.evm.deploy;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
-
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -102,7 +99,7 @@ public record ContractDeployment(
     return deployment.isDeployed(deployment.outbox())
         && deployment.version().isOutdated()
         && !deployment.isDeployed(deployment.bridge())
-        && !isNonZero(callView(deployment.outbox().inbox()))
+        && deployment.read(deployment.outboxReader().inbox()).equals(BridgeAddress.ZERO)
         && deployment.isAdmin()
         && deployment.chain().balance(deployment.file().registry().toHex()).signum() == 0;
   }
@@ -201,7 +198,9 @@ public record ContractDeployment(
             "register the Inbox and the StakeRegistry with the Outbox",
             () ->
                 deployment.isDeployed(deployment.outbox())
-                    && isNonZero(callView(deployment.outbox().inbox())),
+                    && !deployment
+                        .read(deployment.outboxReader().inbox())
+                        .equals(BridgeAddress.ZERO),
             deployment.transaction(
                 deployment.outbox(),
                 deployment.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
@@ -225,7 +224,7 @@ public record ContractDeployment(
               "set the notice: " + safeguards.describeNotice(),
               outbox,
               outbox.setNoticeSeconds(notice),
-              () -> callView(outbox.noticeSeconds()).equals(notice)));
+              () -> deployment.read(deployment.outboxReader().noticeSeconds()).equals(notice)));
     }
     if (!safeguards.hasDefaultStakeRules()) {
       BigInteger growth = BigInteger.valueOf(safeguards.growth().toSeconds());
@@ -236,16 +235,17 @@ public record ContractDeployment(
               registry,
               registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission()),
               () ->
-                  callView(registry.growthSeconds()).equals(growth)
-                      && callView(registry.needsAdmission()) == safeguards.needsAdmission()
-                      && hasStakeFloor(registry)));
+                  deployment.read(deployment.registryReader().growthSeconds()).equals(growth)
+                      && deployment.read(deployment.registryReader().needsAdmission())
+                          == safeguards.needsAdmission()
+                      && hasStakeFloor()));
     }
     steps.add(
         setting(
             "tell the Outbox which TokenBridge may hold and cancel payouts",
             outbox,
             outbox.setBridge(deployment.file().bridge().toHex()),
-            () -> isNonZero(callView(outbox.bridge()))));
+            () -> !deployment.read(deployment.outboxReader().bridge()).equals(BridgeAddress.ZERO)));
     return steps;
   }
 
@@ -254,9 +254,13 @@ public record ContractDeployment(
    * configured one. Once the first epoch has begun, a higher value is also accepted, because the
    * registry may then raise the floor by itself.
    */
-  private boolean hasStakeFloor(StakeRegistry registry) throws IOException {
-    int order = callView(registry.stakeFloor()).compareTo(safeguards.stakeFloor());
-    return order == 0 || (order > 0 && callView(registry.epoch()).signum() > 0);
+  private boolean hasStakeFloor() throws IOException {
+    int order =
+        deployment
+            .read(deployment.registryReader().stakeFloor())
+            .compareTo(safeguards.stakeFloor());
+    return order == 0
+        || (order > 0 && deployment.read(deployment.registryReader().epoch()).signum() > 0);
   }
 
   private Step setting(

@@ -1,15 +1,14 @@
 package dev.mallard.operations.evm.gateway;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.contracts.GatewayReader;
+import dev.mallard.chain.evm.internal.contracts.View;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
 import dev.mallard.operations.evm.chainfile.ChainFile;
-import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
@@ -50,6 +49,7 @@ public final class GatewayContract {
   private static final byte[] SALT = new byte[32];
 
   private final DeployedChain side;
+  private final GatewayReader reader;
   private final Gateway contract;
   private final BridgeAddress admin;
   private final CompiledContract build;
@@ -62,9 +62,10 @@ public final class GatewayContract {
   }
 
   private GatewayContract(
-      DeployedChain side, Gateway contract, BridgeAddress admin, CompiledContract build) {
+      DeployedChain side, GatewayReader reader, BridgeAddress admin, CompiledContract build) {
     this.side = side;
-    this.contract = contract;
+    this.reader = reader;
+    this.contract = side.chain().load(Gateway::load, reader.contract().toHex());
     this.admin = admin;
     this.build = build;
   }
@@ -87,17 +88,15 @@ public final class GatewayContract {
     if (address.isEmpty()) {
       return Optional.empty();
     }
-    ChainClient chain = side.chain();
-    Gateway contract = chain.load(Gateway::load, address.get().toHex());
-    Optional<BridgeAddress> admin =
-        ContractViews.address(chain, address.get().toHex(), contract.admin());
-    Optional<BridgeAddress> installer =
-        ContractViews.address(chain, address.get().toHex(), contract.installer());
+    ContractViews newest = ContractViews.latest(side.chain());
+    GatewayReader reader = new GatewayReader(address.get());
+    Optional<BridgeAddress> admin = newest.readIfImplemented(reader.admin());
+    Optional<BridgeAddress> installer = newest.readIfImplemented(reader.installer());
     if (admin.isPresent() && installer.isPresent()) {
       for (CompiledContract build : ContractBuild.known("Gateway")) {
         byte[] code = creationCode(build.creation(), side.file(), admin.get().toHex());
         if (create2Address(installer.get().toHex(), code).equals(address.get())) {
-          return Optional.of(new GatewayContract(side, contract, admin.get(), build));
+          return Optional.of(new GatewayContract(side, reader, admin.get(), build));
         }
       }
     }
@@ -187,7 +186,7 @@ public final class GatewayContract {
   }
 
   public BridgeAddress address() {
-    return BridgeAddress.fromHex(contract.getContractAddress());
+    return reader.contract();
   }
 
   /**
@@ -195,7 +194,7 @@ public final class GatewayContract {
    * that account has sealed the gateway, which permanently ends its role.
    */
   public Optional<BridgeAddress> admin() throws IOException {
-    return callView(contract.isSealed()) ? Optional.empty() : Optional.of(admin);
+    return readNewest(reader.isSealed()) ? Optional.empty() : Optional.of(admin);
   }
 
   /**
@@ -211,13 +210,13 @@ public final class GatewayContract {
    * if there is no link.
    */
   public Optional<BridgeAddress> linked(RsmId other) throws IOException {
-    BridgeAddress linked = callAddressView(contract.links(BigInteger.valueOf(other.value())));
+    BridgeAddress linked = readNewest(reader.links(BigInteger.valueOf(other.value())));
     return Optional.of(linked).filter(address -> !address.equals(BridgeAddress.ZERO));
   }
 
   /** Returns an account's prepaid credit for an application's messages, in wei. */
   public BigInteger credit(BridgeAddress account, BridgeAddress app) throws IOException {
-    return callView(contract.credit(account.toHex(), app.toHex()));
+    return readNewest(reader.credit(account, app));
   }
 
   /**
@@ -300,6 +299,11 @@ public final class GatewayContract {
 
   DeployedChain side() {
     return side;
+  }
+
+  /** Calls a view at the newest block, even if the chain is pinned at another. */
+  <T> T readNewest(View<T> view) throws IOException {
+    return ContractViews.latest(side.chain()).read(view);
   }
 
   Gateway wrapper() {

@@ -1,10 +1,10 @@
 package dev.mallard.operations.evm.gateway;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.chain.evm.internal.contracts.GatewayReader;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
@@ -43,12 +44,14 @@ public final class GatewayMessages {
   private static final ContractErrors ERRORS = new ContractErrors();
 
   private final GatewayContract gateway;
+  private final GatewayReader reader;
   private final Gateway contract;
   private final DeployedChain deployment;
 
   /** The sending and the receiving application of a message. */
   public record Parties(BridgeAddress sender, BridgeAddress recipient) {
-    static Parties of(byte[] envelope) {
+    static Parties of(Bytes bytes) {
+      byte[] envelope = bytes.toArrayUnsafe();
       return new Parties(
           BridgeAddress.of(envelope, 0), BridgeAddress.of(envelope, BridgeAddress.ADDRESS_BYTES));
     }
@@ -76,6 +79,7 @@ public final class GatewayMessages {
 
   public GatewayMessages(GatewayContract gateway) {
     this.gateway = gateway;
+    this.reader = new GatewayReader(gateway.address());
     this.contract = gateway.wrapper();
     this.deployment = gateway.side();
   }
@@ -91,17 +95,14 @@ public final class GatewayMessages {
         recent(Gateway.PAYMENTDUE_EVENT, blocks),
         LISTED_MAX,
         log -> {
-          var due = Gateway.getPaymentDueEventFromLog(log);
-          Parties parties = Parties.of(due.envelope);
+          var due = GatewayReader.PAYMENT_DUE.decode(log);
+          Parties parties = Parties.of(due.envelope());
           return parties.involves(app)
-                  && isSupportedChainId(due.destination)
-                  && callView(contract.isUnpaid(due.sendId))
+                  && isSupportedChainId(due.destination())
+                  && gateway.readNewest(reader.isUnpaid(due.sendId()))
               ? Optional.of(
                   new Unpaid(
-                      Hash32.of(due.sendId),
-                      chainOf(due.destination),
-                      parties,
-                      log.getTransactionHash()))
+                      due.sendId(), chainOf(due.destination()), parties, log.getTransactionHash()))
               : Optional.empty();
         });
   }
@@ -117,15 +118,17 @@ public final class GatewayMessages {
         recent(Gateway.MESSAGEFAILED_EVENT, blocks),
         LISTED_MAX,
         log -> {
-          var failure = Gateway.getMessageFailedEventFromLog(log);
-          Parties parties = Parties.of(failure.envelope);
-          if (!parties.involves(app) || !isSupportedChainId(failure.source) || !isStored(failure)) {
+          var failure = GatewayReader.MESSAGE_FAILED.decode(log);
+          Parties parties = Parties.of(failure.envelope());
+          if (!parties.involves(app)
+              || !isSupportedChainId(failure.source())
+              || !isStored(failure)) {
             return Optional.empty();
           }
-          StreamId stream = new StreamId(chainOf(failure.source), gateway.chain());
-          MessageId id = new MessageId(stream, failure.index.longValueExact());
+          StreamId stream = new StreamId(chainOf(failure.source()), gateway.chain());
+          MessageId id = new MessageId(stream, failure.index().longValueExact());
           return Optional.of(
-              new Failed(id, parties, ERRORS.explain(failure.reason), isVoid(failure)));
+              new Failed(id, parties, ERRORS.explain(failure.reason().toArray()), isVoid(failure)));
         });
   }
 
@@ -141,13 +144,15 @@ public final class GatewayMessages {
     List<Step> steps = new ArrayList<>();
     BigInteger total = BigInteger.ZERO;
     for (Log log : dueLogs(id)) {
-      var due = Gateway.getPaymentDueEventFromLog(log);
-      if (!callView(contract.isUnpaid(due.sendId))) {
+      var due = GatewayReader.PAYMENT_DUE.decode(log);
+      if (!gateway.readNewest(reader.isUnpaid(due.sendId()))) {
         continue;
       }
-      BigInteger bytes = BigInteger.valueOf(due.envelope.length - ADDRESSES_BYTES);
-      BigInteger fee = callView(contract.quote(due.destination, due.gas, bytes));
-      var call = contract.pay(due.sendId, due.destination, due.gas, due.envelope, fee);
+      int bytes = due.envelope().size() - ADDRESSES_BYTES;
+      BigInteger fee = gateway.readNewest(reader.quote(due.destination(), due.gas(), bytes));
+      var call =
+          contract.pay(
+              due.sendId().toBytes(), due.destination(), due.gas(), due.envelope().toArray(), fee);
       total = total.add(fee);
       Work payment =
           payer.transaction(contract, fee, call).then(receipt -> sent.accept(idIn(receipt)));
@@ -156,9 +161,9 @@ public final class GatewayMessages {
               "pay "
                   + payer.chain().currency().exact(fee)
                   + " for the message "
-                  + Parties.of(due.envelope)
+                  + Parties.of(due.envelope())
                   + " on "
-                  + chainLabel(due.destination),
+                  + chainLabel(due.destination()),
               payment));
     }
     return new Plan(payer, total, steps);
@@ -171,7 +176,7 @@ public final class GatewayMessages {
    *     fail again
    */
   public Plan planRetry(Wallet payer, MessageId id) throws IOException {
-    List<Gateway.MessageFailedEventResponse> stored = stored(id);
+    List<GatewayReader.Failure> stored = stored(id);
     if (stored.isEmpty()) {
       throw new IOException(
           "the gateway of "
@@ -182,13 +187,18 @@ public final class GatewayMessages {
               + " `mallard gateway status`");
     }
     var failure = stored.getFirst();
-    var call = contract.retry(failure.source, failure.index, failure.entryHash, failure.envelope);
+    var call =
+        contract.retry(
+            failure.source(),
+            failure.index(),
+            failure.entryHash().toBytes(),
+            failure.envelope().toArray());
     Optional<String> refusal = payer.revertReason(contract, call);
     if (refusal.isPresent()) {
       throw new IOException(
           "message " + id + " stays stored, because it would fail again: " + refusal.get());
     }
-    String description = "retry message " + id + ", " + Parties.of(failure.envelope);
+    String description = "retry message " + id + ", " + Parties.of(failure.envelope());
     return payer.plan(List.of(new Step(description, payer.transaction(contract, call))));
   }
 
@@ -197,7 +207,7 @@ public final class GatewayMessages {
    * After a rewind, a forged and a genuine entry can have the same message ID, so the failures of
    * void entries are skipped.
    */
-  private List<Gateway.MessageFailedEventResponse> stored(MessageId id) throws IOException {
+  private List<GatewayReader.Failure> stored(MessageId id) throws IOException {
     BigInteger source = BigInteger.valueOf(id.stream().source().value());
     BigInteger index = BigInteger.valueOf(id.index());
     return newest(
@@ -206,13 +216,13 @@ public final class GatewayMessages {
             .since(deployment.file().deploymentBlock()),
         1,
         log -> {
-          var failure = Gateway.getMessageFailedEventFromLog(log);
+          var failure = GatewayReader.MESSAGE_FAILED.decode(log);
           return isStored(failure) && !isVoid(failure) ? Optional.of(failure) : Optional.empty();
         });
   }
 
   private List<Log> dueLogs(Hash32 id) throws IOException {
-    if (callView(contract.isUnpaid(id.toBytes()))) {
+    if (gateway.readNewest(reader.isUnpaid(id))) {
       return List.of(
           deployment
               .events(contract, Gateway.PAYMENTDUE_EVENT, new BigInteger(1, id.toBytes()))
@@ -234,12 +244,11 @@ public final class GatewayMessages {
 
   private MessageId idIn(TransactionReceipt payment) {
     var dispatched =
-        Gateway.getMessageDispatchedEventFromLog(
+        GatewayReader.MESSAGE_DISPATCHED.decode(
             EventLogs.of(payment.getLogs(), gateway.address(), Gateway.MESSAGEDISPATCHED_EVENT)
                 .getFirst());
     return new MessageId(
-        new StreamId(gateway.chain(), chainOf(dispatched.destination)),
-        dispatched.index.longValueExact());
+        new StreamId(gateway.chain(), chainOf(dispatched.destination())), dispatched.index());
   }
 
   /**
@@ -247,15 +256,15 @@ public final class GatewayMessages {
    * since been linked with a remote gateway other than the one that sent the message, because the
    * message can then never be executed.
    */
-  private boolean isStored(Gateway.MessageFailedEventResponse failure) throws IOException {
-    BridgeAddress sender = BridgeAddress.fromHex(failure.gateway);
-    return gateway.linked(chainOf(failure.source)).orElse(sender).equals(sender)
-        && callView(contract.isFailed(failure.receiveId));
+  private boolean isStored(GatewayReader.Failure failure) throws IOException {
+    BridgeAddress sender = failure.gateway();
+    return gateway.linked(chainOf(failure.source())).orElse(sender).equals(sender)
+        && gateway.readNewest(reader.isFailed(failure.receiveId()));
   }
 
-  private boolean isVoid(Gateway.MessageFailedEventResponse failure) throws IOException {
-    return !Hash32.of(failure.entryHash).equals(Hash32.ZERO)
-        && callView(deployment.inbox().isVoid(failure.source, failure.entryHash));
+  private boolean isVoid(GatewayReader.Failure failure) throws IOException {
+    return !failure.entryHash().equals(Hash32.ZERO)
+        && deployment.read(deployment.inboxReader().isVoid(failure.source(), failure.entryHash()));
   }
 
   /**

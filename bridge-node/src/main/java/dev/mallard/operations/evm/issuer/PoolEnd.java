@@ -1,13 +1,11 @@
 package dev.mallard.operations.evm.issuer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.route.GasPoolContract;
@@ -86,7 +84,7 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   /** Returns the linked pools on the chains that this one is connected with. */
   public SequencedMap<RsmId, BridgeAddress> peers() throws IOException {
     SequencedMap<RsmId, BridgeAddress> peers = new LinkedHashMap<>();
-    for (BigInteger number : ContractViews.destinations(chain.outbox())) {
+    for (BigInteger number : chain.connectedChains(chain.outboxReader())) {
       if (number.signum() > 0 && number.bitLength() < Long.SIZE) {
         RsmId remote = new RsmId(number.longValue());
         peer(remote).ifPresent(peer -> peers.put(remote, peer));
@@ -98,9 +96,8 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   /** Describes every link. Unlike {@link #peers}, it covers chains that are not connected yet. */
   List<String> describeLinks() throws IOException {
     return chain.events(wrapper(), GasPool.PEERSET_EVENT).all().stream()
-        .map(GasPool::getPeerSetEventFromLog)
-        .map(link ->
-            Eip55.checksummed(BridgeAddress.fromHex(link.peer)) + " on " + chainLabel(link.chain))
+        .map(GasPoolReader.PEER_SET::decode)
+        .map(link -> Eip55.checksummed(link.pool()) + " on " + chainLabel(link.chain()))
         .toList();
   }
 
@@ -123,16 +120,16 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   }
 
   public Caps caps(RsmId remote) throws IOException {
-    var caps = callView(wrapper().caps(number(remote)));
-    return new Caps(caps.component1(), caps.component2());
+    var caps = chain.read(reader().caps(number(remote)));
+    return new Caps(caps.purchaseMax(), caps.dailyMax());
   }
 
   /** Returns the offer, also if it has expired, or empty if none was ever set. */
   public Optional<Offer> offer(RsmId destination) throws IOException {
-    var offer = callView(wrapper().offers(number(destination)));
-    return offer.component2().signum() == 0
+    var offer = chain.read(reader().offers(number(destination)));
+    return offer.expiresAt().signum() == 0
         ? Optional.empty()
-        : Optional.of(new Offer(offer.component1(), ChainTime.instant(offer.component2())));
+        : Optional.of(new Offer(offer.rate(), ChainTime.instant(offer.expiresAt())));
   }
 
   long arrivalGas(RsmId destination) throws IOException {
@@ -144,11 +141,11 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   }
 
   public BigInteger available() throws IOException {
-    return callView(wrapper().available());
+    return chain.read(reader().available());
   }
 
   boolean isPaused() throws IOException {
-    return callView(wrapper().isPaused());
+    return chain.read(reader().isPaused());
   }
 
   Instant now() throws IOException {
@@ -243,7 +240,7 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
   public Step setSponsor(Wallet wallet, BridgeAddress successor) {
     return new Step(
             "make " + Eip55.checksummed(successor) + " the pool's sponsor",
-            () -> callAddressView(wrapper().sponsor()).equals(successor),
+            () -> chain.read(reader().sponsor()).equals(successor),
             wallet.transaction(wrapper(), wrapper().setSponsor(successor.toHex())))
         .permanent("the present sponsor gives up the pool and its funds");
   }
@@ -272,6 +269,10 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
             wallet.transaction(wrapper(), wrapper().withdraw(to.toHex(), wei)));
     return wallet.plan(
         List.of(step.paying("withdraw " + wei + " " + address.toHex() + " " + to.toHex())));
+  }
+
+  private GasPoolReader reader() {
+    return new GasPoolReader(address);
   }
 
   GasPool wrapper() {

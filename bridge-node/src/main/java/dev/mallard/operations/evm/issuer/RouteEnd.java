@@ -1,8 +1,8 @@
 package dev.mallard.operations.evm.issuer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.TokenRoute;
@@ -167,8 +167,8 @@ public record RouteEnd(
 
   /** Returns the limit on what a linked chain causes here. A capacity of zero pays nothing. */
   public Rate rate(RsmId remote) throws IOException {
-    TokenRoute.Limit limit = callView(wrapper().limitOf(number(remote)));
-    return new Rate(limit.capacity, limit.perSecond);
+    var limit = chain().read(new TokenRouteReader(address()).limitOf(number(remote)));
+    return new Rate(limit.capacity(), limit.perSecond());
   }
 
   /** Returns whether {@link #setLimit} would let a linked chain's messages take more. */
@@ -246,7 +246,7 @@ public record RouteEnd(
         (isPaused ? "pause" : "resume")
             + " the route's transfers to and from "
             + chainLabel(remote),
-        () -> callView(wrapper().isPaused(number(remote))) == isPaused,
+        () -> chain().read(new TokenRouteReader(address()).isPaused(number(remote))) == isPaused,
         guardian.transaction(wrapper(), wrapper().setPaused(number(remote), isPaused)));
   }
 

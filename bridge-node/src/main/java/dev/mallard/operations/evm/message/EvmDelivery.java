@@ -1,7 +1,6 @@
 package dev.mallard.operations.evm.message;
 
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.Delivery;
@@ -12,7 +11,6 @@ import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.evm.WorstCaseGas;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.TrustReader;
 import dev.mallard.operations.evm.client.WritableChain;
@@ -170,12 +168,12 @@ public final class EvmDelivery {
       throw new IOException(
           set.describeExpiry() + ": nothing can be delivered until the administrator replaces it");
     }
-    if (callView(inbox.isPaused(source))) {
+    if (destination.read(destination.inboxReader().isPaused(source))) {
       throw new IOException(
           name + " is paused for " + chainLabel(source) + ": try again when the pause has ended");
     }
     if (destination.version().has(REWIND)
-        && ContractState.recoveryOf(inbox, source).isUnwinding()) {
+        && destination.read(destination.inboxReader().recoveryOf(source)).isUnwinding()) {
       throw new IOException(
           name + " is being rewound after a forgery: try again when that is done");
     }
@@ -187,10 +185,7 @@ public final class EvmDelivery {
   }
 
   private Position position() throws IOException {
-    var stream = ContractState.incoming(inbox, source);
-    return new Position(
-        stream.count().longValueExact(),
-        stream.sequence().longValueExact(),
-        stream.epoch().longValueExact());
+    var stream = destination.read(destination.inboxReader().stream(source));
+    return new Position(stream.count(), stream.sequence(), stream.epoch().longValueExact());
   }
 }

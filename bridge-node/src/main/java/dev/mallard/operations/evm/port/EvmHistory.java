@@ -5,6 +5,7 @@ import static dev.mallard.operations.evm.port.EvmDeployment.number;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TransferDelay;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.claim.DeliverySearch;
 import dev.mallard.operations.evm.claim.EvmDeliveryLog;
@@ -92,7 +93,7 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     var log =
         chain
             .events(chain.inbox(), Inbox.DELIVERED_EVENT, number(source))
-            .newest(one -> Hash32.of(Inbox.getDeliveredEventFromLog(one).acc).equals(end.acc()));
+            .newest(one -> InboxReader.DELIVERED.decode(one).acc().equals(end.acc()));
     if (log.isEmpty()) {
       return Optional.empty();
     }

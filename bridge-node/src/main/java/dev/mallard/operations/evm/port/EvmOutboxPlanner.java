@@ -1,6 +1,5 @@
 package dev.mallard.operations.evm.port;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.port.EvmDeployment.number;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
@@ -31,6 +30,7 @@ import dev.mallard.operations.family.model.price.PriceSchedule;
 import dev.mallard.operations.family.model.price.PriceTerms;
 import dev.mallard.operations.family.model.validator.EpochFees;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -107,8 +107,9 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     Outbox outbox = chain.outbox();
     RsmId source = transfer.id().stream().source();
     BigInteger remote = BigInteger.valueOf(source.value());
-    byte[] cause = transfer.hash().toBytes();
-    Step.Check isSent = () -> !callView(outbox.isCancellationDeferred(remote, cause));
+    Hash32 cause = transfer.hash();
+    Step.Check isSent =
+        () -> !chain.read(chain.outboxReader().isCancellationDeferred(remote, cause));
     if (!chain.version().has(ContractsFeature.DEFERRED_CANCELLATIONS) || isSent.holds()) {
       return Optional.empty();
     }
@@ -118,14 +119,15 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
       return Optional.of(Claimable.Blocked.byKey(transfer.id(), chain.file().label()));
     }
 
-    Work send = chain.transaction(outbox, outbox.sendCancellation(remote, cause));
+    Work send = chain.transaction(outbox, outbox.sendCancellation(remote, cause.toBytes()));
     Step step = new Step(description, isSent, send.unlessPreempted(isSent));
     return Optional.of(
         new Claimable.Due(chain.plan(List.of(step)), () -> List.of(ClaimText.thenClaim(source))));
   }
 
   private List<PriceCall.Proposal> priceProposals(RsmId destination) throws IOException {
-    Optional<CouncilClient> council = CouncilClient.at(chain, callView(chain.outbox().admin()));
+    Optional<CouncilClient> council =
+        CouncilClient.at(chain, chain.read(chain.outboxReader().admin()).toHex());
     if (council.isEmpty()) {
       return List.of();
     }

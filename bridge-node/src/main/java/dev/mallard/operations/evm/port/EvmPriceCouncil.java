@@ -26,7 +26,7 @@ record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
       throws IOException {
     CouncilReader reader = new CouncilReader(chain.read(chain.outboxReader().admin()));
     String admin = reader.contract().toHex();
-    Optional<Council> council = chain.council(admin);
+    Optional<CouncilReader> council = chain.council(admin);
     Optional<CouncilClient> client = CouncilClient.at(chain, admin);
     if (council.isEmpty() || client.isEmpty()) {
       return Optional.empty();
@@ -49,7 +49,9 @@ record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
     }
     return Optional.of(
         new PriceCouncil(
-            reader.contract(), open, new EvmPriceCouncil(chain, council.get(), destination)));
+            reader.contract(),
+            open,
+            new EvmPriceCouncil(chain, chain.load(Council::load, reader.contract()), destination)));
   }
 
   @Override

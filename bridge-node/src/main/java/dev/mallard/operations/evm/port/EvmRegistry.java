@@ -56,7 +56,7 @@ record EvmRegistry(DeployedChain chain, PolledChain polled) implements RegistryP
     }
     BigInteger slashed = BigInteger.ZERO;
     for (ValidatorSet.Member member : set.validators().members()) {
-      if (FalseCertificates.isSlashed(chain.registry(), version, member.key())) {
+      if (FalseCertificates.isSlashed(chain, version, member.key())) {
         slashed = slashed.add(member.stake());
       }
     }

@@ -7,7 +7,6 @@ import dev.mallard.operations.evm.admin.AdminCalls;
 import dev.mallard.operations.evm.admin.AdminChange;
 import dev.mallard.operations.evm.admin.CouncilCall;
 import dev.mallard.operations.evm.admin.EvmFirstLimit;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.evm.route.RouteRefunds;
 import dev.mallard.operations.evm.transfer.DelayedPayouts;
@@ -66,9 +65,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
         chain,
         chain.bridge().setArrivalGas(remote, BigInteger.valueOf(target.gas())),
         target.describe(destination),
-        () ->
-            target.isMetBy(
-                ContractViews.callView(chain.bridge().arrivalGas(remote)).longValueExact()));
+        () -> target.isMetBy(chain.read(chain.bridgeReader().arrivalGas(remote))));
   }
 
   @Override
@@ -94,7 +91,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
             chain,
             chain.bridge().registerHome(token.toHex()),
             description,
-            () -> ContractViews.callView(chain.bridge().isHome(token.toHex())))
+            () -> chain.read(chain.bridgeReader().isHome(token)))
         .permanent(PermanentEffects.DEPOSITS);
   }
 

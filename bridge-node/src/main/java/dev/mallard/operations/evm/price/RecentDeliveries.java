@@ -1,15 +1,15 @@
 package dev.mallard.operations.evm.price;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.evm.EvmReceipt;
 import dev.mallard.chain.evm.EvmTransaction;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.family.model.price.DeliveryTotals;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public final class RecentDeliveries {
   public void update(PinnedChain destination) throws IOException {
     long last = destination.block();
     long oldest = Math.max(destination.file().deploymentBlock(), last - blocksMax + 1);
-    Set<String> validators = validators(destination);
+    Set<BridgeAddress> validators = validators(destination);
     List<Log> logs = new ArrayList<>();
     var _ =
         destination
@@ -65,7 +65,7 @@ public final class RecentDeliveries {
             .since(Math.max(oldest, nextBlock))
             .newest(log ->
                 blockOf(log) <= last
-                    && validators.contains(Inbox.getDeliveredEventFromLog(log).submitter)
+                    && validators.contains(InboxReader.DELIVERED.decode(log).submitter())
                     && logs.add(log)
                     && logs.size() == deliveriesMax);
     List<Measured> all = new ArrayList<>();
@@ -99,16 +99,14 @@ public final class RecentDeliveries {
             .toList());
   }
 
-  private static Set<String> validators(PinnedChain chain) throws IOException {
-    List<?> candidates = callView(chain.registry().candidates());
-    List<Object> all = new ArrayList<>(candidates);
-    BigInteger epoch = callView(chain.registry().epoch());
+  private static Set<BridgeAddress> validators(PinnedChain chain) throws IOException {
+    StakeRegistryReader registry = chain.registryReader();
+    List<ValidatorSet.Member> all = new ArrayList<>(chain.read(registry.candidates()));
+    BigInteger epoch = chain.read(registry.epoch());
     if (epoch.signum() > 0) { // A key that has resigned still validates until the epoch ends.
-      all.addAll(ContractState.tableOf(chain.registry(), epoch).validators());
+      all.addAll(chain.read(registry.table(epoch)).members());
     }
-    return all.stream()
-        .map(validator -> ((StakeRegistry.Validator) validator).bridgeKey)
-        .collect(Collectors.toSet());
+    return all.stream().map(ValidatorSet.Member::key).collect(Collectors.toSet());
   }
 
   private static long blockOf(Log log) {
@@ -133,7 +131,7 @@ public final class RecentDeliveries {
     }
     DeliveryTotals paid =
         DeliveryTotals.ofTransaction(receipt.get().gasUsed(), price.get(), receipt.get().dataFee());
-    int executed = Inbox.getDeliveredEventFromLog(log).outcomes.length;
+    int executed = InboxReader.DELIVERED.decode(log).outcomes().size();
     try {
       return Optional.of(
           new Measured(

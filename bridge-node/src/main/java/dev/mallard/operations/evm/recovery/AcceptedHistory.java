@@ -3,9 +3,9 @@ package dev.mallard.operations.evm.recovery;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.KeccakAccumulator;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.chainfile.ChainFile;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -47,11 +47,11 @@ public final class AcceptedHistory {
   private AcceptedHistory(DeployedChain source, DeployedChain destination) throws IOException {
     this.destination = destination;
     this.stream = new StreamId(source.id(), destination.id());
-    var inboxState = ContractState.incoming(destination.inbox(), source.number());
+    var inboxState = destination.read(destination.inboxReader().stream(source.number()));
     this.state =
         new State(
-            inboxState.count().longValueExact(),
-            inboxState.sequence().longValueExact(),
+            inboxState.count(),
+            inboxState.sequence(),
             inboxState.epoch().longValue(),
             inboxState.acc());
   }
@@ -79,15 +79,15 @@ public final class AcceptedHistory {
   }
 
   private void add(Log log) {
-    Inbox.DeliveredEventResponse event = Inbox.getDeliveredEventFromLog(log);
+    InboxReader.Delivered event = InboxReader.DELIVERED.decode(log);
     Delivery delivery =
         new Delivery(
             log.getTransactionHash(),
             log.getBlockNumber().longValueExact(),
-            event.firstIndex.longValueExact(),
-            event.count.longValueExact(),
-            event.sequence.longValueExact(),
-            Hash32.of(event.acc));
+            event.firstIndex(),
+            event.count(),
+            event.sequence(),
+            event.acc());
     dropFrom(delivery.firstIndex());
     all.add(delivery);
     effective.add(delivery);

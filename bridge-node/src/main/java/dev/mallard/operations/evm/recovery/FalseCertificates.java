@@ -1,17 +1,15 @@
 package dev.mallard.operations.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.EntryProof;
 import dev.mallard.operations.evm.client.SentSearch;
@@ -49,7 +47,7 @@ public final class FalseCertificates {
   private final Divergence divergence;
   private final DeployedChain source;
   private final ContractsVersion version;
-  private final StakeRegistry registry;
+  private final StakeRegistryReader registry;
   private final List<Forgery> forgeries = new ArrayList<>();
   private final Set<BridgeAddress> signers = new HashSet<>();
   private boolean hasSignersOfAllProofs = true;
@@ -67,7 +65,7 @@ public final class FalseCertificates {
     this.divergence = divergence;
     this.source = divergence.source();
     this.version = source.version();
-    this.registry = source.registry();
+    this.registry = source.registryReader();
   }
 
   /** Extracts the false certificates from the call data of the delivery transactions. */
@@ -117,17 +115,17 @@ public final class FalseCertificates {
             BigInteger.valueOf(delivery.count()),
             delivery.acc().toBytes(),
             call.header());
-    var digestCall =
-        destination
-            .inbox()
-            .attestationDigest(
-                source.number(),
-                attestation.epoch,
-                attestation.sequence,
-                attestation.count,
-                attestation.acc,
-                attestation.header);
-    Hash32 digest = Hash32.of(callView(digestCall));
+    Hash32 digest =
+        destination.read(
+            destination
+                .inboxReader()
+                .attestationDigest(
+                    source.number(),
+                    call.epoch(),
+                    delivery.sequence(),
+                    delivery.count(),
+                    delivery.acc(),
+                    Hash32.of(call.header())));
     Map<BridgeAddress, Signature> signatures = new LinkedHashMap<>();
     for (Signature signature : call.signatures()) {
       Optional<BridgeAddress> signer = SignatureSchemes.fastest().recover(digest, signature);
@@ -144,12 +142,12 @@ public final class FalseCertificates {
    * certificate or is already slashed.
    */
   public boolean exceedsFaultBound(BigInteger epoch) throws IOException {
-    var table = ContractState.tableOf(registry, epoch);
+    ValidatorSet table = source.read(registry.table(epoch));
     BigInteger faulty = BigInteger.ZERO;
-    for (StakeRegistry.Validator validator : table.validators()) {
-      BridgeAddress key = BridgeAddress.fromHex(validator.bridgeKey);
-      if (signers.contains(key) || isSlashed(registry, version, key)) {
-        faulty = faulty.add(validator.stake);
+    for (ValidatorSet.Member validator : table.members()) {
+      BridgeAddress key = validator.key();
+      if (signers.contains(key) || isSlashed(source, version, key)) {
+        faulty = faulty.add(validator.stake());
       }
     }
     return faulty.compareTo(table.r()) > 0;
@@ -163,7 +161,7 @@ public final class FalseCertificates {
     Map<BridgeAddress, Instant> ends = new LinkedHashMap<>();
     for (Forgery forgery : forgeries) {
       for (BridgeAddress key : slashable(forgery)) {
-        ends.put(key, ChainTime.instant(callView(registry.bondFreeAt(key.toHex()))));
+        ends.put(key, ChainTime.instant(source.read(registry.bondFreeAt(key))));
       }
     }
     return ends;
@@ -173,8 +171,8 @@ public final class FalseCertificates {
     BigInteger now = ChainTime.now(source.chain());
     List<BridgeAddress> keys = new ArrayList<>();
     for (BridgeAddress key : forgery.signatures().keySet()) {
-      if (!isSlashed(registry, version, key)
-          && callView(registry.bondFreeAt(key.toHex())).compareTo(now) > 0) {
+      if (!isSlashed(source, version, key)
+          && source.read(registry.bondFreeAt(key)).compareTo(now) > 0) {
         keys.add(key);
       }
     }
@@ -182,11 +180,12 @@ public final class FalseCertificates {
   }
 
   /** Returns whether a registry of the given version has slashed a key. */
-  public static boolean isSlashed(
-      StakeRegistry registry, ContractsVersion version, BridgeAddress key) throws IOException {
+  public static boolean isSlashed(DeployedChain chain, ContractsVersion version, BridgeAddress key)
+      throws IOException {
+    StakeRegistryReader registry = chain.registryReader();
     return version.has(STAKE_LIMITS)
-        ? callView(registry.isSlashed(key.toHex()))
-        : callAddressView(registry.ownerOf(key.toHex())).equals(RegistryReader.NOBODY);
+        ? chain.read(registry.isSlashed(key))
+        : chain.read(registry.ownerOf(key)).equals(RegistryReader.NOBODY);
   }
 
   /**
@@ -195,9 +194,9 @@ public final class FalseCertificates {
    */
   public boolean canBeReported() throws IOException {
     DeployedChain destination = divergence.destination();
-    return isSame(
-        callView(source.outbox().inboxAt(destination.number())),
-        destination.file().inbox().toHex());
+    return source
+        .read(source.outboxReader().inboxAt(destination.number()))
+        .equals(destination.file().inbox());
   }
 
   /**
@@ -245,7 +244,8 @@ public final class FalseCertificates {
             SIGNER_GAS * (keys.size() + 1),
             () -> slashable(forgery).stream().noneMatch(keys::contains),
             reporter.transaction(
-                registry, registry.report(forgery.attestation(), signatures.toArray())))
+                source.registry(),
+                source.registry().report(forgery.attestation(), signatures.toArray())))
         .permanent("the signers are slashed");
   }
 

@@ -1,7 +1,6 @@
 package dev.mallard.operations.evm.recovery;
 
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.model.Payout;
@@ -55,7 +54,7 @@ public final class ForgedPayouts {
     DeployedChain destination = divergence.destination();
     Hash32 cause = destination.read(destination.payouts().cause(id));
     return forged.contains(cause)
-        || (callView(destination.inbox().isVoid(divergence.source().number(), cause.toBytes()))
+        || (destination.read(destination.inboxReader().isVoid(divergence.source().number(), cause))
             && !divergence.sent().contains(cause));
   }
 

@@ -4,6 +4,7 @@ import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TokenTransfer;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
@@ -86,13 +87,13 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
 
   private static List<KeptRefund> kept(Divergence divergence, List<OutboxEntry> delivered)
       throws IOException {
-    Inbox inbox = divergence.source().inbox();
+
     List<KeptRefund> kept = new ArrayList<>();
     for (OutboxEntry entry : delivered) {
       AnswerPayload answer = new AnswerPayload(entry.payload());
       Optional<TokenTransfer> transfer = rules(divergence).tokens(answer);
       if (transfer.isPresent()
-          && SentSearch.keptUntil(inbox, divergence.destination().id(), entry).signum() > 0) {
+          && divergence.source().keptUntil(divergence.destination().id(), entry).signum() > 0) {
         TokenTransfer tokens = transfer.get();
         RsmId origin = new RsmId(tokens.homeChain());
         kept.add(new KeptRefund(answer.index(), origin, tokens.homeToken(), tokens.amount()));
@@ -116,9 +117,11 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
         .events(source.inbox(), Inbox.ANSWERRECEIVED_EVENT, divergence.destination().number())
         .all()
         .stream()
-        .map(Inbox::getAnswerReceivedEventFromLog)
-        .filter(event -> event.handled && indices.contains(event.entry.longValue()))
-        .map(event -> LogPosition.before(event.log))
+        .filter(log -> {
+          var answer = InboxReader.ANSWER_RECEIVED.decode(log);
+          return answer.handled() && indices.contains(answer.entry());
+        })
+        .map(LogPosition::before)
         .collect(Collectors.toSet());
   }
 

@@ -7,7 +7,6 @@ import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.recovery.AcceptedHistory.AcceptedEntry;
@@ -43,10 +42,9 @@ public final class Rewind {
     if (!destination.version().has(REWIND)) {
       return OptionalLong.empty();
     }
-    var recovery = ContractState.recoveryOf(destination.inbox(), divergence.source().number());
-    return recovery.isUnwinding()
-        ? OptionalLong.of(recovery.count().longValueExact())
-        : OptionalLong.empty();
+    var recovery =
+        destination.read(destination.inboxReader().recoveryOf(divergence.source().number()));
+    return recovery.isUnwinding() ? OptionalLong.of(recovery.count()) : OptionalLong.empty();
   }
 
   /**

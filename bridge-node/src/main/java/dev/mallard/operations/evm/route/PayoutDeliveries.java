@@ -1,6 +1,7 @@
 package dev.mallard.operations.evm.route;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Delayed;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
@@ -78,12 +79,12 @@ record PayoutDeliveries(DeployedChain chain, PayoutReader route, RsmId remote) {
         .stream()
         .filter(delivery -> delivery.getTransactionHash().equals(delay.transaction().toHex()))
         .findFirst()
-        .map(Inbox::getDeliveredEventFromLog)
+        .map(InboxReader.DELIVERED::decode)
         .map(bundle ->
             new Payout.Delivery(
                 new MessageId(incoming.reverse(), index),
-                bundle.firstIndex.longValueExact(),
-                bundle.count.longValueExact(),
+                bundle.firstIndex(),
+                bundle.count(),
                 block,
                 time));
   }

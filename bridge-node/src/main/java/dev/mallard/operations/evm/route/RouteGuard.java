@@ -1,9 +1,9 @@
 package dev.mallard.operations.evm.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.Contention;
+import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.WritableChain;
@@ -23,18 +23,20 @@ public final class RouteGuard {
 
   private final WritableChain chain;
   private final TokenRoute route;
+  private final TokenRouteReader reader;
   private final RsmId remote;
 
   public RouteGuard(WritableChain chain, BridgeAddress route, RsmId remote) {
     this.chain = chain;
     this.route = chain.load(TokenRoute::load, route);
+    this.reader = new TokenRouteReader(route);
     this.remote = remote;
   }
 
   /** Plans a pause of the link; no step if it is paused. */
   public Plan planPause() throws IOException {
     BigInteger other = BigInteger.valueOf(remote.value());
-    Step.Check isPaused = () -> callView(route.isPaused(other));
+    Step.Check isPaused = () -> chain.read(reader.isPaused(other));
     return plan(
         "pause route " + route.getContractAddress() + " for " + chainLabel(remote),
         route.setPaused(other, true),

@@ -1,9 +1,9 @@
 package dev.mallard.operations.evm.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.ChainTime;
@@ -45,7 +45,7 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
     }
     RouteContract contract = new RouteContract(chain, route);
     BigInteger source = BigInteger.valueOf(transfer.id().stream().source().value());
-    BigInteger fee = callView(contract.wrapper().quoteRejection(source));
+    BigInteger fee = chain.read(new TokenRouteReader(route).quoteRejection(source));
     BigInteger value = fee.multiply(FEE_MULTIPLIER);
     var call =
         contract

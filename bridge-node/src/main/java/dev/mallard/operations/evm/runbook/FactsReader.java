@@ -3,7 +3,6 @@ package dev.mallard.operations.evm.runbook;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.chain.evm.ContractsFeature.EXPIRY_STOPS_RETRIES;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.model.Payout;
@@ -144,7 +143,7 @@ public record FactsReader(
     FalseCertificates certificates = FalseCertificates.read(divergence, proofs);
     boolean canBeReported = certificates.canBeReported();
     Map<BridgeAddress, Instant> bonds = canBeReported ? certificates.slashable() : Map.of();
-    BigInteger epoch = callView(source.registry().epoch());
+    BigInteger epoch = source.read(source.registryReader().epoch());
     long trusted = divergence.accepted().state().epoch();
     boolean areSignersOut =
         !proofs.isEmpty()
@@ -170,7 +169,7 @@ public record FactsReader(
     DeployedChain sender = to.chain();
     InboxStream received = from.chain().inboxStream(sender.id());
     if (!received.isConnected()
-        || received.epoch().compareTo(callView(sender.registry().epoch())) >= 0) {
+        || received.epoch().compareTo(sender.read(sender.registryReader().epoch())) >= 0) {
       return OptionalLong.empty();
     }
     Optional<Log> begun = sender.events(sender.registry(), StakeRegistry.ACTIVATED_EVENT).newest();

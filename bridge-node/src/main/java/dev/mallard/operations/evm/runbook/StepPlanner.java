@@ -1,9 +1,7 @@
 package dev.mallard.operations.evm.runbook;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.MessageId;
-import dev.mallard.contracts.TokenBridge;
+import dev.mallard.chain.evm.internal.contracts.GuardedReader;
 import dev.mallard.operations.evm.admin.AdminCalls;
 import dev.mallard.operations.evm.admin.CouncilCall;
 import dev.mallard.operations.evm.admin.CouncilClient;
@@ -51,7 +49,7 @@ public record StepPlanner(WritableChain chain) {
    * administrator. It takes no part in a council, whose proposals one false RPC could mix up.
    */
   public Plan planOwnProlongation(RsmId remote) throws IOException {
-    if (callView(chain.bridge().admin()).equalsIgnoreCase(wallet().address())) {
+    if (chain.read(chain.bridgeReader().admin()).equals(wallet().account())) {
       for (RecoveryStep step : Runbook.precautions(SideReader.read(chain, remote))) {
         if (step.isOpen()) {
           return planOwnCall(step, PLAIN);
@@ -114,9 +112,9 @@ public record StepPlanner(WritableChain chain) {
   private Optional<Plan> planCall(RecoveryStep step, Encoder encoder) throws IOException {
     CouncilCall call = CouncilCall.named(step.call().getFirst()).orElseThrow();
     List<String> arguments = step.call().subList(1, step.call().size());
-    TokenBridge contract = Objects.requireNonNull(chain.guarded().get(call.contract()));
+    GuardedReader contract = Objects.requireNonNull(chain.guardedReaders().get(call.contract()));
     boolean isGuardians = step.action().actor() == Actor.GUARDIAN;
-    String holder = callView(isGuardians ? contract.guardian() : contract.admin());
+    String holder = chain.read(isGuardians ? contract.guardian() : contract.admin()).toHex();
     if (holder.equalsIgnoreCase(wallet().address())) {
       return Optional.of(planOwnCall(step, encoder));
     }
@@ -160,7 +158,7 @@ public record StepPlanner(WritableChain chain) {
 
   /** Returns whether the account can prolong a pause, or vote for that. */
   public boolean canProlong() throws IOException {
-    String admin = callView(chain.bridge().admin());
+    String admin = chain.read(chain.bridgeReader().admin()).toHex();
     Optional<CouncilClient> council = CouncilClient.at(chain, admin);
     return (council.isPresent()
             ? council.get().isValidator(wallet())

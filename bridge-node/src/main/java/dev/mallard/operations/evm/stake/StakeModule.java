@@ -2,10 +2,10 @@ package dev.mallard.operations.evm.stake;
 
 import static dev.mallard.operations.evm.client.ContractViews.tryRead;
 
+import dev.mallard.chain.evm.internal.contracts.StakeAdapterReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.evm.internal.contracts.StakingReader;
 import dev.mallard.chain.evm.internal.contracts.View;
-import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.Wallet;
@@ -34,16 +34,6 @@ public record StakeModule(BridgeAddress address, Source source) {
             new StakeModule(address, recognize(views.chain(), address, registry.contract())));
   }
 
-  /**
-   * Like {@link #of(ContractViews, StakeRegistryReader)}, for a wrapper's contract at the newest
-   * block.
-   */
-  public static Optional<StakeModule> of(ChainClient chain, StakeRegistry registry)
-      throws IOException {
-    BridgeAddress address = BridgeAddress.fromHex(registry.getContractAddress());
-    return of(ContractViews.latest(chain), new StakeRegistryReader(address));
-  }
-
   private static Source recognize(ChainClient chain, BridgeAddress module, BridgeAddress registry)
       throws IOException {
     String code = chain.code(module.toHex());
@@ -51,9 +41,9 @@ public record StakeModule(BridgeAddress address, Source source) {
       return new CosmosSource(chain);
     }
     ContractViews views = ContractViews.latest(chain);
-    StakingReader adapter = new StakingReader(module);
+    StakeAdapterReader adapter = new StakeAdapterReader(module);
     // An adapter that serves another registry would tombstone and limit keys there, not here.
-    View<BridgeAddress> served = adapter.address("registry");
+    View<BridgeAddress> served = adapter.registry();
     if (isRuntimeOf(code, "SonicStake") && views.read(served).equals(registry)) {
       return new SonicSource(chain);
     }
@@ -61,7 +51,7 @@ public record StakeModule(BridgeAddress address, Source source) {
       return new QbftHeaderSource(chain);
     }
     if (isRuntimeOf(code, "QbftContractStake") && views.read(served).equals(registry)) {
-      return new QbftContractSource(chain, views.read(adapter.address("validatorContract")));
+      return new QbftContractSource(chain, views.read(adapter.validatorContract()));
     }
     return new CustomSource(chain, module, List.of());
   }

@@ -1,10 +1,10 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 import org.web3j.abi.TypeEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.protocol.core.methods.response.Log;
-import org.web3j.utils.Numeric;
 
 /**
  * Moves wrapped tokens to a bridge's successor with one transfer by the user. That transfer (the
@@ -86,7 +85,7 @@ public final class Migration {
     Optional<BridgeAddress> minted =
         new DeployedChain(bridges.newHolder(), bridges.holder().chain())
             .wrapped(bridges.origin().number(), original);
-    if (minted.isEmpty() || !callView(successor.bridge().isHome(original.toHex()))) {
+    if (minted.isEmpty() || !successor.read(successor.bridgeReader().isHome(original))) {
       throw new IOException(
           "the successor does not support token "
               + original.toHex()
@@ -216,13 +215,10 @@ public final class Migration {
       } else if (isReleased
           && EventLogs.isOf(log, bridges.newOrigin().bridge(), TokenBridge.TRANSFERSENT_EVENT)) {
         return new MessageId(
-            new StreamId(bridges.newOrigin().id(), bridges.newHolder().id()), index(log));
+            new StreamId(bridges.newOrigin().id(), bridges.newHolder().id()),
+            TokenBridgeReader.TRANSFER_DEPARTED.decode(log).index());
       }
     }
     throw new IOException("transaction " + transaction + " shows no transfer on the successor");
-  }
-
-  private static long index(Log log) {
-    return Numeric.toBigInt(log.getTopics().get(2)).longValueExact();
   }
 }

@@ -1,8 +1,8 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.contracts.MigratorReader;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
@@ -81,7 +81,7 @@ public final class MigratorContract {
 
   /** Returns the unused fees that the user has prepaid to the Migrator contract, in wei. */
   public BigInteger prepaid() throws IOException {
-    return callView(contract.feeBalance(origin.wallet().address()));
+    return origin.read(new MigratorReader(address()).feeBalance(origin.wallet().account()));
   }
 
   /**

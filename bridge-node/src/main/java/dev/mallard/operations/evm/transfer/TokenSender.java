@@ -1,13 +1,15 @@
 package dev.mallard.operations.evm.transfer;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.internal.contracts.Departure;
+import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
+import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
+import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
+import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.contracts.BridgedToken;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.contracts.TokenRoute;
-import dev.mallard.operations.evm.client.ContractState;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.evm.client.EventLogs;
@@ -67,20 +69,16 @@ public record TokenSender(DeployedChain source) {
 
   /** Returns the bridge's current fee for a transfer, in wei. */
   public BigInteger fee(RsmId destination, long callGas, long dataBytes) throws IOException {
-    return callView(
-        source
-            .bridge()
-            .quote(
-                BigInteger.valueOf(destination.value()),
-                BigInteger.valueOf(callGas),
-                BigInteger.valueOf(dataBytes)));
+    return source.read(
+        source.bridgeReader().quote(BigInteger.valueOf(destination.value()), callGas, dataBytes));
   }
 
   /** Returns the current fee of a transfer's TokenBridge or route, in wei. */
   BigInteger fee(TransferRequest request, long callGas, long dataBytes) throws IOException {
     return request.route().isEmpty()
         ? fee(request.to(), callGas, dataBytes)
-        : callView(route(request).quote(BigInteger.valueOf(request.to().value())));
+        : source.read(
+            new TokenRouteReader(carrier(request)).quote(BigInteger.valueOf(request.to().value())));
   }
 
   private TokenRoute route(TransferRequest request) {
@@ -100,7 +98,8 @@ public record TokenSender(DeployedChain source) {
     // Only a token that leaves its origin chain is locked in escrow. A wrapped token is burnt.
     boolean needsApproval =
         !request.isNativeToken()
-            && ContractState.homeOf(source.bridge(), request.token().toHex())
+            && source
+                .read(source.bridgeReader().homeOf(request.token()))
                 .chain()
                 .equals(source.number());
     return plan(request, destination, needsApproval);
@@ -181,15 +180,13 @@ public record TokenSender(DeployedChain source) {
     List<BridgeAddress> carriers = new ArrayList<>(source.file().applications().routes());
     carriers.add(source.file().bridge());
     return logs(receipt, carriers, TokenBridge.TRANSFERSENT_EVENT)
-        .map(TokenBridge::getTransferSentEventFromLog)
-        .map(event -> sent(event.log, receipt, event.destination, event.index, event.sender))
+        .map(log -> sent(log, receipt, TokenBridgeReader.TRANSFER_DEPARTED.decode(log)))
         .toList();
   }
 
   private List<SentTransfer> boughtIn(TransactionReceipt receipt) {
     return logs(receipt, source.file().applications().gasPools(), GasPool.GASBOUGHT_EVENT)
-        .map(GasPool::getGasBoughtEventFromLog)
-        .map(event -> sent(event.log, receipt, event.destination, event.index, event.buyer))
+        .map(log -> sent(log, receipt, GasPoolReader.GAS_BOUGHT.decode(log)))
         .toList();
   }
 
@@ -200,17 +197,12 @@ public record TokenSender(DeployedChain source) {
             log -> contracts.stream().anyMatch(contract -> EventLogs.isOf(log, contract, event)));
   }
 
-  private SentTransfer sent(
-      Log log,
-      TransactionReceipt receipt,
-      BigInteger destination,
-      BigInteger index,
-      String sender) {
+  private SentTransfer sent(Log log, TransactionReceipt receipt, Departure event) {
     return new SentTransfer(
         new MessageId(
-            new StreamId(source.id(), new RsmId(destination.longValueExact())),
-            index.longValueExact()),
-        BridgeAddress.fromHex(sender),
+            new StreamId(source.id(), new RsmId(event.destination().longValueExact())),
+            event.index()),
+        event.sender(),
         receipt.getTransactionHash(),
         Optional.empty(),
         source.file().applications().routes().contains(BridgeAddress.fromHex(log.getAddress())));
@@ -221,7 +213,8 @@ public record TokenSender(DeployedChain source) {
     BridgedToken token = source.token(request.token());
     String spender = carrier(request).toHex();
     String name = request.route().isEmpty() ? "TokenBridge" : "route";
-    BigInteger allowance = callView(token.allowance(sender.toHex(), spender));
+    BigInteger allowance =
+        source.read(new Erc20Reader(request.token()).allowance(sender, carrier(request)));
     if (allowance.compareTo(request.amount()) >= 0) {
       return List.of();
     }

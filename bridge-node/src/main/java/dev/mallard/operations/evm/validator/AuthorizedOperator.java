@@ -1,17 +1,16 @@
 package dev.mallard.operations.evm.validator;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.callViewIfImplemented;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.contracts.StakeAdapterReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.contracts.SonicStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.stake.StakeModule;
@@ -30,12 +29,11 @@ import org.web3j.utils.Numeric;
  * A chain validator's account in a stake adapter, controlled by an owner that the validator has
  * authorized.
  *
- * @param adapter a wrapper for any adapter, because all inherit the functions that are used here
  * @param planSetup the step that submits the authorization, unless it is in force already
  */
 public record AuthorizedOperator(
     Wallet wallet,
-    SonicStake adapter,
+    StakeAdapterReader adapter,
     BridgeAddress validator,
     BridgeAddress address,
     List<Step> planSetup)
@@ -60,8 +58,9 @@ public record AuthorizedOperator(
       Optional<Authorization> authorization)
       throws IOException {
     ChainClient chain = wallet.chain();
-    StakeRegistry registry = chain.load(StakeRegistry::load, registryAddress.toHex());
-    Optional<StakeModule> module = StakeModule.of(chain, registry);
+    ContractViews views = ContractViews.latest(chain);
+    StakeRegistryReader registry = new StakeRegistryReader(registryAddress);
+    Optional<StakeModule> module = StakeModule.of(views, registry);
     if (module.isEmpty() || !module.get().hasValidatorAccounts()) {
       if (authorization.isPresent()) {
         throw new IOException(
@@ -71,7 +70,7 @@ public record AuthorizedOperator(
       }
       return new Direct(wallet);
     }
-    SonicStake adapter = chain.load(SonicStake::load, module.get().address().toHex());
+    StakeAdapterReader adapter = new StakeAdapterReader(module.get().address());
     BridgeAddress validator;
     List<Step> setup;
     if (authorization.isPresent()) {
@@ -79,16 +78,16 @@ public record AuthorizedOperator(
       validator = authorization.get().validator();
       setup = planAuthorization(adapter, wallet, authorization.get());
     } else {
-      BridgeAddress registrant = callAddressView(registry.ownerOf(key.toHex()));
+      BridgeAddress registrant = views.read(registry.ownerOf(key));
       if (registrant.equals(RegistryReader.NOBODY)) {
         return new Direct(wallet); // Registration explains that the key is tombstoned.
       }
       validator =
           registrant.equals(BridgeAddress.ZERO)
               ? BridgeAddress.fromHex(wallet.address())
-              : callAddressView(adapter.validatorOf(registrant.toHex()));
+              : views.read(adapter.validatorOf(registrant));
       if (registrant.equals(BridgeAddress.ZERO)
-          && callView(adapter.weightOf(validator.toHex())).signum() == 0) {
+          && views.read(adapter.weightOf(validator)).signum() == 0) {
         throw new IOException(
             module
                 .get()
@@ -104,7 +103,7 @@ public record AuthorizedOperator(
       setup = planWithoutFile(adapter, wallet, validator);
     }
     return new AuthorizedOperator(
-        wallet, adapter, validator, callAddressView(adapter.accountOf(validator.toHex())), setup);
+        wallet, adapter, validator, views.read(adapter.accountOf(validator)), setup);
   }
 
   private static void requireMatch(
@@ -131,11 +130,13 @@ public record AuthorizedOperator(
   }
 
   private static List<Step> planAuthorization(
-      SonicStake adapter, Wallet wallet, Authorization authorization) throws IOException {
+      StakeAdapterReader adapter, Wallet wallet, Authorization authorization) throws IOException {
     BigInteger issuedAt = BigInteger.valueOf(authorization.issuedAt());
-    var inForce = ContractState.authorizationOf(adapter, authorization.validator().toHex());
+    var inForce =
+        ContractViews.latest(wallet.chain())
+            .read(adapter.authorizations(authorization.validator()));
     boolean isNewer = issuedAt.compareTo(inForce.issuedAt()) > 0;
-    if (isSame(inForce.owner(), wallet.address())
+    if (inForce.owner().equals(wallet.account())
         && (!isNewer || authorization.signature().isEmpty())) {
       return List.of();
     }
@@ -145,7 +146,7 @@ public record AuthorizedOperator(
           "validator "
               + authorization.validator().toHex()
               + " has since authorized the owner "
-              + inForce.owner()
+              + inForce.owner().toHex()
               + ". That authorization is dated "
               + inForceDate
               + ", and this one is dated "
@@ -168,9 +169,9 @@ public record AuthorizedOperator(
 
   /** A wallet that is not the owner yet can authorize itself only if it is the validator. */
   private static List<Step> planWithoutFile(
-      SonicStake adapter, Wallet wallet, BridgeAddress validator) throws IOException {
-    var inForce = ContractState.authorizationOf(adapter, validator.toHex());
-    if (isSame(inForce.owner(), wallet.address())) {
+      StakeAdapterReader adapter, Wallet wallet, BridgeAddress validator) throws IOException {
+    var inForce = ContractViews.latest(wallet.chain()).read(adapter.authorizations(validator));
+    if (inForce.owner().equals(wallet.account())) {
       return List.of();
     }
     if (!isSame(validator.toHex(), wallet.address())) {
@@ -178,7 +179,7 @@ public record AuthorizedOperator(
           "validator "
               + validator.toHex()
               + " has authorized the owner "
-              + inForce.owner()
+              + inForce.owner().toHex()
               + ": give that account's key with --key, or first submit a new authorization with"
               + " `mallard validator join --authorization FILE` (rotate-key has that option too)");
     }
@@ -188,15 +189,17 @@ public record AuthorizedOperator(
   }
 
   private static Step authorize(
-      SonicStake adapter,
+      StakeAdapterReader adapter,
       Wallet wallet,
       BridgeAddress validator,
       BigInteger issuedAt,
       byte[] signature) {
+    SonicStake contract = wallet.chain().load(SonicStake::load, adapter.contract().toHex());
     Step.Check isInForce =
         () -> {
-          var inForce = ContractState.authorizationOf(adapter, validator.toHex());
-          return isSame(inForce.owner(), wallet.address())
+          var inForce =
+              ContractViews.latest(wallet.chain()).read(adapter.authorizations(validator));
+          return inForce.owner().equals(wallet.account())
               && inForce.issuedAt().compareTo(issuedAt) >= 0;
         };
     return new Step(
@@ -205,22 +208,23 @@ public record AuthorizedOperator(
         isInForce,
         wallet
             .transaction(
-                adapter,
-                adapter.authorize(validator.toHex(), wallet.address(), issuedAt, signature))
+                contract,
+                contract.authorize(validator.toHex(), wallet.address(), issuedAt, signature))
             .unlessPreempted(isInForce));
   }
 
   /** The account has no stake before its first authorization, so this asks for the validator's. */
   @Override
   public Optional<BigInteger> stakeIn(StakeModule module) throws IOException {
-    return callViewIfImplemented(adapter.weightOf(validator.toHex()));
+    return ContractViews.latest(wallet.chain()).readIfImplemented(adapter.weightOf(validator));
   }
 
   @Override
   public EvmCall transaction(StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
+    SonicStake contract = wallet.chain().load(SonicStake::load, adapter.contract().toHex());
     byte[] data = Numeric.hexStringToByteArray(call.encodeFunctionCall());
     return wallet
-        .transaction(adapter, value, adapter.execute(validator.toHex(), data))
+        .transaction(contract, value, contract.execute(validator.toHex(), data))
         .costing(Step.Cost.UNKNOWN)
         .endingBatch();
   }

@@ -1,14 +1,11 @@
 package dev.mallard.operations.evm.validator;
 
 import static dev.mallard.chain.evm.ContractsFeature.DELIVERY_FEES;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.Outbox;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.operations.evm.client.ChainClient;
-import dev.mallard.operations.evm.client.ContractState;
-import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.evm.client.RefusedException;
@@ -41,8 +38,8 @@ public final class FeeAccount {
   private static final int VALIDATORS_MAX = 700;
 
   private final DeployedChain remote;
-  private final Inbox inbox;
-  private final Outbox outbox;
+  private final InboxReader inbox;
+  private final OutboxReader outbox;
   private final boolean paysDeliveries;
   private final BigInteger localChain;
   private final BridgeAddress key;
@@ -61,8 +58,8 @@ public final class FeeAccount {
    */
   public FeeAccount(DeployedChain remote, RsmId localChain, BridgeAddress key) throws IOException {
     this.remote = remote;
-    this.inbox = remote.inbox();
-    this.outbox = remote.outbox();
+    this.inbox = remote.inboxReader();
+    this.outbox = remote.outboxReader();
     this.localChain = BigInteger.valueOf(localChain.value());
     this.key = key;
     this.paysDeliveries = remote.version().has(DELIVERY_FEES);
@@ -104,7 +101,7 @@ public final class FeeAccount {
 
   private Optional<EpochFees> read(long number) throws IOException {
     BigInteger epoch = BigInteger.valueOf(number);
-    BigInteger shared = callView(outbox.feesEarned(localChain, epoch));
+    BigInteger shared = remote.read(outbox.feesEarned(localChain, epoch));
     // Part of every fee is shared by stake. If that shared total is zero, the epoch is taken to
     // have no fees, not even for deliveries.
     Optional<Row> validator = shared.signum() == 0 ? Optional.empty() : findKey(epoch);
@@ -113,15 +110,14 @@ public final class FeeAccount {
     }
     int index = validator.get().index();
     BigInteger share = shared.multiply(validator.get().stake()).divide(validator.get().total());
-    BigInteger paid = callView(outbox.feesPaid(localChain, epoch, key.toHex()));
+    BigInteger paid = remote.read(outbox.feesPaid(localChain, epoch, key));
     if (!paysDeliveries) {
       BigInteger due = share.subtract(paid).max(BigInteger.ZERO);
       return Optional.of(new EpochFees(number, index, share, paid, BigInteger.ZERO, due));
     }
-    BigInteger unpaid = callView(outbox.deliveryFees(localChain, epoch, key.toHex()));
-    BigInteger claimed = callView(outbox.deliveryFeesPaid(localChain, epoch, key.toHex()));
-    BigInteger due =
-        ContractState.feesDue(outbox, localChain, epoch, BigInteger.valueOf(index)).due();
+    BigInteger unpaid = remote.read(outbox.deliveryFees(localChain, epoch, key));
+    BigInteger claimed = remote.read(outbox.deliveryFeesPaid(localChain, epoch, key));
+    BigInteger due = remote.read(outbox.feesDue(localChain, epoch, index));
     return Optional.of(
         new EpochFees(number, index, share, paid.add(claimed), unpaid.add(claimed), due));
   }
@@ -166,11 +162,10 @@ public final class FeeAccount {
    */
   private Optional<Row> row(BigInteger epoch, int index) throws IOException {
     try {
-      var row = ContractState.validatorAt(inbox, localChain, epoch, BigInteger.valueOf(index));
-      return Optional.of(row.key())
-          .filter(ContractViews::isNonZero)
-          .map(BridgeAddress::fromHex)
-          .map(found -> new Row(index, found, row.stake(), row.total()));
+      InboxReader.Seat seat = remote.read(inbox.validatorAt(localChain, epoch, index));
+      return seat.key().equals(BridgeAddress.ZERO)
+          ? Optional.empty()
+          : Optional.of(new Row(index, seat.key(), seat.stake(), seat.total()));
     } catch (RefusedException noSet) {
       return Optional.empty();
     }
@@ -191,9 +186,13 @@ public final class FeeAccount {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();
       Work pay =
           payer.transaction(
-              outbox,
-              outbox.payFees(
-                  localChain, BigInteger.valueOf(fees.epoch()), BigInteger.valueOf(fees.index())));
+              remote.outbox(),
+              remote
+                  .outbox()
+                  .payFees(
+                      localChain,
+                      BigInteger.valueOf(fees.epoch()),
+                      BigInteger.valueOf(fees.index())));
       // Another account may have claimed the fees since the plan was shown.
       steps.add(
           new Step(

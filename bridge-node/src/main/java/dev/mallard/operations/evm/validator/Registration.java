@@ -1,18 +1,15 @@
 package dev.mallard.operations.evm.validator;
 
-import static dev.mallard.operations.evm.client.ContractViews.callAddressView;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
-import static dev.mallard.operations.evm.client.ContractViews.isNonZero;
-import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.KeyProof;
 import dev.mallard.chain.evm.RegistryReader;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
-import dev.mallard.operations.evm.client.ContractState;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.stake.Source;
@@ -44,6 +41,8 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  */
 public final class Registration implements RegistryPlanner {
   private final StakeRegistry registry;
+  private final StakeRegistryReader reader;
+  private final ContractViews views;
   private final ChainClient chain;
   private final Operator operator;
   private final Wallet owner;
@@ -66,6 +65,8 @@ public final class Registration implements RegistryPlanner {
     this.owner = operator.wallet();
     this.chain = owner.chain();
     this.registry = chain.load(StakeRegistry::load, registry.toHex());
+    this.reader = new StakeRegistryReader(registry);
+    this.views = ContractViews.latest(chain);
     this.key = key;
   }
 
@@ -145,14 +146,13 @@ public final class Registration implements RegistryPlanner {
   @Override
   public void requireUnused(BridgeAddress candidate, Consumer<String> progress) throws IOException {
     if (!withKey(candidate).isRegistered()) {
-      new KeyReuse(chain, BridgeAddress.fromHex(registry.getContractAddress()), progress)
-          .requireSafe(candidate);
+      new KeyReuse(chain, reader.contract(), progress).requireSafe(candidate);
     }
   }
 
   /** Returns the same owner's membership for another key. */
   private Registration withKey(BridgeAddress other) {
-    return new Registration(BridgeAddress.fromHex(registry.getContractAddress()), operator, other);
+    return new Registration(reader.contract(), operator, other);
   }
 
   private static List<Step> after(List<Step> first, Step... steps) {
@@ -167,7 +167,7 @@ public final class Registration implements RegistryPlanner {
 
   /** Returns the steps that bring the stake module's copy of its source up to date. */
   private List<Step> planRefresh() throws IOException {
-    Optional<StakeModule> module = StakeModule.of(chain, registry);
+    Optional<StakeModule> module = StakeModule.of(views, reader);
     return module.isEmpty() ? List.of() : module.get().planRefresh(owner);
   }
 
@@ -176,7 +176,7 @@ public final class Registration implements RegistryPlanner {
    * has too little stake for the operator, or the operator has another key or is tombstoned.
    */
   private void requireJoinable() throws IOException {
-    BridgeAddress bound = callAddressView(registry.keyOf(operator.address().toHex()));
+    BridgeAddress bound = views.read(reader.keyOf(operator.address()));
     if (bound.equals(RegistryReader.NOBODY)) {
       throw new IOException(
           "this validator is tombstoned (permanently excluded), because one of its bridge keys"
@@ -228,7 +228,7 @@ public final class Registration implements RegistryPlanner {
   }
 
   private IOException tooLittleStakeError(BigInteger stake) throws IOException {
-    StakeModule module = StakeModule.of(chain, registry).orElseThrow();
+    StakeModule module = StakeModule.of(views, reader).orElseThrow();
     if (operator instanceof AuthorizedOperator account) {
       Optional<String> exclusion = module.exclusionOf(account.validator());
       if (exclusion.isPresent()) {
@@ -264,7 +264,7 @@ public final class Registration implements RegistryPlanner {
     if (isRegistered() && isReplaced()) {
       throw replacedKeyError();
     }
-    long leftFrom = callView(registry.leftFrom(key.toHex())).longValueExact();
+    long leftFrom = views.read(reader.leftFrom(key)).longValueExact();
     boolean isTopUp = !hasStakingModule() && bond.compareTo(own.bonded()) > 0;
     boolean bringsStake =
         outlook.traits().exemptsReturningBonds()
@@ -273,9 +273,8 @@ public final class Registration implements RegistryPlanner {
     if (outlook.epoch() > 0
         && bringsStake
         && outlook.limits().filter(StakeLimits::needsAdmission).isPresent()
-        && !callView(registry.isAdmitted(operator.address().toHex()))) {
-      boolean hasCouncil =
-          DeployedChain.hasCouncil(BridgeAddress.fromHex(registry.getContractAddress()), chain);
+        && !views.read(reader.isAdmitted(operator.address()))) {
+      boolean hasCouncil = DeployedChain.hasCouncil(reader.contract(), chain);
       throw new IOException(
           chainLabel(chain.chainId())
               + " accepts only owners that its administrator has admitted: ask "
@@ -286,7 +285,7 @@ public final class Registration implements RegistryPlanner {
               + operator.address().toHex()
               + " true`, and repeat this command once that call has executed");
     }
-    long validatorsMax = callView(registry.validatorsMax()).longValueExact();
+    long validatorsMax = views.read(reader.validatorsMax());
     return BondPlan.of(outlook, own, bond, bondMin(), validatorsMax, leftFrom);
   }
 
@@ -364,8 +363,8 @@ public final class Registration implements RegistryPlanner {
   }
 
   private boolean isAwake() throws IOException {
-    BigInteger since = ChainTime.newest(chain).subtract(callView(registry.AWAKE_SECONDS()));
-    return ContractState.nodeOf(registry, key.toHex()).awakeAt().compareTo(since) > 0;
+    BigInteger since = ChainTime.newest(chain).subtract(views.read(reader.awakeSeconds()));
+    return BigInteger.valueOf(views.read(reader.nodes(key)).awakeAt()).compareTo(since) > 0;
   }
 
   /**
@@ -381,7 +380,7 @@ public final class Registration implements RegistryPlanner {
       throw new IOException(
           replaced + ": give the current key with --old-key; `mallard validator status` lists it");
     }
-    BridgeAddress current = callAddressView(registry.keyOf(operator.address().toHex()));
+    BridgeAddress current = views.read(reader.keyOf(operator.address()));
     if (current.equals(RegistryReader.NOBODY)) {
       throw new IOException(replaced + ", and this validator is tombstoned (permanently excluded)");
     }
@@ -403,7 +402,7 @@ public final class Registration implements RegistryPlanner {
                 : "withdraw the bond of " + key.toHex(),
             () -> !isRegistered(),
             transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
-    Step block = ChainTime.planBlockAt(owner, callView(registry.bondFreeAt(key.toHex())));
+    Step block = ChainTime.planBlockAt(owner, views.read(reader.bondFreeAt(key)));
     return plan(BigInteger.ZERO, List.of(block, withdraw));
   }
 
@@ -440,7 +439,7 @@ public final class Registration implements RegistryPlanner {
 
   /** Returns the registry's minimum bond. */
   public BigInteger bondMin() throws IOException {
-    return callView(registry.bondMin());
+    return views.read(reader.bondMin());
   }
 
   /**
@@ -448,12 +447,12 @@ public final class Registration implements RegistryPlanner {
    * registry.
    */
   public boolean hasStakingModule() throws IOException {
-    return isNonZero(callView(registry.stakeModule()));
+    return !views.read(reader.stakeModule()).equals(BridgeAddress.ZERO);
   }
 
   /** Returns the owner's stake in the staking module, in wei. */
   private BigInteger moduleStake() throws IOException {
-    StakeModule module = StakeModule.of(chain, registry).orElseThrow();
+    StakeModule module = StakeModule.of(views, reader).orElseThrow();
     return operator
         .stakeIn(module)
         .orElseThrow(() ->
@@ -467,7 +466,7 @@ public final class Registration implements RegistryPlanner {
 
   private boolean isReplaced() throws IOException {
     return hasStakingModule()
-        ? !isSame(callView(registry.keyOf(operator.address().toHex())), key.toHex())
+        ? !views.read(reader.keyOf(operator.address())).equals(key)
         : bonded().signum() == 0;
   }
 
@@ -476,21 +475,18 @@ public final class Registration implements RegistryPlanner {
    * wei. The amount remains after the key has left.
    */
   public BigInteger bonded() throws IOException {
-    return ContractState.linkOf(registry, key.toHex()).stake();
+    return views.read(reader.links(key)).stake();
   }
 
   /** Returns whether the key is a candidate for future epochs. */
   private boolean isListed() throws IOException {
-    return isNonZero(ContractState.linkOf(registry, key.toHex()).next());
+    return views.read(reader.links(key)).isListed();
   }
 
   private byte[] proof(BridgeSigner signer) {
     byte[] text =
         KeyProof.text(
-            new RsmId(chain.chainId()),
-            BridgeAddress.fromHex(registry.getContractAddress()),
-            operator.address(),
-            signer.address());
+            new RsmId(chain.chainId()), reader.contract(), operator.address(), signer.address());
     return signer.sign(text).compact().toArray();
   }
 
@@ -500,7 +496,7 @@ public final class Registration implements RegistryPlanner {
    * @throws IOException if another account has registered the key, or the key is tombstoned
    */
   public boolean isRegistered() throws IOException {
-    BridgeAddress registrant = callAddressView(registry.ownerOf(key.toHex()));
+    BridgeAddress registrant = views.read(reader.ownerOf(key));
     if (registrant.equals(BridgeAddress.ZERO)) {
       return false;
     }
@@ -531,11 +527,8 @@ public final class Registration implements RegistryPlanner {
   }
 
   private boolean hasEndpoint(Endpoint endpoint) throws IOException {
-    List<?> listed = callView(registry.candidates());
-    return listed.stream()
-        .map(StakeRegistry.Validator.class::cast)
-        .anyMatch(validator ->
-            BridgeAddress.fromHex(validator.bridgeKey).equals(key)
-                && validator.endpoint.equals(endpoint.toString()));
+    return views.read(reader.listings()).stream()
+        .anyMatch(listing ->
+            listing.member().key().equals(key) && listing.endpoint().equals(endpoint.toString()));
   }
 }

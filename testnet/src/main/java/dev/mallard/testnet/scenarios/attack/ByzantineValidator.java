@@ -1,7 +1,7 @@
 package dev.mallard.testnet.scenarios.attack;
 
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
-import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.contracts.Outbox;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.commands.deploy;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Accounts.tokens;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;

@@ -1,7 +1,7 @@
 package dev.mallard.testnet.commands.governance;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Cli.mallard;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

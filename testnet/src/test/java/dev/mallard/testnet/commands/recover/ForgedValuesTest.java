@@ -4,6 +4,7 @@ import static dev.mallard.testnet.harness.BridgedChain.NATIVE;
 import static dev.mallard.testnet.harness.ChainPair.VALIDATOR;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertAll;
@@ -23,10 +24,10 @@ import dev.mallard.chain.evm.EvmOptions;
 import dev.mallard.chain.evm.FeeOptions;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.RpcLimits;
+import dev.mallard.chain.evm.internal.contracts.InboxReader;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.chainfile.ChainFile;
-import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
@@ -327,7 +328,9 @@ final class ForgedValuesTest {
     int kept = 0;
     for (Inbox.Entry response : responses.subList(responses.size() - 3, responses.size())) {
       OutboxEntry entry = sent(bridge.b, FORGED, response.index.longValue());
-      kept += SentSearch.keptUntil(origin.inbox(), FORGED.source(), entry).signum();
+      kept +=
+          callView(origin.inbox().kept(InboxReader.keyOf(FORGED.source(), entry).toBytes()))
+              .signum();
     }
     assertEquals(1, kept);
     bridge.run("claim").succeeds().omits("The refund of");

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.commands.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;

@@ -1,8 +1,8 @@
 package dev.mallard.testnet.commands.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static dev.mallard.testnet.harness.contract.ListedContracts.ETHER;
 import static dev.mallard.testnet.harness.contract.ListedContracts.LARGE;
 import static dev.mallard.testnet.harness.contract.ListedContracts.link;

@@ -1,6 +1,5 @@
 package dev.mallard.testnet.commands.route;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
 import static dev.mallard.testnet.commands.route.RouteNodes.BOB;
 import static dev.mallard.testnet.commands.route.RouteNodes.RECEIVED;
 import static dev.mallard.testnet.commands.route.RouteNodes.SENT;
@@ -10,6 +9,7 @@ import static dev.mallard.testnet.commands.route.RouteNodes.search;
 import static dev.mallard.testnet.commands.route.RouteNodes.statusOf;
 import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.TWO;

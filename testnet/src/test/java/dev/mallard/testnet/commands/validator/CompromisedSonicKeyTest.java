@@ -11,7 +11,9 @@ import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.contracts.SonicStake;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.deploy.DeploymentCheck;
 import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.operations.family.model.guide.StakeSource;
@@ -89,7 +91,12 @@ final class CompromisedSonicKeyTest {
           "anvil_setCode", chain.registry().stakeModule().send(), chain.client.code(released));
       assertEquals(
           StakeSource.SONIC_SFC,
-          StakeModule.of(chain.client, chain.registry()).orElseThrow().source().kind());
+          StakeModule.of(
+                  ContractViews.latest(chain.client),
+                  new StakeRegistryReader(chain.file().registry()))
+              .orElseThrow()
+              .source()
+              .kind());
       assertContains(DeploymentCheck.run(chain.deployed()).toString(), WEAKNESS);
     }
 

@@ -21,11 +21,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.contracts.CosmosStaking;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
+import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.deploy.DeploymentCheck;
@@ -403,7 +405,11 @@ final class StakeSourceCommandsTest {
       chain.rpc.order("anvil_setCode", STUB.toHex(), chain.client.code(released));
       assertEquals(
           new CosmosSource(chain.client),
-          StakeModule.of(chain.client, chain.registry()).orElseThrow().source());
+          StakeModule.of(
+                  ContractViews.latest(chain.client),
+                  new StakeRegistryReader(chain.file().registry()))
+              .orElseThrow()
+              .source());
     }
   }
 

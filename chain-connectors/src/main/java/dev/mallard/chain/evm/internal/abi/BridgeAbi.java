@@ -6,7 +6,9 @@ import dev.mallard.contracts.Council;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.Inbox;
+import dev.mallard.contracts.Migrator;
 import dev.mallard.contracts.Outbox;
+import dev.mallard.contracts.QbftContractStake;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.contracts.TokenBridge;
@@ -79,9 +81,15 @@ public final class BridgeAbi {
   public static final Gateway GATEWAY = Gateway.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
   public static final Council COUNCIL = Council.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
+  public static final Migrator MIGRATOR = Migrator.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+
   /** Encodes the calls of any ERC-20 token. */
   public static final BridgedToken TOKEN =
       BridgedToken.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
+
+  /** Encodes the calls that all stake adapters inherit, and those of the QBFT contract adapter. */
+  public static final QbftContractStake ADAPTER =
+      QbftContractStake.load(ZERO_ADDRESS, OFFLINE, NO_SENDER, NO_GAS);
 
   /** Encodes calls of the QBFT header adapter. */
   public static final QbftHeaderStake HEADER_STAKE =

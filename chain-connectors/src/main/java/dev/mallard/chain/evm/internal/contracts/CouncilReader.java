@@ -34,6 +34,9 @@ public record CouncilReader(BridgeAddress contract) {
   /** A key gave or withdrew its approval, which left the proposal with this {@code readyAt}. */
   public record Vote(long id, BridgeAddress key, boolean agrees, BigInteger readyAt) {}
 
+  /** The stake that approves a proposal, and the stake that it needs. */
+  public record Support(BigInteger stake, BigInteger needed) {}
+
   public View<BridgeAddress> registry() {
     return View.address(contract, COUNCIL.registry());
   }
@@ -54,6 +57,13 @@ public record CouncilReader(BridgeAddress contract) {
   public View<Proposal> proposal(long id) {
     return new View<>(
         contract, COUNCIL.proposal(BigInteger.valueOf(id)), result -> proposalIn(result.tuple(0)));
+  }
+
+  public View<Support> support(long id) {
+    return new View<>(
+        contract,
+        COUNCIL.support(BigInteger.valueOf(id)),
+        fields -> new Support(fields.unsigned(0, 256), fields.unsigned(1, 256)));
   }
 
   public View<Boolean> agrees(long id, BridgeAddress key) {

@@ -2,11 +2,22 @@ package dev.mallard.chain.evm.internal.contracts;
 
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.GAS_POOL;
 
+import dev.mallard.contracts.GasPool;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;
 
 /** The views of a gas pool. Amounts are in wei. */
 public record GasPoolReader(BridgeAddress contract) {
+
+  public static final EventType<Peer> PEER_SET =
+      new EventType<>(
+          GasPool.PEERSET_EVENT,
+          log -> new Peer(log.topic(1).unsigned(0, 64), log.data().address(0)));
+
+  public static final EventType<Departure> GAS_BOUGHT = Departure.of(GasPool.GASBOUGHT_EVENT);
+
+  /** The pool was linked with a remote chain's pool. */
+  public record Peer(BigInteger chain, BridgeAddress pool) {}
 
   /** The price of a remote chain's native token, which is valid until a time in seconds. */
   public record Offer(BigInteger rate, BigInteger expiresAt) {}

@@ -26,4 +26,9 @@ public interface GuardedReader {
   default View<BigInteger> pausedUntil(BigInteger remote) {
     return View.unsigned(contract(), BRIDGE.pausedUntil(remote), 256);
   }
+
+  /** Reads for how long a pause lasts, in seconds. */
+  default View<BigInteger> pauseSecondsMax() {
+    return View.unsigned(contract(), BRIDGE.PAUSE_SECONDS_MAX(), 256);
+  }
 }

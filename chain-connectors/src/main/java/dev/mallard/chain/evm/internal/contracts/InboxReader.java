@@ -84,6 +84,13 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
    */
   public record Answer(long index, int outcome, Bytes answer, boolean handled, long entry) {}
 
+  /**
+   * One place in a validator set. The key is zero beyond the set's end.
+   *
+   * @param total the stake of the whole set
+   */
+  public record Seat(BridgeAddress key, BigInteger stake, BigInteger total) {}
+
   /** Returns the key under which the Inbox stores a failed entry for a retry. */
   public static Hash32 keyOf(RsmId source, OutboxEntry entry) {
     String arguments =
@@ -120,6 +127,28 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
 
   public View<ValidatorSet> stakeTable(BigInteger source, BigInteger epoch) {
     return new View<>(contract, INBOX.stakeTable(source, epoch), InboxReader::validatorSet);
+  }
+
+  /** Reads one member of a set. The call reverts if the Inbox has no set of that epoch. */
+  public View<Seat> validatorAt(BigInteger source, BigInteger epoch, int index) {
+    return new View<>(
+        contract,
+        INBOX.validatorAt(source, epoch, BigInteger.valueOf(index)),
+        fields -> new Seat(fields.address(0), fields.unsigned(1, 256), fields.unsigned(2, 256)));
+  }
+
+  /** Reads the digest that the signers of a delivery's certificate have signed. */
+  public View<Hash32> attestationDigest(
+      BigInteger source, BigInteger epoch, long sequence, long count, Hash32 acc, Hash32 header) {
+    return View.hash(
+        contract,
+        INBOX.attestationDigest(
+            source,
+            epoch,
+            BigInteger.valueOf(sequence),
+            BigInteger.valueOf(count),
+            acc.toBytes(),
+            header.toBytes()));
   }
 
   /** Reads the last second in which the Inbox trusts a source's validator set. */

@@ -144,6 +144,33 @@ public record OutboxReader(BridgeAddress contract) implements GuardedReader {
     return View.unsigned(contract, OUTBOX.feesHeld(destination), 256);
   }
 
+  /** Reads the fees that a remote chain's validators of one epoch share by stake. */
+  public View<BigInteger> feesEarned(BigInteger remote, BigInteger epoch) {
+    return View.unsigned(contract, OUTBOX.feesEarned(remote, epoch), 256);
+  }
+
+  /** Reads how much of its share of {@link #feesEarned} a key has claimed. */
+  public View<BigInteger> feesPaid(BigInteger remote, BigInteger epoch, BridgeAddress key) {
+    return View.unsigned(contract, OUTBOX.feesPaid(remote, epoch, key.toHex()), 256);
+  }
+
+  /** Reads the unclaimed fees for a key's deliveries. */
+  public View<BigInteger> deliveryFees(BigInteger remote, BigInteger epoch, BridgeAddress key) {
+    return View.unsigned(contract, OUTBOX.deliveryFees(remote, epoch, key.toHex()), 256);
+  }
+
+  public View<BigInteger> deliveryFeesPaid(BigInteger remote, BigInteger epoch, BridgeAddress key) {
+    return View.unsigned(contract, OUTBOX.deliveryFeesPaid(remote, epoch, key.toHex()), 256);
+  }
+
+  /** Reads all unclaimed fees of the validator at an index of an epoch's set. */
+  public View<BigInteger> feesDue(BigInteger remote, BigInteger epoch, int index) {
+    return new View<>(
+        contract,
+        OUTBOX.feesDue(remote, epoch, BigInteger.valueOf(index)),
+        fields -> fields.unsigned(1, 256));
+  }
+
   public View<PriceCentre> priceBounds(BigInteger destination) {
     return new View<>(
         contract,

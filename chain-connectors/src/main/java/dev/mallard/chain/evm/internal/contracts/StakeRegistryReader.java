@@ -46,6 +46,9 @@ public record StakeRegistryReader(BridgeAddress contract) {
    */
   public record Node(long awakeAt, long bondedAt, long inheritedIn, BigInteger inherited) {}
 
+  /** A candidate for future epochs, with its network address as it has registered it. */
+  public record Listing(Member member, String endpoint) {}
+
   public View<BridgeAddress> outbox() {
     return View.address(contract, REGISTRY.outbox());
   }
@@ -87,6 +90,11 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return new View<>(contract, REGISTRY.candidates(), result -> members(result.tuples(0)));
   }
 
+  /** Like {@link #candidates}, with their network addresses. */
+  public View<List<Listing>> listings() {
+    return new View<>(contract, REGISTRY.candidates(), StakeRegistryReader::listingsIn);
+  }
+
   public View<Link> links(BridgeAddress key) {
     return new View<>(
         contract,
@@ -108,6 +116,20 @@ public record StakeRegistryReader(BridgeAddress contract) {
 
   public View<BridgeAddress> ownerOf(BridgeAddress key) {
     return View.address(contract, REGISTRY.ownerOf(key.toHex()));
+  }
+
+  /** Reads the key that an operator of a staking module backs. */
+  public View<BridgeAddress> keyOf(BridgeAddress operator) {
+    return View.address(contract, REGISTRY.keyOf(operator.toHex()));
+  }
+
+  /** A registry of version 1 lacks this view. */
+  public View<Boolean> isSlashed(BridgeAddress key) {
+    return View.bool(contract, REGISTRY.isSlashed(key.toHex()));
+  }
+
+  public View<Boolean> isAdmitted(BridgeAddress owner) {
+    return View.bool(contract, REGISTRY.isAdmitted(owner.toHex()));
   }
 
   public View<Boolean> isActive(BridgeAddress key) {
@@ -192,6 +214,25 @@ public record StakeRegistryReader(BridgeAddress contract) {
     return View.unsigned(contract, REGISTRY.SILENT_SECONDS(), 256);
   }
 
+  /** Reads whether the administrator can close registration, before the first epoch. */
+  public View<Boolean> canClose() {
+    return View.bool(contract, REGISTRY.canClose());
+  }
+
+  public View<BigInteger> closedUntil() {
+    return View.unsigned(contract, REGISTRY.closedUntil(), 64);
+  }
+
+  /** Reads for how long registration stays closed. */
+  public View<BigInteger> closedSeconds() {
+    return View.unsigned(contract, REGISTRY.CLOSED_SECONDS(), 256);
+  }
+
+  /** Reads for how many candidates one transaction asks the staking module. */
+  public View<Long> questionsMax() {
+    return View.number(contract, REGISTRY.QUESTIONS_MAX());
+  }
+
   private static ValidatorSet validatorSet(AbiReader fields) throws EndpointFaultException {
     int size = fields.length(0);
     if (size > StakeTable.VALIDATORS_MAX) {
@@ -207,9 +248,23 @@ public record StakeRegistryReader(BridgeAddress contract) {
   private static List<Member> members(List<AbiReader> validators) throws EndpointFaultException {
     List<Member> members = new ArrayList<>(validators.size());
     for (AbiReader validator : validators) {
-      members.add(new Member(validator.address(0), validator.unsigned(1, 96)));
+      members.add(member(validator));
     }
     return members;
+  }
+
+  private static Member member(AbiReader validator) throws EndpointFaultException {
+    return new Member(validator.address(0), validator.unsigned(1, 96));
+  }
+
+  private static List<Listing> listingsIn(AbiReader result) throws EndpointFaultException {
+    List<Listing> listings = new ArrayList<>();
+    for (AbiReader validator : result.tuples(0)) {
+      listings.add(
+          new Listing(
+              member(validator), new String(validator.dynamicBytes(2), StandardCharsets.UTF_8)));
+    }
+    return listings;
   }
 
   private static Registry registryIn(AbiReader fields, RsmId chain, Epoch epoch)

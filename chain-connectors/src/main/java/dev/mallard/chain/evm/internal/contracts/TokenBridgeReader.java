@@ -33,6 +33,10 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
                   log.data().address(1),
                   log.data().unsigned(2, 256)));
 
+  /** Like {@link #TRANSFER_SENT}, for a caller that needs only the message. */
+  public static final EventType<Departure> TRANSFER_DEPARTED =
+      Departure.of(TokenBridge.TRANSFERSENT_EVENT);
+
   /** A token's origin. The administrator can register a wrapped token with an invalid chain id. */
   public record Home(BigInteger chain, BridgeAddress token) {}
 
@@ -98,5 +102,17 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
 
   public View<Boolean> isSent(BigInteger remote, Hash32 refundId) {
     return View.bool(contract, BRIDGE.isSent(remote, refundId.toBytes()));
+  }
+
+  public View<Boolean> isRefunded(BigInteger remote, Hash32 refundId) {
+    return View.bool(contract, BRIDGE.isRefunded(remote, refundId.toBytes()));
+  }
+
+  /** Reads a transfer's fee. */
+  public View<BigInteger> quote(BigInteger destination, long callGas, long dataBytes) {
+    return View.unsigned(
+        contract,
+        BRIDGE.quote(destination, BigInteger.valueOf(callGas), BigInteger.valueOf(dataBytes)),
+        256);
   }
 }

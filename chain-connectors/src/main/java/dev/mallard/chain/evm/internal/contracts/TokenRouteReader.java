@@ -125,6 +125,15 @@ public record TokenRouteReader(BridgeAddress contract) {
     return View.unsigned(contract, ROUTE.quote(destination), 256);
   }
 
+  /** Reads the fee of the message that reports a rejection. */
+  public View<BigInteger> quoteRejection(BigInteger source) {
+    return View.unsigned(contract, ROUTE.quoteRejection(source), 256);
+  }
+
+  public View<Boolean> isPaused(BigInteger remote) {
+    return View.bool(contract, ROUTE.isPaused(remote));
+  }
+
   public View<Progress> records(Hash32 transfer) {
     return new View<>(
         contract,

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.forgery;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.model.Payout;
 import dev.mallard.config.input.Eip55;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.token;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;

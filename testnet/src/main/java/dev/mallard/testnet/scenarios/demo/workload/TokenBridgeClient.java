@@ -1,6 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.workload;
 
-import static dev.mallard.operations.evm.client.ContractViews.callView;
+import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.evm.TransactionTemplate;
 import dev.mallard.contracts.Inbox;
