@@ -1,6 +1,5 @@
 package dev.mallard.watcher.route;
 
-import dev.mallard.chain.algorand.internal.app.Page;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;

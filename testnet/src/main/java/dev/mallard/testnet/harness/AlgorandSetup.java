@@ -1,7 +1,7 @@
 package dev.mallard.testnet.harness;
 
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
@@ -62,8 +62,8 @@ public final class AlgorandSetup {
 
   private NetworkState.Applications deploy(Side side, Duration notice) throws IOException {
     progress.onStep("deploying the applications on chain " + side.chainId());
-    Deployer.Settings settings =
-        new Deployer.Settings(
+    AppSettings settings =
+        new AppSettings(
             side.id(),
             AlgodChain.testAccount(0).address(),
             notice.toSeconds(),

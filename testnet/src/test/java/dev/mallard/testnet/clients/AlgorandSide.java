@@ -10,7 +10,9 @@ import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
@@ -78,14 +80,15 @@ final class AlgorandSide {
     this.lastReadRound = deploymentRound;
     this.apps =
         new Deployer(algod, FAUCET)
-            .deploy(new Deployer.Settings(CHAIN, FAUCET.address(), DAY, WINDOW_ROUNDS, RULES));
+            .deploy(new AppSettings(CHAIN, FAUCET.address(), DAY, WINDOW_ROUNDS, RULES));
     this.reader = new BridgeReader(algod, apps);
     Transaction creation =
         Transaction.create(
             FAUCET,
             CompiledApp.load("Greeter").programs(),
             AbiMethod.of("create(uint64)void").encode(apps.outbox().id()));
-    this.greeter = apps.execute(algod, FAUCET, List.of(creation)).getFirst().applicationId();
+    this.greeter =
+        new BridgeCaller(algod, apps).execute(FAUCET, List.of(creation)).getFirst().applicationId();
   }
 
   BridgeAddress outbox() {
@@ -244,6 +247,6 @@ final class AlgorandSide {
   }
 
   private List<ExecutedTransaction> run(List<Transaction> calls) throws IOException {
-    return apps.execute(algod, FAUCET, calls);
+    return new BridgeCaller(algod, apps).execute(FAUCET, calls);
   }
 }

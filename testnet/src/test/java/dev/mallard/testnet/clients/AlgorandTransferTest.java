@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.token.Tickets;
@@ -332,7 +333,11 @@ final class AlgorandTransferTest extends ManualBridgeTestBase {
   /** Simulates the TokenBridge's own quote. */
   private String quotedOnChain() throws IOException {
     Transaction call = tokens.reader.client().quote(bridge.admin, ManualBridge.EVM, 0);
-    var plan = bridge.apps.planner(algod.client(), bridge.admin).plan(List.of(call)).orThrow();
+    var plan =
+        new BridgeCaller(algod.client(), bridge.apps)
+            .planner(bridge.admin)
+            .plan(List.of(call))
+            .orThrow();
     Bytes result = plan.simulation().transactions().get(plan.firstCall()).logs().getLast();
     return AlgorandAccounts.algo(result.getLong(Integer.BYTES));
   }

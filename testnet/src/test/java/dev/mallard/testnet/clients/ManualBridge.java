@@ -11,6 +11,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.SignedStatement;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Generation;
@@ -108,8 +109,7 @@ final class ManualBridge {
     RegistryRules rules = new RegistryRules(ALGO, 10, 10, DAY, 30 * DAY, DAY, 0, 0);
     apps =
         deployer.deploy(
-            generation,
-            new Deployer.Settings(ALGORAND, admin.address(), DAY, WINDOW_ROUNDS, rules));
+            generation, new AppSettings(ALGORAND, admin.address(), DAY, WINDOW_ROUNDS, rules));
     algorand =
         AlgorandChain.connect(
             new AlgorandChainFile(

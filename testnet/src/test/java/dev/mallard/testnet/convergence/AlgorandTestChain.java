@@ -4,6 +4,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.EventDecoder;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.token.Origin;
@@ -168,7 +169,7 @@ final class AlgorandTestChain implements TestChain {
   }
 
   private ExecutedTransaction run(List<Transaction> calls) throws IOException {
-    return chain.apps().execute(algod.client(), user, calls).getLast();
+    return new BridgeCaller(algod.client(), chain.apps()).execute(user, calls).getLast();
   }
 
   @Override

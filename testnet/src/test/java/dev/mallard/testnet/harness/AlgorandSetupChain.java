@@ -3,6 +3,7 @@ package dev.mallard.testnet.harness;
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Generation;
@@ -58,8 +59,7 @@ public final class AlgorandSetupChain {
     RegistryRules rules = new RegistryRules(ALGO, PLACES, 10, DAY, 30 * DAY, DAY, 0, 2 * ALGO);
     BridgeApps apps =
         new Deployer(algod, admin.signer())
-            .deploy(
-                generation, new Deployer.Settings(new RsmId(id), admin.address(), DAY, 20, rules));
+            .deploy(generation, new AppSettings(new RsmId(id), admin.address(), DAY, 20, rules));
     AlgorandChainFile file =
         new AlgorandChainFile(
             new RsmId(id),

@@ -7,6 +7,7 @@ import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.RegistryState;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.SourceBox;
@@ -441,7 +442,7 @@ public final class AlgorandSnapshot implements Snapshot {
                   .sum();
       return new Holding(
           account.round(),
-          BigInteger.valueOf(account.spendable() - slots * TokenClient.RECORD_DEPOSIT),
+          BigInteger.valueOf(account.spendable() - slots * Deposits.RECORD),
           /* isFrozen= */ false);
     }
 

@@ -4,6 +4,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
 import dev.mallard.chain.algorand.internal.tx.Signer;
@@ -160,7 +161,7 @@ public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Cont
       GroupPlanner planner =
           planned
               .apps()
-              .map(apps -> apps.planner(algod, payer))
+              .map(apps -> new BridgeCaller(algod, apps).planner(payer))
               .orElseGet(() -> new GroupPlanner(algod, payer));
       try {
         return planner.build(calls, params).orThrow();

@@ -4,6 +4,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.EventDecoder;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -30,7 +31,7 @@ public record Trial(
         chain,
         payer,
         params,
-        chain.apps().planner(chain.algod(), payer.signer()).build(calls, params));
+        new BridgeCaller(chain.algod(), chain.apps()).planner(payer.signer()).build(calls, params));
   }
 
   /** Returns why the calls fail, or empty if they pass. */

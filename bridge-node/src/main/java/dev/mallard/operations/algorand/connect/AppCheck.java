@@ -1,8 +1,8 @@
 package dev.mallard.operations.algorand.connect;
 
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.deploy.DeploySettings;
 import dev.mallard.operations.family.model.Finding;
@@ -58,7 +58,7 @@ public final class AppCheck {
   static final class ShortenedDelays {
     private ShortenedDelays() {}
 
-    static List<String> describe(Deployer.Settings settings) {
+    static List<String> describe(AppSettings settings) {
       Duration notice = Duration.ofSeconds(settings.noticeSeconds());
       Duration growth = Duration.ofSeconds(settings.rules().growthSeconds());
       Duration epoch = Duration.ofSeconds(settings.rules().epochSecondsMin());

@@ -3,7 +3,7 @@ package dev.mallard.operations.algorand.connect;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.algorand.AlgorandProvider;
-import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StoredTable;
 import dev.mallard.chain.ledger.NamedTable;
@@ -125,7 +125,7 @@ public final class SourceRules {
    *
    * @throws IOException if the most pages are too few
    */
-  public static long pages(SourceLimits source, Deployer.Settings local) throws IOException {
+  public static long pages(SourceLimits source, AppSettings local) throws IOException {
     long seconds = 0;
     for (long pages = Math.max(local.pagesMin(), PAGES_USUAL); pages <= PAGES_MAX; pages++) {
       // A delivery can touch two pages, so one page may stay unused.

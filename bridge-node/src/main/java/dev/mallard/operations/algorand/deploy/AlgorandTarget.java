@@ -2,11 +2,10 @@ package dev.mallard.operations.algorand.deploy;
 
 import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
 
-import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.algorand.account.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChain;
@@ -58,7 +57,7 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
 
   private DeployDraft withoutFile(AccountKey key) throws IOException {
     Address admin = AlgorandWallet.requireAddress(key);
-    Deployer.Settings settings =
+    AppSettings settings =
         DeploySettings.apply(
             request, DeploySettings.defaults(request.chain().orElseThrow(), admin));
     AppDeployment deployment = new AppDeployment(node, key, settings, request.file());
@@ -76,7 +75,7 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
             + algo(
                 Deposits.STREAM
                     + Deposits.source(settings.pagesMin())
-                    + WrappedAssets.FIRST_SLOTS * TokenClient.RECORD_DEPOSIT)
+                    + WrappedAssets.FIRST_SLOTS * Deposits.RECORD)
             + ".");
     return new DeployDraft(
         settings.chain(),
@@ -115,7 +114,7 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
   }
 
   private DeployDraft fromFile(AccountKey key, AlgorandChainFile existing) throws IOException {
-    Deployer.Settings settings = AppDeployment.deployedSettings(node, existing, request.file());
+    AppSettings settings = AppDeployment.deployedSettings(node, existing, request.file());
     DeploySettings.requireUnchanged(settings, DeploySettings.apply(request, settings));
     AlgorandChainFile withRpc =
         request.isRpcPrivate() ? existing.withPrivateRpc(request.rpc()) : existing;

@@ -6,10 +6,11 @@ import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
-import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
@@ -17,6 +18,7 @@ import dev.mallard.chain.algorand.internal.app.RegistryClient;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
@@ -59,10 +61,10 @@ public final class AppDeployment {
   private final AlgodEndpoint node;
   private final AlgorandWallet wallet;
   private final Signer admin;
-  private final Deployer.Settings settings;
+  private final AppSettings settings;
   private final Path path;
 
-  AppDeployment(AlgodEndpoint node, AccountKey key, Deployer.Settings settings, Path path)
+  AppDeployment(AlgodEndpoint node, AccountKey key, AppSettings settings, Path path)
       throws IOException {
     this.node = node;
     this.wallet = node.wallet(key);
@@ -77,8 +79,8 @@ public final class AppDeployment {
    *
    * @param rpc the URL of an algod, with its API token
    */
-  public static AlgorandChainFile run(
-      URI rpc, AccountKey admin, Deployer.Settings settings, Path out) throws IOException {
+  public static AlgorandChainFile run(URI rpc, AccountKey admin, AppSettings settings, Path out)
+      throws IOException {
     AlgodEndpoint node = AlgodEndpoint.detect(rpc);
     AppDeployment deployment = new AppDeployment(node, admin, settings, out);
     Plan plan;
@@ -108,7 +110,7 @@ public final class AppDeployment {
   /**
    * Verifies the applications of a file, which need not be linked yet, and reads their settings.
    */
-  static Deployer.Settings deployedSettings(AlgodEndpoint node, AlgorandChainFile file, Path path)
+  static AppSettings deployedSettings(AlgodEndpoint node, AlgorandChainFile file, Path path)
       throws IOException {
     if (!file.genesisHash().equals(node.genesisHash())) {
       throw new IOException(
@@ -190,7 +192,7 @@ public final class AppDeployment {
                 before,
                 CompiledApp.TOKEN_BRIDGE,
                 CreatedApps::tokenBridge,
-                outbox -> Deployer.createTokenBridge(Generation.CURRENT, admin, outbox)),
+                outbox -> TokenClient.create(Generation.CURRENT, admin, outbox)),
             linking(
                 () -> false,
                 () -> {
@@ -285,7 +287,7 @@ public final class AppDeployment {
         .complete(
             "link " + apps.outbox().id(),
             () -> isLinked(apps),
-            apps.planner(node.algod(), admin),
+            new BridgeCaller(node.algod(), apps).planner(admin),
             () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()))
         .orElse(failure -> {
           throw failure instanceof AlgodException.Rejected

@@ -1,9 +1,9 @@
 package dev.mallard.operations.algorand.deploy;
 
 import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
-import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
@@ -21,8 +21,7 @@ import java.util.stream.Stream;
  * created. An application is adopted only if it has this release's programs and exactly the wanted
  * settings.
  */
-record CreatedApps(
-    NavigableMap<Long, Application> created, Address admin, Deployer.Settings settings) {
+record CreatedApps(NavigableMap<Long, Application> created, Address admin, AppSettings settings) {
   /** Returns whether an Outbox names the other applications, which completes a deployment. */
   static boolean isLinked(Application outbox) {
     return outbox.uint64("inbox").orElse(0L) != 0;

@@ -2,7 +2,7 @@ package dev.mallard.operations.algorand.deploy;
 
 import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
 
-import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.config.input.Amounts;
@@ -37,8 +37,8 @@ public final class DeploySettings {
   private DeploySettings() {}
 
   /** Returns the production settings. */
-  public static Deployer.Settings defaults(RsmId chain, Address guardian) {
-    return new Deployer.Settings(
+  public static AppSettings defaults(RsmId chain, Address guardian) {
+    return new AppSettings(
         chain, guardian, DefaultRules.NOTICE.toSeconds(), WINDOW_ROUNDS, defaultRules());
   }
 
@@ -87,10 +87,10 @@ public final class DeploySettings {
   }
 
   /** Returns {@code base} with the given options of a validated request. */
-  static Deployer.Settings apply(DeployRequest request, Deployer.Settings base) {
+  static AppSettings apply(DeployRequest request, AppSettings base) {
     DeployRequest.Rules given = request.rules();
     RegistryRules rules = base.rules();
-    return new Deployer.Settings(
+    return new AppSettings(
         request.chain().orElse(base.chain()),
         given.guardian().map(Address::parse).orElse(base.guardian()),
         given.notice().map(Duration::toSeconds).orElse(base.noticeSeconds()),
@@ -107,8 +107,7 @@ public final class DeploySettings {
   }
 
   /** Fails if the wanted settings differ from the deployed ones, and names the deployed values. */
-  static void requireUnchanged(Deployer.Settings deployed, Deployer.Settings wanted)
-      throws IOException {
+  static void requireUnchanged(AppSettings deployed, AppSettings wanted) throws IOException {
     if (!deployed.equals(wanted)) {
       List<String> differences = new ArrayList<>(describe(deployed));
       differences.removeAll(describe(wanted));
@@ -118,7 +117,7 @@ public final class DeploySettings {
     }
   }
 
-  private static List<String> describe(Deployer.Settings settings) {
+  private static List<String> describe(AppSettings settings) {
     return Stream.of(
             List.of("the guardian is " + settings.guardian()),
             describePermanent(settings),
@@ -127,7 +126,7 @@ public final class DeploySettings {
         .toList();
   }
 
-  static List<String> describePermanent(Deployer.Settings settings) {
+  static List<String> describePermanent(AppSettings settings) {
     RegistryRules rules = settings.rules();
     return List.of(
         "the chain id is " + settings.chain() + ", which no other network may use",
@@ -145,7 +144,7 @@ public final class DeploySettings {
             + (settings.windowRounds() < WINDOW_ROUNDS_SAFE ? RuleText.TESTS_ONLY : ""));
   }
 
-  static List<String> describeSafeguards(Deployer.Settings settings) {
+  static List<String> describeSafeguards(AppSettings settings) {
     long floor = settings.rules().stakeFloor();
     return List.of(
         RuleText.notice(Duration.ofSeconds(settings.noticeSeconds())),

@@ -5,11 +5,11 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Holding;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.app.StreamBox;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.token.TokenBox;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.operations.algorand.token.Assets;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
@@ -114,7 +114,7 @@ public record AlgorandOutbound(AssetRoute route) {
       return Optional.empty();
     }
     BigInteger messageFee = isExit ? message.exitFee() : message.fee();
-    BigInteger deposit = BigInteger.valueOf(TokenClient.RECORD_DEPOSIT);
+    BigInteger deposit = BigInteger.valueOf(Deposits.RECORD);
     BigInteger fee = messageFee.add(deposit);
     // The margin lets the message's fee double. The deposit cannot change.
     BigInteger value =

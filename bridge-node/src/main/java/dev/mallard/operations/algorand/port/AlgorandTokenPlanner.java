@@ -6,6 +6,7 @@ import static dev.mallard.operations.algorand.token.WrappedAssets.FIRST_SLOTS;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.chain.model.Payout;
@@ -201,7 +202,7 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   private static String describeSlots(long slots) {
     return "permanently pay "
-        + AlgorandChain.ALGO.exact(BigInteger.valueOf(slots * TokenClient.RECORD_DEPOSIT))
+        + AlgorandChain.ALGO.exact(BigInteger.valueOf(slots * Deposits.RECORD))
         + (" for " + Plural.of(slots, "slot") + " for delayed transfers");
   }
 

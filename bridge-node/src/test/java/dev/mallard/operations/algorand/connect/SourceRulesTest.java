@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.app.Deployer;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.operations.family.model.Finding;
@@ -83,7 +83,7 @@ final class SourceRulesTest {
     RegistryRules rules = new RegistryRules(1, 1, 1, 1, 2, 1, 0, 0);
     return SourceRules.pages(
         source.limitsTo(algorand.id()),
-        new Deployer.Settings(algorand.id(), new Address(Bytes32.ZERO), 0, windowRounds, rules));
+        new AppSettings(algorand.id(), new Address(Bytes32.ZERO), 0, windowRounds, rules));
   }
 
   private void assertFound(Severity severity, String text) throws IOException {

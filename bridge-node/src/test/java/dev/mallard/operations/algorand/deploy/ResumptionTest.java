@@ -3,9 +3,9 @@ package dev.mallard.operations.algorand.deploy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
-import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.TransactionParams;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ResumptionTest {
   private static final Address ADMIN = Address.ofApplication(1);
   private static final Address OTHER = Address.ofApplication(2);
-  private static final Deployer.Settings SETTINGS = DeploySettings.defaults(new RsmId(7), ADMIN);
+  private static final AppSettings SETTINGS = DeploySettings.defaults(new RsmId(7), ADMIN);
 
   private final NavigableMap<Long, Application> apps = new TreeMap<>();
   private final CreatedApps created = new CreatedApps(apps, ADMIN, SETTINGS);

@@ -1,6 +1,7 @@
 package dev.mallard.testnet.scenarios.epochs;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.keys.BridgeKey;
@@ -116,10 +117,8 @@ final class AlgorandValidatorClient extends ChainValidators {
     }
     Signer payer = AlgodChain.testAccount(0);
     try {
-      reader
-          .apps()
+      new BridgeCaller(reader.algod(), reader.apps())
           .execute(
-              reader.algod(),
               payer,
               reader
                   .apps()

@@ -11,9 +11,10 @@ import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.AlgodInventory;
 import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.AppSettings;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.Deployer;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
@@ -22,6 +23,7 @@ import dev.mallard.chain.algorand.internal.app.RegistryRules;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -188,7 +190,7 @@ final class AlgorandDeployTest {
     RegistryRules rules =
         new RegistryRules(2_500_000, 100, 5, 604_800, 2_592_000, 604_800, 0, 3_000_000);
     assertEquals(
-        new Deployer.Settings(new RsmId(7), guardian, 43_200, 20, rules),
+        new AppSettings(new RsmId(7), guardian, 43_200, 20, rules),
         chain().reader().globals().settings());
     mallard(deploy("")).succeeds();
     assertEquals("One", chain().file().name());
@@ -235,10 +237,11 @@ final class AlgorandDeployTest {
     interruptAfter(4, "");
     BridgeApps apps = ((AlgorandChainFile) Families.read(file)).apps();
     Ed25519Signer other = algod.newAccount(FUNDS);
-    apps.execute(
-        algod.client(),
-        other,
-        apps.registry().initialize(other, DeploySettings.defaults(new RsmId(7), admin).rules()));
+    new BridgeCaller(algod.client(), apps)
+        .execute(
+            other,
+            apps.registry()
+                .initialize(other, DeploySettings.defaults(new RsmId(7), admin).rules()));
     mallard(deploy("")).succeeds();
     assertEquals(apps, chain().apps());
   }
@@ -248,7 +251,7 @@ final class AlgorandDeployTest {
     URI rpc = TokenUrl.with(algod.url(), algod.token());
     AlgodEndpoint node = AlgodEndpoint.detect(rpc);
     Signer signer = node.wallet(key).signer();
-    Deployer.Settings settings = DeploySettings.defaults(new RsmId(7), admin);
+    AppSettings settings = DeploySettings.defaults(new RsmId(7), admin);
     Generation old = Generation.V0_3_0;
     long outbox =
         create(
@@ -256,7 +259,7 @@ final class AlgorandDeployTest {
             OutboxClient.create(old, signer, settings.chain(), admin, settings.noticeSeconds()));
     long registry = create(node, RegistryClient.create(old, signer, outbox, settings.rules()));
     long inbox = create(node, InboxClient.create(old, signer, outbox, settings.windowRounds()));
-    create(node, Deployer.createTokenBridge(old, signer, outbox));
+    create(node, TokenClient.create(old, signer, outbox));
     BridgeApps apps = BridgeApps.of(outbox, inbox, registry);
     new AlgorandChainFile(settings.chain(), rpc, node.genesisHash(), apps, 0, ChainListing.NONE)
         .write(file);
@@ -279,7 +282,7 @@ final class AlgorandDeployTest {
   void otherDeploymentsAreNotAdopted() throws IOException {
     interruptAfter(1, "--notice-days 0");
     mallard(deploy("")).succeeds("with other settings");
-    Deployer.Settings settings = chain().reader().globals().settings();
+    AppSettings settings = chain().reader().globals().settings();
     assertEquals(Duration.ofDays(30).toSeconds(), settings.noticeSeconds());
 
     AlgorandChainFile second =

@@ -3,18 +3,12 @@ package dev.mallard.chain.algorand.internal.app;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Application;
-import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
-import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.tuweni.bytes.Bytes32;
 
 /** The three applications that carry a deployment's messages. Its Outbox names the TokenBridge. */
 public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient registry) {
@@ -25,38 +19,6 @@ public record BridgeApps(OutboxClient outbox, InboxClient inbox, RegistryClient 
   public static BridgeApps of(long outbox, long inbox, long registry) {
     return new BridgeApps(
         new OutboxClient(outbox), new InboxClient(inbox), new RegistryClient(registry));
-  }
-
-  /**
-   * Returns a planner whose filler calls are allowed in every group, because they call the Inbox.
-   */
-  public GroupPlanner planner(Algod algod, Signer payer) {
-    return new GroupPlanner(algod, payer, innerCalls -> inbox.pad(payer, innerCalls));
-  }
-
-  /**
-   * Plans and sends the calls, waits for their block, and returns one result for each call.
-   *
-   * @throws AlgodException.Rejected with the {@linkplain #explain explained} reason, if they fail
-   */
-  public List<ExecutedTransaction> execute(Algod algod, Signer payer, List<Transaction> calls)
-      throws AlgodException {
-    return execute(algod, Optional.empty(), payer, calls);
-  }
-
-  /**
-   * Executes the calls only on the network that has the given genesis hash, if one is given.
-   *
-   * @throws AlgodException.Rejected also if algod is on another network; nothing is signed then
-   */
-  public List<ExecutedTransaction> execute(
-      Algod algod, Optional<Bytes32> genesisHash, Signer payer, List<Transaction> calls)
-      throws AlgodException {
-    try {
-      return planner(algod, payer).execute(calls, genesisHash);
-    } catch (AlgodException.Rejected e) {
-      throw new AlgodException.Rejected(explain(algod, String.valueOf(e.getMessage())));
-    }
   }
 
   /** Reads the TokenBridge's id, which is zero until the deployment is complete. */

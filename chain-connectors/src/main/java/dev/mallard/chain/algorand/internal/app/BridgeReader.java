@@ -33,7 +33,7 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
    * @param generation empty if no release has the Outbox's programs
    */
   public record Globals(
-      Deployer.Settings settings,
+      AppSettings settings,
       Address admin,
       List<RsmId> destinations,
       Optional<Generation> generation) {}
@@ -66,7 +66,7 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return decoded(() -> {
       Bytes chains = outbox.bytes("destinations").orElse(Bytes.EMPTY);
       return new Globals(
-          new Deployer.Settings(
+          new AppSettings(
               new RsmId(outbox.uint64("chain").orElse(0L)),
               role(outbox, "guardian"),
               outbox.uint64("notice_seconds").orElse(0L),

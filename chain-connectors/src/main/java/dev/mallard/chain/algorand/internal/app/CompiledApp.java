@@ -71,15 +71,15 @@ public final class CompiledApp {
   }
 
   /** Returns a program, or a part of one, from {@code logic-signatures.json}. */
-  static Bytes logicSignature(String name) {
+  public static Bytes logicSignature(String name) {
     return base64(resource("logic-signatures.json").path(name));
   }
 
-  static JsonNode resource(String file) {
+  public static JsonNode resource(String file) {
     return resource("algorand", file);
   }
 
-  static JsonNode resource(String folder, String file) {
+  public static JsonNode resource(String folder, String file) {
     try (InputStream content =
         CompiledApp.class.getResourceAsStream("/dev/mallard/contracts/" + folder + "/" + file)) {
       if (content == null) {

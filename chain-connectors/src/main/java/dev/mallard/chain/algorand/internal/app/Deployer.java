@@ -1,14 +1,12 @@
 package dev.mallard.chain.algorand.internal.app;
 
 import dev.mallard.chain.TableUpdate;
-import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
+import dev.mallard.chain.algorand.internal.token.TokenClient;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,41 +19,18 @@ import org.apache.tuweni.bytes.Bytes32;
  * @param genesisHash the network for which the key may sign, or empty to trust algod with that
  */
 public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash) {
-  private static final AbiMethod CREATE_TOKEN_BRIDGE = AbiMethod.of("create(uint64)void");
 
   /** Creates a deployer for the network that algod names. */
   public Deployer(Algod algod, Signer admin) {
     this(algod, admin, Optional.empty());
   }
 
-  /**
-   * The parameters of a deployment. Only the guardian can be changed later.
-   *
-   * @param noticeSeconds the notice before a remote validator set is replaced
-   * @param windowRounds how long an accepted entry can be executed before it may be given up
-   */
-  public record Settings(
-      RsmId chain, Address guardian, long noticeSeconds, long windowRounds, RegistryRules rules) {
-    /**
-     * Returns the fewest pages that a stream may have: one for each 25 rounds of the window, and
-     * one more.
-     */
-    public long pagesMin() {
-      return Math.ceilDiv(windowRounds, 25) + 1;
-    }
-  }
-
-  public static Transaction createTokenBridge(Generation generation, Signer sender, long outbox) {
-    return Transaction.create(
-        sender, generation.tokenBridge().programs(), CREATE_TOKEN_BRIDGE.encode(outbox));
-  }
-
-  public BridgeApps deploy(Settings settings) throws AlgodException {
+  public BridgeApps deploy(AppSettings settings) throws AlgodException {
     return deploy(Generation.CURRENT, settings);
   }
 
   /** Deploys in five groups. After an interruption, the unfinished applications are never used. */
-  public BridgeApps deploy(Generation generation, Settings settings) throws AlgodException {
+  public BridgeApps deploy(Generation generation, AppSettings settings) throws AlgodException {
     long outbox =
         create(
             generation.outbox(),
@@ -74,7 +49,7 @@ public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash)
             generation.inbox(),
             InboxClient.create(generation, admin, outbox, settings.windowRounds()));
     long tokenBridge =
-        create(generation.tokenBridge(), createTokenBridge(generation, admin, outbox));
+        create(generation.tokenBridge(), TokenClient.create(generation, admin, outbox));
     BridgeApps apps = BridgeApps.of(outbox, inbox, registry);
     execute(
         apps,
@@ -87,7 +62,7 @@ public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash)
    * Opens the streams to and from a chain, in one group. The first local epoch must have begun.
    *
    * @param pages how many pages of 64 entries may hold pending entries; from {@link
-   *     Settings#pagesMin} to 63
+   *     AppSettings#pagesMin} to 63
    * @param table the chain's validator set, in the form of {@link TableUpdate#write}
    */
   public void connect(BridgeApps apps, OutboxClient.Route route, long pages, Bytes table)
@@ -103,8 +78,8 @@ public record Deployer(Algod algod, Signer admin, Optional<Bytes32> genesisHash)
 
   private void execute(BridgeApps apps, List<Transaction> first, List<Transaction> second)
       throws AlgodException {
-    apps.execute(
-        algod, genesisHash, admin, Stream.concat(first.stream(), second.stream()).toList());
+    new BridgeCaller(algod, apps)
+        .execute(genesisHash, admin, Stream.concat(first.stream(), second.stream()).toList());
   }
 
   private long create(CompiledApp program, Transaction creation) throws AlgodException {

@@ -1,5 +1,11 @@
 package dev.mallard.chain.algorand.internal.app;
 
+import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.token.PeerBox;
+import dev.mallard.chain.algorand.internal.token.RouteBox;
+import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.tx.Transaction;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes32;
@@ -25,6 +31,19 @@ public final class Deposits {
       box(NAME_BYTES + StreamBox.LAYOUT.headSize())
           + box(NAME_BYTES + Long.BYTES * StoredTable.VALIDATORS_MAX)
           + 16 * KEPT_ENTRY;
+
+  /** Pays for a transfer's record, or for a slot for a delayed arrival. */
+  public static final long RECORD =
+      box(1 + BridgeAddress.ADDRESS_BYTES + TransferBox.LAYOUT.headSize());
+
+  /** The most that binding another chain's TokenBridge can need. */
+  public static final long PEER = ACCOUNT + box(NAME_BYTES + PeerBox.LAYOUT.headSize());
+
+  /** The most that registering a token can need. */
+  public static final long TOKEN =
+      Transaction.ASSET_DEPOSIT
+          + box(1 + Origin.BYTES + TokenBox.LAYOUT.headSize())
+          + box(1 + Origin.BYTES + Long.BYTES + RouteBox.LAYOUT.headSize());
 
   private Deposits() {}
 

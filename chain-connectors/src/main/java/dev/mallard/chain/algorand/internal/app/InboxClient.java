@@ -42,7 +42,7 @@ public record InboxClient(long id) {
       AbiMethod.of("retry(uint64,uint64," + HEADER + ",byte[])void");
   public static final AbiMethod PAY_FEES = AbiMethod.of("pay_fees(uint64,byte[20])uint64");
 
-  static final AbiMethod NOTE_SIGNERS = AbiMethod.of("note_signers(byte[32],byte[32])void");
+  public static final AbiMethod NOTE_SIGNERS = AbiMethod.of("note_signers(byte[32],byte[32])void");
 
   private static final AbiMethod CREATE = AbiMethod.of("create(uint64,uint64)void");
   private static final AbiMethod ADD_SOURCE =

@@ -22,7 +22,7 @@ public record RegistryRules(
     long evidenceSeconds,
     long growthSeconds,
     long stakeFloor) {
-  static final AbiTuple LAYOUT = AbiTuple.of("(uint64" + ",uint64".repeat(7) + ")");
+  public static final AbiTuple LAYOUT = AbiTuple.of("(uint64" + ",uint64".repeat(7) + ")");
 
   public static RegistryRules decode(Bytes value) {
     AbiValues v = LAYOUT.decode(value);
@@ -37,7 +37,7 @@ public record RegistryRules(
         v.uint64(7));
   }
 
-  List<Object> fields() {
+  public List<Object> fields() {
     return List.of(
         bondMin,
         validatorsMax,

@@ -41,7 +41,7 @@ public record StoredTable(StakeTable table, long end) {
   }
 
   /** Returns the size of a set's payload. */
-  static int size(long validators) {
+  public static int size(long validators) {
     return HEAD_BYTES + ROW_BYTES * Math.clamp(validators, 0, VALIDATORS_MAX);
   }
 }

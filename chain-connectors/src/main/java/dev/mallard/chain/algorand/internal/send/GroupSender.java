@@ -5,6 +5,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
 import dev.mallard.chain.algorand.internal.plan.Plan;
@@ -206,7 +207,7 @@ public final class GroupSender {
     pool.requireCurrent(algod, params.firstValid());
     Plan plan;
     try {
-      plan = apps.planner(algod, account).plan(calls, params);
+      plan = new BridgeCaller(algod, apps).planner(account).plan(calls, params);
     } catch (AlgodException.Malformed e) {
       // A recipient can make a simulation exceed the client's limits, which must not stop other
       // calls.

@@ -10,14 +10,14 @@ import org.apache.tuweni.bytes.Bytes;
  * an asset's is its id, padded with zeros.
  */
 public record Origin(RsmId chain, BridgeAddress token) {
-  static final int BYTES = Long.BYTES + BridgeAddress.ADDRESS_BYTES;
+  public static final int BYTES = Long.BYTES + BridgeAddress.ADDRESS_BYTES;
 
   /** Returns the origin of an Algorand network's own asset. Asset 0 is ALGO. */
   public static Origin ofAsset(RsmId chain, long asset) {
     return new Origin(chain, ShortAddresses.ofApplication(asset));
   }
 
-  static Origin decode(Bytes bytes) {
+  public static Origin decode(Bytes bytes) {
     return new Origin(new RsmId(bytes.getLong(0)), BridgeAddress.of(bytes.toArray(), Long.BYTES));
   }
 

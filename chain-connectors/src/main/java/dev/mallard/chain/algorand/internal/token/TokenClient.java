@@ -4,6 +4,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
 import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.EntryHeader;
+import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.OutboxClient;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.tx.Signer;
@@ -17,15 +18,13 @@ import org.apache.tuweni.bytes.Bytes;
 
 /** Builds the calls that accounts may make to a TokenBridge. A list ends with its call. */
 public record TokenClient(long id) {
-  /** The deposit for a transfer's record, and for a slot for delayed arrivals, in microALGO. */
-  public static final long RECORD_DEPOSIT =
-      Deposits.box(1 + BridgeAddress.ADDRESS_BYTES + TransferBox.LAYOUT.headSize());
 
   public static final AbiMethod SEND =
       AbiMethod.of("send(pay,txn,uint64,byte[],address,uint64,uint64,uint64)uint64");
   public static final AbiMethod QUOTE = AbiMethod.of("quote(uint64,uint64)uint64");
   public static final AbiMethod REGISTER_WRAPPED =
       AbiMethod.of("register_wrapped(pay,uint64,byte[20],byte[],byte[],uint64,uint64)uint64");
+  private static final AbiMethod CREATE = AbiMethod.of("create(uint64)void");
   private static final AbiMethod BIND_PEER =
       AbiMethod.of("bind_peer(pay,uint64,byte[20],uint64)void");
   private static final AbiMethod SET_ARRIVAL_GAS =
@@ -41,15 +40,6 @@ public record TokenClient(long id) {
   private static final AbiMethod END_HOLD = AbiMethod.of("end_hold(uint64)void");
   private static final AbiMethod CLAIM =
       AbiMethod.of("claim(byte[20],uint64," + EntryHeader.TYPE + ")void");
-
-  /** These two are the most that a call can need. The application returns any excess. */
-  private static final long PEER_DEPOSIT =
-      Deposits.ACCOUNT + Deposits.box(1 + Long.BYTES + PeerBox.LAYOUT.headSize());
-
-  private static final long TOKEN_DEPOSIT =
-      Transaction.ASSET_DEPOSIT
-          + Deposits.box(1 + Origin.BYTES + TokenBox.LAYOUT.headSize())
-          + Deposits.box(1 + Origin.BYTES + Long.BYTES + RouteBox.LAYOUT.headSize());
 
   /**
    * A transfer to send.
@@ -79,6 +69,10 @@ public record TokenClient(long id) {
    */
   public record Wrapping(String name, String symbol, int decimals, int droppedDecimals) {}
 
+  public static Transaction create(Generation generation, Signer sender, long outbox) {
+    return Transaction.create(sender, generation.tokenBridge().programs(), CREATE.encode(outbox));
+  }
+
   /** Returns the account that holds the escrow and the reserves. */
   public Address address() {
     return Address.ofApplication(id);
@@ -86,7 +80,7 @@ public record TokenClient(long id) {
 
   public List<Transaction> bindPeer(
       Signer admin, RsmId chain, BridgeAddress bridge, long arrivalGas) {
-    return BIND_PEER.payAndCall(admin, id, PEER_DEPOSIT, chain, bridge, arrivalGas);
+    return BIND_PEER.payAndCall(admin, id, Deposits.PEER, chain, bridge, arrivalGas);
   }
 
   /** Sets the gas of each transfer to a chain: 150,000 to 600,000. */
@@ -97,12 +91,12 @@ public record TokenClient(long id) {
   /** Pays, permanently, for the storage of more delayed arrivals from a chain. */
   public List<Transaction> addSlots(Signer sender, RsmId chain, long slots) {
     return ADD_SLOTS.payAndCall(
-        sender, id, Math.multiplyExact(slots, RECORD_DEPOSIT), chain, slots);
+        sender, id, Math.multiplyExact(slots, Deposits.RECORD), chain, slots);
   }
 
   /** Allows deposits of an asset, or of ALGO as asset 0, towards one chain. */
   public List<Transaction> registerHome(Signer admin, long asset, RsmId chain) {
-    return REGISTER_HOME.payAndCall(admin, id, TOKEN_DEPOSIT, asset, chain);
+    return REGISTER_HOME.payAndCall(admin, id, Deposits.TOKEN, asset, chain);
   }
 
   /** Creates a wrapped asset, whose id {@link #REGISTER_WRAPPED} decodes. */
@@ -110,7 +104,7 @@ public record TokenClient(long id) {
     return REGISTER_WRAPPED.payAndCall(
         admin,
         id,
-        TOKEN_DEPOSIT,
+        Deposits.TOKEN,
         origin.chain(),
         origin.token(),
         Bytes.wrap(wrapping.name().getBytes(StandardCharsets.UTF_8)),

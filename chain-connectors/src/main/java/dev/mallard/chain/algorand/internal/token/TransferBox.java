@@ -36,7 +36,7 @@ public record TransferBox(
     Hash32 cause,
     Hash32 entryHash,
     Hash32 payloadHash) {
-  static final AbiTuple LAYOUT =
+  public static final AbiTuple LAYOUT =
       AbiTuple.of("(uint64,uint64,uint64,address,uint64,uint64,uint64,byte[32],byte[32],byte[32])");
 
   /** The states, in the order of their codes, from 1. */

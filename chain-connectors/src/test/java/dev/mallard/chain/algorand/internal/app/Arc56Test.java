@@ -111,7 +111,6 @@ class Arc56Test {
   @Test
   void theTokenClientKnowsEveryMethodEventAndBox() throws ReflectiveOperationException {
     List<String> known = constants(TokenClient.class, AbiMethod.class);
-    known.addAll(constants(Deployer.class, AbiMethod.class));
 
     assertEquals(Set.copyOf(withoutPad(methods("TokenBridge"))), Set.copyOf(known));
     assertEquals(

@@ -225,9 +225,8 @@ class CertificateTest {
     Algod algod = bridge.algod().client();
 
     Plan.Ready plan =
-        bridge
-            .apps()
-            .planner(algod, bridge.user())
+        new BridgeCaller(algod, bridge.apps())
+            .planner(bridge.user())
             .plan(remote.accept(remote.delivery(1, 64, 1, 126)), Congestion.params(algod, 16))
             .orThrow();
     algod.sendAndWait(plan.signed());

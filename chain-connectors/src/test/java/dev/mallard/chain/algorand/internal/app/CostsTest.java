@@ -148,10 +148,10 @@ class CostsTest {
     System.out.printf(
         Locale.ROOT,
         "first peer %d, ALGO %d, asset %d, slot or record %d%n",
-        peerAndSlot - TokenClient.RECORD_DEPOSIT,
+        peerAndSlot - Deposits.RECORD,
         withAlgo - peerAndSlot,
         locked - withAlgo,
-        TokenClient.RECORD_DEPOSIT);
+        Deposits.RECORD);
 
     execute("rejection", peer, peer.transfer(ether, amount, holder.address()));
     bridge.run(Transaction.optIn(holder, asset));
@@ -183,8 +183,8 @@ class CostsTest {
     System.out.println(
         "send: " + send(bridge, List.of(client.send(holder, TestBridge.ALGO, transfer))));
 
-    assertEquals(locked + 3 * TokenClient.RECORD_DEPOSIT, bridge.balance(client.address()));
-    assertEquals(TokenClient.RECORD_DEPOSIT, bridge.surplus(client.id()), "the free slot");
+    assertEquals(locked + 3 * Deposits.RECORD, bridge.balance(client.address()));
+    assertEquals(Deposits.RECORD, bridge.surplus(client.id()), "the free slot");
   }
 
   private void execute(String name, TestPeer peer, OutboxEntry... entries) throws IOException {

@@ -48,7 +48,7 @@ class DeploymentTest {
     assertEquals(Optional.empty(), BridgeReader.find(bridge.algod().client(), bridge.inbox().id()));
     assertEquals(
         new BridgeReader.Globals(
-            new Deployer.Settings(
+            new AppSettings(
                 TestBridge.CHAIN,
                 bridge.guardian().address(),
                 TestBridge.NOTICE_SECONDS,
@@ -87,7 +87,7 @@ class DeploymentTest {
   void nothingIsSignedForAnotherNetworkThanTheExpectedOne() throws IOException {
     Algod client = bridge.algod().client();
     Bytes32 genesis = client.genesisHash();
-    Deployer.Settings settings = bridge.reader().globals().settings();
+    AppSettings settings = bridge.reader().globals().settings();
     Deployer misled = new Deployer(client, bridge.admin(), Optional.of(genesis.not()));
     RsmId chain = new RsmId(77);
     Bytes table = bridge.connect(1, 2).firstTable();
@@ -99,7 +99,9 @@ class DeploymentTest {
         "another network", () -> misled.connect(bridge.apps(), TestBridge.route(chain), 2, table));
     TestBridge.assertRejected(
         "another network",
-        () -> bridge.apps().execute(client, Optional.of(genesis.not()), bridge.admin(), calls));
+        () ->
+            new BridgeCaller(client, bridge.apps())
+                .execute(Optional.of(genesis.not()), bridge.admin(), calls));
     assertEquals(round, bridge.round());
 
     BridgeApps apps = new Deployer(client, bridge.admin(), Optional.of(genesis)).deploy(settings);
@@ -244,8 +246,7 @@ class DeploymentTest {
 
   @Test
   void aFailedCreationIsExplained() {
-    Deployer.Settings settings =
-        new Deployer.Settings(TestBridge.CHAIN, Address.ZERO, 0, 0, TestBridge.RULES);
+    AppSettings settings = new AppSettings(TestBridge.CHAIN, Address.ZERO, 0, 0, TestBridge.RULES);
     TestBridge.assertRejected(
         "Inbox: the window is out of range", () -> bridge.deployer().deploy(settings));
   }

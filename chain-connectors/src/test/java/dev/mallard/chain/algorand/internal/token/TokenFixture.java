@@ -8,6 +8,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.SharedAlgod;
 import dev.mallard.chain.algorand.internal.app.SystemPayloads;
@@ -81,8 +82,7 @@ abstract class TokenFixture {
       slots += tokens.peer(chain).map(PeerBox::freeSlots).orElse(0L);
     }
     assertEquals(
-        required(algo).longValueExact() + slots * TokenClient.RECORD_DEPOSIT,
-        bridge.surplus(client.id()));
+        required(algo).longValueExact() + slots * Deposits.RECORD, bridge.surplus(client.id()));
     assertEquals(required(ether), etherAsset.balance(client.address()));
     bridge.assertSolvent();
   }

@@ -61,8 +61,7 @@ public final class TestBridge {
         deployer()
             .deploy(
                 generation,
-                new Deployer.Settings(
-                    CHAIN, guardian.address(), NOTICE_SECONDS, windowRounds, rules));
+                new AppSettings(CHAIN, guardian.address(), NOTICE_SECONDS, windowRounds, rules));
   }
 
   /** Deploys the applications, and begins the first epoch with validators of equal stake. */
@@ -138,13 +137,17 @@ public final class TestBridge {
 
   public List<ExecutedTransaction> runPaidBy(Signer payer, List<Transaction> calls)
       throws IOException {
-    List<ExecutedTransaction> results = apps.execute(algod.client(), payer, calls);
+    List<ExecutedTransaction> results =
+        new BridgeCaller(algod.client(), apps).execute(payer, calls);
     results.forEach(result -> events.addAll(EventDecoder.events(apps, result)));
     return results;
   }
 
   public Plan.Ready plan(List<Transaction> calls) throws IOException {
-    return apps.planner(algod.client(), calls.getLast().sender()).plan(calls).orThrow();
+    return new BridgeCaller(algod.client(), apps)
+        .planner(calls.getLast().sender())
+        .plan(calls)
+        .orThrow();
   }
 
   public void assertRefused(String reason, Transaction... calls) {

@@ -6,6 +6,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.app.AppEvent;
 import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.app.CompiledApp;
 import dev.mallard.chain.algorand.internal.app.Deposits;
@@ -58,9 +59,13 @@ final class AlgorandUser implements MessageUser {
     Transaction creation =
         Transaction.create(
             account, CompiledApp.load("Greeter").programs(), CREATE.encode(apps.outbox().id()));
-    this.greeter = apps.execute(algod, account, List.of(creation)).getFirst().applicationId();
-    apps.execute(
-        algod, account, SET_PEER.payAndCall(account, greeter, Deposits.ACCOUNT, remote, peer));
+    this.greeter =
+        new BridgeCaller(algod, apps)
+            .execute(account, List.of(creation))
+            .getFirst()
+            .applicationId();
+    new BridgeCaller(algod, apps)
+        .execute(account, SET_PEER.payAndCall(account, greeter, Deposits.ACCOUNT, remote, peer));
     this.lastReadRound = algod.status().lastRound();
   }
 

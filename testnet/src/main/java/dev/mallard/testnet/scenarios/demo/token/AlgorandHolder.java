@@ -3,7 +3,9 @@ package dev.mallard.testnet.scenarios.demo.token;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.app.Deposits;
 import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.token.Origin;
@@ -56,7 +58,7 @@ public final class AlgorandHolder implements TokenHolder {
             List.of(Transaction.optIn(user.account(), asset), Transaction.optIn(RECEIVER, asset)));
       }
     }
-    reader.apps().execute(algod, user.account(), setUp);
+    new BridgeCaller(algod, reader.apps()).execute(user.account(), setUp);
     this.receiverFunds = algod.account(RECEIVER.address()).amount();
   }
 
@@ -120,7 +122,7 @@ public final class AlgorandHolder implements TokenHolder {
     TokenBox local = local(token);
     Address bridge = tokens.client().address();
     if (local.asset() == 0) {
-      long slots = tokens.peer(remote).orElseThrow().freeSlots() * TokenClient.RECORD_DEPOSIT;
+      long slots = tokens.peer(remote).orElseThrow().freeSlots() * Deposits.RECORD;
       return BigInteger.valueOf(algod.account(bridge).spendable() - slots);
     }
     BigInteger held = holding(bridge, local);

@@ -2,6 +2,7 @@ package dev.mallard.testnet.scenarios.demo.workload;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.app.BridgeCaller;
 import dev.mallard.chain.algorand.internal.app.BridgeReader;
 import dev.mallard.chain.algorand.internal.tx.Signer;
 import dev.mallard.chain.algorand.internal.tx.Transaction;
@@ -26,7 +27,8 @@ public record AlgorandSender(BridgeReader chain, Signer account) {
     Algod algod = chain.algod();
     for (int attempt = 1; ; attempt++) {
       try {
-        algod.send(chain.apps().planner(algod, account).plan(calls).orThrow().signed());
+        algod.send(
+            new BridgeCaller(algod, chain.apps()).planner(account).plan(calls).orThrow().signed());
         return;
       } catch (AlgodException.Rejected rejected) {
         if (attempt == ATTEMPTS_MAX) {
