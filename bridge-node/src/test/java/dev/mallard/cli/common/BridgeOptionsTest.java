@@ -2,7 +2,7 @@ package dev.mallard.cli.common;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.ChainListing;

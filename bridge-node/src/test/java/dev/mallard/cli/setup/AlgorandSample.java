@@ -1,7 +1,7 @@
 package dev.mallard.cli.setup;
 
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.stake.RsmId;

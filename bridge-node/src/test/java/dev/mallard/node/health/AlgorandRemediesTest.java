@@ -3,7 +3,7 @@ package dev.mallard.node.health;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Funds;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
 import dev.mallard.node.status.NodeStatus.Health;
 import dev.mallard.operations.algorand.AlgorandFamily;
 import dev.mallard.operations.family.model.traits.ChainTraits;

@@ -10,7 +10,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.node.store.index.coverage.Ranges;
 import dev.mallard.picsou.internal.bundle.Blocks;
 import dev.mallard.picsou.internal.bundle.BuiltBundle;

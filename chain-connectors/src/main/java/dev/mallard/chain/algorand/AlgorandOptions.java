@@ -1,7 +1,7 @@
 package dev.mallard.chain.algorand;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import java.net.URI;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes32;

@@ -2,7 +2,7 @@ package dev.mallard.chain.algorand;
 
 import dev.mallard.chain.TextFile;
 import dev.mallard.chain.ValidatorList;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.chain.internal.QuorumSetting;
 import dev.mallard.chain.spi.ChainSettings;

@@ -9,7 +9,7 @@ import dev.mallard.chain.algorand.internal.algod.BlockHistory;
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.algod.MissingUpgrade;
 import dev.mallard.chain.algorand.internal.algod.NodeStatus;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.spi.HealthCheck;
 import dev.mallard.stake.RsmId;
 import java.net.URI;

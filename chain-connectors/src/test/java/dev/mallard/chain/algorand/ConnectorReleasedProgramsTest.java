@@ -2,10 +2,10 @@ package dev.mallard.chain.algorand;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.algod.RecordedAlgod;
-import dev.mallard.chain.algorand.internal.app.Generation;
 import dev.mallard.chain.algorand.internal.app.SharedAlgod;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
 import dev.mallard.chain.algorand.internal.app.TestKey;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -3,10 +3,10 @@ package dev.mallard.chain.algorand;
 import static dev.mallard.chain.algorand.RemoteStream.INCOMING;
 
 import dev.mallard.chain.algorand.internal.algod.RecordedAlgod;
-import dev.mallard.chain.algorand.internal.app.CertificateVerifier;
-import dev.mallard.chain.algorand.internal.app.CompiledApp;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
+import dev.mallard.chain.algorand.internal.contracts.model.CompiledApp;
+import dev.mallard.chain.algorand.internal.transactions.calls.CertificateVerifier;
 import dev.mallard.chain.kit.Submissions;
 import java.io.IOException;
 import java.time.Instant;

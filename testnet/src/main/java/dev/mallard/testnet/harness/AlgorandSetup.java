@@ -1,13 +1,13 @@
 package dev.mallard.testnet.harness;
 
-import dev.mallard.chain.algorand.internal.app.AppSettings;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.RegistryRules;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.deploy.AppDeployment;

@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
-import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
 import dev.mallard.stake.BridgeAddress;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
+import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
-import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.algorand.message.EventSearch;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.SentSearch;

@@ -6,7 +6,7 @@ import static dev.mallard.testnet.harness.Wrappers.callView;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import dev.mallard.fixture.Seeds;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.AuditReport.InFlight;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.clients;
 
 import static dev.mallard.fixture.Waiter.waitForProcess;
 
-import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.harness.chain.AlgodChain;
 import dev.mallard.testnet.harness.process.ChildProcess;

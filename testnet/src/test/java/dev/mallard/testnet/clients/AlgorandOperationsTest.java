@@ -5,7 +5,7 @@ import static dev.mallard.testnet.harness.Result.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.algorand.port.AlgorandDeployment;
 import dev.mallard.stake.BridgeAddress;

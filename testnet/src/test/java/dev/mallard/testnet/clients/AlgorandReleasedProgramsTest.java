@@ -4,8 +4,8 @@ import static dev.mallard.testnet.clients.ManualTokens.ETHER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.algorand.port.AlgorandDeployment;
 import dev.mallard.operations.evm.port.EvmDeployment;

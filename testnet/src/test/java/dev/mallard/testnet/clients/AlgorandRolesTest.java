@@ -1,7 +1,7 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.testnet.harness.Accounts;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.mallard.chain.algorand.internal.app.BridgeCaller;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.Tickets;
+import dev.mallard.chain.algorand.internal.plan.BridgeCaller;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
-import dev.mallard.chain.algorand.internal.token.Tickets;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.Ed25519Key;

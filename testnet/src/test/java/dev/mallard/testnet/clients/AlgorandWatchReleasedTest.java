@@ -1,6 +1,6 @@
 package dev.mallard.testnet.clients;
 
-import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.testnet.harness.ReleasedContracts;
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.operations.algorand.message.EventSearch;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.chain.ChainDescriptor;

@@ -2,8 +2,8 @@ package dev.mallard.testnet.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.chain.ChainListing;

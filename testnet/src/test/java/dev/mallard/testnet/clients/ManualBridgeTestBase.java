@@ -1,7 +1,7 @@
 package dev.mallard.testnet.clients;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.testnet.harness.DevChain;

@@ -4,7 +4,7 @@ import dev.mallard.chain.AttestationText;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.operations.algorand.message.EventSearch;
 import dev.mallard.operations.family.chain.ChainDescriptor;

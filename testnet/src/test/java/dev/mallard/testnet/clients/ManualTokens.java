@@ -5,12 +5,12 @@ import static dev.mallard.testnet.clients.ManualBridge.EVM;
 import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

@@ -4,8 +4,8 @@ import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.TokenBridge;

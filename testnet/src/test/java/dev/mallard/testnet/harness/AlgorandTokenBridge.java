@@ -4,9 +4,9 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Cli.words;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.cli.client.NodeApi;
 import dev.mallard.config.NodeConfig;

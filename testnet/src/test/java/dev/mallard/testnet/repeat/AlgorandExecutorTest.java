@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.http.HttpStatusException;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.config.SecretFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.testnet.harness.Accounts;

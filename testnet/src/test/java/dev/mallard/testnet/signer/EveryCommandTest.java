@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
-import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.BridgeKeystore;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
 import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.operations.evm.admin.FirstEpoch;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.testnet.harness.ReleasedContracts;
 import java.io.IOException;
 import java.io.InputStream;

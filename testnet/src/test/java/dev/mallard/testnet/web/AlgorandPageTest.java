@@ -4,7 +4,7 @@ import static dev.mallard.testnet.harness.Cli.mallard;
 import static dev.mallard.testnet.harness.Result.assertContains;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
+import dev.mallard.chain.algorand.internal.transactions.Ed25519Signer;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.fixture.Waiter;
 import dev.mallard.testnet.harness.AlgorandSetupChain;

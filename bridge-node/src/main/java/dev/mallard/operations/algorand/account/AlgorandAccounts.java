@@ -1,8 +1,8 @@
 package dev.mallard.operations.algorand.account;
 
 import dev.mallard.chain.algorand.AlgorandProvider;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import java.io.IOException;

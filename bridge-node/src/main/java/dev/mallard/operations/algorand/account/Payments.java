@@ -4,9 +4,9 @@ import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
 import static dev.mallard.operations.algorand.account.AlgorandAccounts.withinSupply;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandGroup;

@@ -1,9 +1,9 @@
 package dev.mallard.operations.algorand.audit;
 
-import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.chain.algorand.internal.token.RouteBox;
-import dev.mallard.chain.algorand.internal.token.TokenBox;
-import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
+import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
+import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
 import dev.mallard.operations.family.model.audit.TokenEntry;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;

@@ -1,8 +1,8 @@
 package dev.mallard.operations.algorand.claim;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
+import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.family.model.claim.EntryLog;

@@ -4,12 +4,12 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.Tickets;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
-import dev.mallard.chain.algorand.internal.token.TokenEvent;
-import dev.mallard.chain.algorand.internal.token.TransferBox;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.TokenEvent;
+import dev.mallard.chain.algorand.internal.contracts.model.Tickets;
+import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;

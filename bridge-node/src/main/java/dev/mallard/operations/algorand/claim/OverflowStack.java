@@ -1,7 +1,7 @@
 package dev.mallard.operations.algorand.claim;
 
 import dev.mallard.chain.PayloadHash;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
+import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.util.ArrayList;

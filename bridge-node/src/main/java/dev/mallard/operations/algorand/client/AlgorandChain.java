@@ -2,10 +2,10 @@ package dev.mallard.operations.algorand.client;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.guide.OldContracts;

@@ -1,6 +1,6 @@
 package dev.mallard.operations.algorand.client;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;

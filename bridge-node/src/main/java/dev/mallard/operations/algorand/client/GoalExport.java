@@ -1,11 +1,11 @@
 package dev.mallard.operations.algorand.client;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.flow.send.ExportPort;
 import dev.mallard.operations.flow.send.ExportRequest;

@@ -3,12 +3,12 @@ package dev.mallard.operations.algorand.client;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
-import dev.mallard.chain.algorand.internal.app.BridgeCaller;
-import dev.mallard.chain.algorand.internal.app.EventDecoder;
+import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
+import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
+import dev.mallard.chain.algorand.internal.plan.BridgeCaller;
 import dev.mallard.chain.algorand.internal.plan.Plan;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

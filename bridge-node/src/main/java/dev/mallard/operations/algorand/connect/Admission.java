@@ -1,13 +1,13 @@
 package dev.mallard.operations.algorand.connect;
 
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
-import dev.mallard.chain.algorand.internal.app.Bond;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import dev.mallard.chain.algorand.internal.app.RegistryClient;
-import dev.mallard.chain.algorand.internal.app.RegistryRules;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.model.Bond;
+import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.RegistryClient;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.model.Plan;

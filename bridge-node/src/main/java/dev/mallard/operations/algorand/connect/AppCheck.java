@@ -1,8 +1,8 @@
 package dev.mallard.operations.algorand.connect;
 
-import dev.mallard.chain.algorand.internal.app.AppSettings;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.deploy.DeploySettings;
 import dev.mallard.operations.family.model.Finding;

@@ -3,9 +3,9 @@ package dev.mallard.operations.algorand.connect;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.algorand.AlgorandProvider;
-import dev.mallard.chain.algorand.internal.app.AppSettings;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.app.StoredTable;
+import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.model.StoredTable;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;

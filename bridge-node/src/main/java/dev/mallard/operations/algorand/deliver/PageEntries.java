@@ -5,7 +5,7 @@ import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
-import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.operations.flow.deliver.BundleFetch;
 import dev.mallard.picsou.internal.bundle.BundleSource;
 import dev.mallard.stake.Hash32;

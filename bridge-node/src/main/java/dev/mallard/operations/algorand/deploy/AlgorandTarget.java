@@ -2,10 +2,10 @@ package dev.mallard.operations.algorand.deploy;
 
 import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
 
-import dev.mallard.chain.algorand.internal.app.AppSettings;
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
+import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.algorand.account.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChain;

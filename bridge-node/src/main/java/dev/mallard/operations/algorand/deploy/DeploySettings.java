@@ -2,9 +2,9 @@ package dev.mallard.operations.algorand.deploy;
 
 import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
 
-import dev.mallard.chain.algorand.internal.app.AppSettings;
-import dev.mallard.chain.algorand.internal.app.RegistryRules;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.operations.algorand.account.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;

@@ -2,10 +2,10 @@ package dev.mallard.operations.algorand.message;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
-import dev.mallard.chain.algorand.internal.app.Page;
-import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.contracts.model.Page;
+import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

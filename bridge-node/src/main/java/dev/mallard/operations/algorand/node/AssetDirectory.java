@@ -1,8 +1,8 @@
 package dev.mallard.operations.algorand.node;
 
 import dev.mallard.chain.algorand.AlgorandNotation;
-import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;

@@ -1,8 +1,8 @@
 package dev.mallard.operations.algorand.node;
 
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.SourceBox;
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.RsmId;

@@ -1,6 +1,6 @@
 package dev.mallard.operations.algorand.node;
 
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.chain.model.UnixTime;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,12 +2,12 @@ package dev.mallard.operations.algorand.node;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.TransferDelay;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.PayoutDelays;
-import dev.mallard.chain.algorand.internal.token.Tickets;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
-import dev.mallard.chain.algorand.internal.token.TransferBox;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.model.PayoutDelays;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.model.Tickets;
+import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.family.model.transfer.TransferAccounts;
 import dev.mallard.operations.family.model.transfer.TransferRecord;
 import dev.mallard.stake.BridgeAddress;

@@ -2,9 +2,9 @@ package dev.mallard.operations.algorand.pause;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
+import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.model.Plan;

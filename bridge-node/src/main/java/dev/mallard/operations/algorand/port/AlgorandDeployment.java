@@ -1,7 +1,7 @@
 package dev.mallard.operations.algorand.port;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.algorand.audit.AlgorandSnapshot;
 import dev.mallard.operations.algorand.claim.AlgorandPayouts;

@@ -4,10 +4,10 @@ import static dev.mallard.operations.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
-import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.chain.algorand.internal.app.SourceBox;
-import dev.mallard.chain.algorand.internal.app.StoredTable;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
+import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StoredTable;
 import dev.mallard.operations.algorand.connect.AlgorandPrices;
 import dev.mallard.operations.algorand.connect.SourceRules;
 import dev.mallard.operations.algorand.message.PendingEntries;

@@ -1,8 +1,8 @@
 package dev.mallard.operations.algorand.port;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.operations.algorand.claim.KeptEntries;
 import dev.mallard.operations.algorand.claim.OpenClaims;

@@ -3,9 +3,9 @@ package dev.mallard.operations.algorand.port;
 import static dev.mallard.operations.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
-import dev.mallard.chain.algorand.internal.app.RegistryRules;
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.operations.algorand.connect.AlgorandPrices;
 import dev.mallard.operations.algorand.node.MessageTerms;

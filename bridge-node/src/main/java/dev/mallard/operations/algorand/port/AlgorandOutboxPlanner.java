@@ -2,9 +2,9 @@ package dev.mallard.operations.algorand.port;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import dev.mallard.chain.algorand.internal.app.OutboxClient;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.operations.algorand.account.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChange;

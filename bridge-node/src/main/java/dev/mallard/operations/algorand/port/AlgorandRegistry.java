@@ -4,10 +4,10 @@ import static dev.mallard.operations.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.app.Bond;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
-import dev.mallard.chain.algorand.internal.app.RegistryState;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.contracts.model.Bond;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryState;
+import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.operations.algorand.connect.Admission;

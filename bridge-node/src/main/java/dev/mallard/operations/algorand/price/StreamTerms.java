@@ -1,6 +1,6 @@
 package dev.mallard.operations.algorand.price;
 
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.operations.algorand.connect.AlgorandPrices;
 import dev.mallard.operations.family.model.guide.Governance.Notice;
 import dev.mallard.operations.family.model.price.FeeShare;

@@ -2,10 +2,10 @@ package dev.mallard.operations.algorand.replace;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.algorand.internal.app.InboxClient;
-import dev.mallard.chain.algorand.internal.app.OutboxClient;
-import dev.mallard.chain.algorand.internal.app.StoredTable;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.model.StoredTable;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
+import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

@@ -1,12 +1,12 @@
 package dev.mallard.operations.algorand.token;
 
 import dev.mallard.chain.algorand.internal.algod.Asset;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.Origin;
-import dev.mallard.chain.algorand.internal.token.RouteBox;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.transfer.LimitBucket;

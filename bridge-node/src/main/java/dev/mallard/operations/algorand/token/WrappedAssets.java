@@ -1,6 +1,6 @@
 package dev.mallard.operations.algorand.token;
 
-import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
 import dev.mallard.operations.family.model.token.TokenRules;
 import java.time.Duration;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package dev.mallard.operations.algorand.transfer;
 import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.app.Deposits;
-import dev.mallard.chain.algorand.internal.token.Tickets;
-import dev.mallard.chain.algorand.internal.token.TokenClient;
-import dev.mallard.chain.algorand.internal.token.TokenReader;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
+import dev.mallard.chain.algorand.internal.contracts.model.Tickets;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.operations.algorand.account.AlgodEndpoint;
 import dev.mallard.operations.algorand.account.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;

@@ -2,9 +2,9 @@ package dev.mallard.operations.algorand.validator;
 
 import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
 
-import dev.mallard.chain.algorand.internal.app.Candidate;
-import dev.mallard.chain.algorand.internal.app.RegistryRules;
-import dev.mallard.chain.algorand.internal.app.RegistryState;
+import dev.mallard.chain.algorand.internal.contracts.model.Candidate;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

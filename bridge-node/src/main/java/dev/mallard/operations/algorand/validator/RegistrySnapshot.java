@@ -3,12 +3,12 @@ package dev.mallard.operations.algorand.validator;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.algorand.internal.algod.BoxNames;
-import dev.mallard.chain.algorand.internal.app.Bond;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.BridgeReader.At;
-import dev.mallard.chain.algorand.internal.app.Candidate;
-import dev.mallard.chain.algorand.internal.app.RegistryRules;
-import dev.mallard.chain.algorand.internal.app.RegistryState;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
+import dev.mallard.chain.algorand.internal.contracts.model.Bond;
+import dev.mallard.chain.algorand.internal.contracts.model.Candidate;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryState;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.family.model.guide.OldContracts;
 import dev.mallard.operations.family.model.validator.EpochOutlook;

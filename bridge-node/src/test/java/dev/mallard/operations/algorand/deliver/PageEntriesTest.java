@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.PayloadHash;
-import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package dev.mallard.operations.algorand.deploy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.algorand.internal.algod.Application;
-import dev.mallard.chain.algorand.internal.app.AppSettings;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.CompiledApp;
-import dev.mallard.chain.algorand.internal.app.Generation;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
+import dev.mallard.chain.algorand.internal.contracts.model.CompiledApp;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.operations.algorand.deploy.AppDeployment.LeasedGroup;
 import dev.mallard.stake.RsmId;
 import java.nio.charset.StandardCharsets;

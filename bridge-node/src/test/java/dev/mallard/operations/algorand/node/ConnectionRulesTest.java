@@ -3,7 +3,7 @@ package dev.mallard.operations.algorand.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.operations.algorand.node.MessageTerms.Recipient;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.Governance;

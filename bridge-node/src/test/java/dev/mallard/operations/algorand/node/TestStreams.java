@@ -1,7 +1,7 @@
 package dev.mallard.operations.algorand.node;
 
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import org.apache.tuweni.bytes.Bytes;

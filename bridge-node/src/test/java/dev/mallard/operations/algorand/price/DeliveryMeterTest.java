@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.algorand.price.DeliveryMeter.InboxCall;
 import dev.mallard.operations.family.model.price.DeliveryTotals;
 import dev.mallard.stake.BridgeAddress;

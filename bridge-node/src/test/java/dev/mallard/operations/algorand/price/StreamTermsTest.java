@@ -3,7 +3,7 @@ package dev.mallard.operations.algorand.price;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.algorand.internal.app.StreamBox;
+import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.operations.algorand.connect.AlgorandPrices;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.price.Price;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.Asset;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.RouteBox;
-import dev.mallard.chain.algorand.internal.token.TokenBox;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.chain.ChainListing;

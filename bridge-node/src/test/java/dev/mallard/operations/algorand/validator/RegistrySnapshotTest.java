@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.app.Bond;
-import dev.mallard.chain.algorand.internal.app.Candidate;
-import dev.mallard.chain.algorand.internal.app.RegistryRules;
-import dev.mallard.chain.algorand.internal.app.RegistryState;
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.contracts.model.Bond;
+import dev.mallard.chain.algorand.internal.contracts.model.Candidate;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
+import dev.mallard.chain.algorand.internal.contracts.model.RegistryState;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.family.model.guide.OldContracts;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.family.model.validator.EpochOutlook.Member;

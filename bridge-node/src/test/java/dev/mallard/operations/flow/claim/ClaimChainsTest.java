@@ -3,7 +3,7 @@ package dev.mallard.operations.flow.claim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.Access;

@@ -2,7 +2,7 @@ package dev.mallard.operations.flow.guide;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.operations.algorand.AlgorandFamily;
 import dev.mallard.operations.evm.EvmFamily;
 import dev.mallard.operations.evm.chainfile.ChainFile;

@@ -3,7 +3,7 @@ package dev.mallard.operations.flow.guide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.OldContracts;

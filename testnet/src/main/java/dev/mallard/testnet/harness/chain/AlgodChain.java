@@ -1,10 +1,10 @@
 package dev.mallard.testnet.harness.chain;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.config.SecretFile;
 import dev.mallard.keys.BridgeKey;

@@ -1,10 +1,10 @@
 package dev.mallard.testnet.scenarios.epochs;
 
 import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.chain.algorand.internal.app.AppEvent;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.EventDecoder;
-import dev.mallard.chain.algorand.internal.app.StoredTable;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
+import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
+import dev.mallard.chain.algorand.internal.contracts.model.StoredTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.RsmId;

@@ -1,9 +1,9 @@
 package dev.mallard.testnet.scenarios.epochs;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.app.BridgeCaller;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.plan.BridgeCaller;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.family.Access;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.app.BridgeKeyAccount;
-import dev.mallard.chain.algorand.internal.app.OutboxClient;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
+import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.Ed25519Key;

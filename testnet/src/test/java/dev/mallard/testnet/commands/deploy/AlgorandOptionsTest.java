@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.sun.net.httpserver.HttpExchange;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.evm.chainfile.ChainFile;

@@ -1,9 +1,9 @@
 package dev.mallard.chain.algorand.internal.abi;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;

@@ -1,6 +1,6 @@
 package dev.mallard.chain.algorand.internal.abi;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;

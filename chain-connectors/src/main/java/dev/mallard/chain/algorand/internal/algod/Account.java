@@ -1,6 +1,6 @@
 package dev.mallard.chain.algorand.internal.algod;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import java.util.Optional;
 
 /**

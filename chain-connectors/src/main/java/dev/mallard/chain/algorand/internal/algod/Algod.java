@@ -1,12 +1,12 @@
 package dev.mallard.chain.algorand.internal.algod;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.SignedGroup;
-import dev.mallard.chain.algorand.internal.tx.TransactionId;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.SignedGroup;
+import dev.mallard.chain.algorand.internal.transactions.TransactionId;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.chain.http.Throttle;
 import dev.mallard.stake.internal.Backoff;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dev.mallard.chain.algorand.internal.algod;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
-import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.chain.algorand.internal.transactions.TransactionId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.mallard.chain.algorand.internal.algod;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
-import dev.mallard.chain.algorand.internal.tx.Fees;
-import dev.mallard.chain.algorand.internal.tx.OnCompletion;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Fees;
+import dev.mallard.chain.algorand.internal.transactions.OnCompletion;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;

@@ -1,11 +1,11 @@
 package dev.mallard.chain.algorand.internal.algod;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
 import dev.mallard.chain.algorand.internal.codec.MsgpackValue;
-import dev.mallard.chain.algorand.internal.tx.BoxReference;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.References;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.BoxReference;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.References;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,5 @@
 /**
- * Algorand's basic encodings: canonical msgpack, hashes and addresses. This package is internal and
+ * Algorand's basic encodings: canonical msgpack, base32 and hashes. This package is internal and
  * may change in any release.
  */
 @NullMarked

@@ -1,18 +1,18 @@
 package dev.mallard.chain.algorand.internal.plan;
 
-import static dev.mallard.chain.algorand.internal.tx.Group.BUDGET_PER_CALL;
+import static dev.mallard.chain.algorand.internal.transactions.Group.BUDGET_PER_CALL;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.algod.Simulation;
-import dev.mallard.chain.algorand.internal.tx.Fees;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.LogicSignature;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.transactions.Fees;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.LogicSignature;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

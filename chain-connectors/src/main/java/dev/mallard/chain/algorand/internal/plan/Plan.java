@@ -3,9 +3,9 @@ package dev.mallard.chain.algorand.internal.plan;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.algod.Simulation;
-import dev.mallard.chain.algorand.internal.tx.Fees;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.SignedGroup;
+import dev.mallard.chain.algorand.internal.transactions.Fees;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.SignedGroup;
 import java.util.Optional;
 
 /** A complete group, or the reason why there is none. */

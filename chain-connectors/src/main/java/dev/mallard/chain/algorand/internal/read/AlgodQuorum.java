@@ -8,7 +8,7 @@ import dev.mallard.chain.algorand.internal.algod.Simulation;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.read.AlgodPool.Announcement;
 import dev.mallard.chain.algorand.internal.read.AlgodPool.Request;
-import dev.mallard.chain.algorand.internal.tx.Group;
+import dev.mallard.chain.algorand.internal.transactions.Group;
 import dev.mallard.chain.internal.Agreement;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.EndpointStatus;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Block;
-import dev.mallard.chain.algorand.internal.app.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

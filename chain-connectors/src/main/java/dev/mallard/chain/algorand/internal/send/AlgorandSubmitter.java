@@ -6,17 +6,17 @@ import dev.mallard.chain.DeliverySubmitter;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Submission;
 import dev.mallard.chain.SubmissionStatus;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.app.InboxClient;
-import dev.mallard.chain.algorand.internal.app.SourceBox;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
 import dev.mallard.chain.algorand.internal.plan.Plan;
 import dev.mallard.chain.algorand.internal.read.BlockReader;
 import dev.mallard.chain.algorand.internal.read.BridgeState;
 import dev.mallard.chain.algorand.internal.send.Executions.Candidate;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.SignedGroup;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.tx.TransactionId;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.SignedGroup;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.TransactionId;
+import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
  * a simulation, and the {@link Settler} does the rest.
  *
  * <p>In a congested pool, the group also pays the fee of the {@link
- * dev.mallard.chain.algorand.internal.app.CertificateVerifier}, and executes no entry.
+ * dev.mallard.chain.algorand.internal.transactions.calls.CertificateVerifier}, and executes no
+ * entry.
  */
 public final class AlgorandSubmitter implements DeliverySubmitter {
   private static final Logger LOG = LoggerFactory.getLogger(AlgorandSubmitter.class);

@@ -2,10 +2,10 @@ package dev.mallard.chain.algorand.internal.send;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.app.InboxClient;
 import dev.mallard.chain.algorand.internal.plan.Plan;
-import dev.mallard.chain.algorand.internal.tx.Fees;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Fees;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.stake.RsmId;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.mallard.chain.algorand.internal.send;
 
-import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.stake.internal.Backoff;
 import java.util.Comparator;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.mallard.chain.algorand.internal.algod;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.SignedGroup;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
-import dev.mallard.chain.algorand.internal.tx.TransactionParams;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.SignedGroup;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.mallard.chain.algorand.internal.algod;
 
 import dev.mallard.chain.algorand.internal.abi.AbiEvent;
 import dev.mallard.chain.algorand.internal.abi.AbiMethod;
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
-import dev.mallard.chain.algorand.internal.tx.Programs;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Programs;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.InboxEvent;
-import dev.mallard.chain.algorand.internal.token.TokenEvent;
+import dev.mallard.chain.algorand.internal.contracts.TokenEvent;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;

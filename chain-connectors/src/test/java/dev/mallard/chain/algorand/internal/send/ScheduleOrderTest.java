@@ -2,7 +2,7 @@ package dev.mallard.chain.algorand.internal.send;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package dev.mallard.chain.algorand.internal.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.chain.algorand.internal.app.Page;
+import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.chain.algorand.internal.send.Schedule.Pending;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;

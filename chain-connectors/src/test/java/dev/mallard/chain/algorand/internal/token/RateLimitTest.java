@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.app.Generation;
+import dev.mallard.chain.algorand.internal.contracts.TokenEvent;
+import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.List;

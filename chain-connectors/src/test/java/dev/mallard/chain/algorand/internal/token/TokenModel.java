@@ -2,8 +2,10 @@ package dev.mallard.chain.algorand.internal.token;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.app.TestBridge;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.Tickets;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
 import dev.mallard.stake.BridgeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,11 +2,11 @@ package dev.mallard.chain.algorand.internal.algod;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.mallard.chain.algorand.internal.codec.Address;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
-import dev.mallard.chain.algorand.internal.tx.Ed25519Signer;
-import dev.mallard.chain.algorand.internal.tx.Group;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Ed25519Signer;
+import dev.mallard.chain.algorand.internal.transactions.Group;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.http.HttpEndpoint;
 import dev.mallard.chain.http.HttpStatusException;
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package dev.mallard.chain.algorand.internal.app;
 
 import dev.mallard.chain.TypedData;
-import dev.mallard.chain.algorand.internal.tx.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
 import dev.mallard.stake.BridgeAddress;
 import java.util.Comparator;
 import java.util.List;

@@ -2,9 +2,10 @@ package dev.mallard.chain.algorand.internal.app;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.internal.algod.DevAlgod;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.tx.Programs;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.Programs;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +91,7 @@ public record TestRecipient(TestBridge bridge, long id) {
     return bridge.algod().client().application(id).uint64(name).orElse(0L);
   }
 
-  static Bytes utf8(String text) {
+  public static Bytes utf8(String text) {
     return Bytes.wrap(text.getBytes(StandardCharsets.UTF_8));
   }
 }

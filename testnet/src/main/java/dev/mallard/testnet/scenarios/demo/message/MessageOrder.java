@@ -1,7 +1,7 @@
 package dev.mallard.testnet.scenarios.demo.message;
 
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.testnet.harness.state.ChainFamily;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.scenarios.demo.monitor.Route;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.message;
 
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.chain.AlgodChain;
 import dev.mallard.testnet.harness.node.ValidatorKeys;

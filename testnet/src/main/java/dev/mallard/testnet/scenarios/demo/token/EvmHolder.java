@@ -2,9 +2,9 @@ package dev.mallard.testnet.scenarios.demo.token;
 
 import static dev.mallard.testnet.harness.Wrappers.callView;
 
-import dev.mallard.chain.algorand.internal.app.ShortAddresses;
-import dev.mallard.chain.algorand.internal.codec.Address;
-import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -1,6 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.token;
 
-import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import dev.mallard.testnet.scenarios.Check;
 import java.io.IOException;
 import java.math.BigDecimal;

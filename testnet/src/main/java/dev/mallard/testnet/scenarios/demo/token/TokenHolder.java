@@ -1,6 +1,6 @@
 package dev.mallard.testnet.scenarios.demo.token;
 
-import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;

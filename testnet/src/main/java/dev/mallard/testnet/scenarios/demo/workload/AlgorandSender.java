@@ -2,10 +2,10 @@ package dev.mallard.testnet.scenarios.demo.workload;
 
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.app.BridgeCaller;
-import dev.mallard.chain.algorand.internal.app.BridgeReader;
-import dev.mallard.chain.algorand.internal.tx.Signer;
-import dev.mallard.chain.algorand.internal.tx.Transaction;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.plan.BridgeCaller;
+import dev.mallard.chain.algorand.internal.transactions.Signer;
+import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.testnet.harness.chain.AlgodChain;
 import dev.mallard.testnet.harness.state.NetworkPlan;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.mallard.testnet.scenarios.demo.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.mallard.chain.algorand.internal.app.OutboxClient;
+import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.testnet.harness.state.ChainFamily;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;
 import dev.mallard.testnet.scenarios.demo.workload.DemoTraffic;

@@ -2,7 +2,7 @@ package dev.mallard.testnet.scenarios.demo.token;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.mallard.chain.algorand.internal.token.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import dev.mallard.stake.RsmId;
 import dev.mallard.testnet.scenarios.Check;
 import dev.mallard.testnet.scenarios.demo.evidence.DemoTransfer.Phase;

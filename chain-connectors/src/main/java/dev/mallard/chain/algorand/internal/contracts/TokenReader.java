@@ -1,0 +1,117 @@
+package dev.mallard.chain.algorand.internal.contracts;
+
+import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Asset;
+import dev.mallard.chain.algorand.internal.algod.BoxNames;
+import dev.mallard.chain.algorand.internal.contracts.model.Origin;
+import dev.mallard.chain.algorand.internal.contracts.model.PeerBox;
+import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
+import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
+import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
+import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
+import dev.mallard.stake.BridgeAddress;
+import dev.mallard.stake.RsmId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.apache.tuweni.bytes.Bytes;
+
+/** Reads a TokenBridge's state at algod's last round. Two reads can see different rounds. */
+public record TokenReader(BridgeReader deployment, TokenClient client) {
+  private static final int NAMES_MAX = 100_000;
+
+  /** Finds the TokenBridge that a complete deployment's Outbox names. */
+  public static TokenReader of(BridgeReader deployment) throws AlgodException {
+    return new TokenReader(
+        deployment, new TokenClient(deployment.apps().tokenBridge(deployment.algod())));
+  }
+
+  public Optional<PeerBox> peer(RsmId chain) throws AlgodException {
+    return box('p', Bytes.ofUnsignedLong(chain.value()), PeerBox::decode);
+  }
+
+  /** Returns all registered tokens, original and wrapped. */
+  public List<Origin> origins() throws AlgodException {
+    return keys('a', Bytes.EMPTY, Origin.BYTES).stream()
+        .filter(key -> key.getLong(0) > 0)
+        .map(Origin::decode)
+        .toList();
+  }
+
+  /** Returns the token that an asset wraps, or empty if this TokenBridge did not create it. */
+  public Optional<Origin> wrappedBy(long asset) throws AlgodException {
+    return (asset == 0 ? Optional.<Asset>empty() : deployment.algod().asset(asset))
+        .filter(found -> found.creator().equals(client.address()))
+        .map(Asset::metadataHash)
+        .filter(hash -> hash.size() >= Origin.BYTES && hash.getLong(0) > 0)
+        .map(Origin::decode);
+  }
+
+  public Optional<TokenBox> token(Origin origin) throws AlgodException {
+    return box('a', origin.bytes(), TokenBox::decode);
+  }
+
+  /** Returns a token's traffic with a chain, or empty if it is not registered for that chain. */
+  public Optional<RouteBox> route(Origin origin, RsmId chain) throws AlgodException {
+    return box(
+        'r',
+        Bytes.concatenate(origin.bytes(), Bytes.ofUnsignedLong(chain.value())),
+        RouteBox::decode);
+  }
+
+  /** Returns a sent transfer, or empty if it is unknown or has become a {@link #payout}. */
+  public Optional<TransferBox> transfer(BridgeAddress ticket) throws AlgodException {
+    return box('t', Bytes.wrap(ticket.toBytes()), TransferBox::decode);
+  }
+
+  /** Returns the tickets that begin with a prefix, without those whose refund waits. */
+  public List<BridgeAddress> tickets(Bytes prefix) throws AlgodException {
+    return recordNames('t', prefix);
+  }
+
+  public Optional<TransferBox> payout(BridgeAddress name) throws AlgodException {
+    return box('d', Bytes.wrap(name.toBytes()), TransferBox::decode);
+  }
+
+  /** Returns the names of all waiting payouts. */
+  public List<BridgeAddress> payouts() throws AlgodException {
+    return recordNames('d', Bytes.EMPTY);
+  }
+
+  private List<BridgeAddress> recordNames(char kind, Bytes prefix) throws AlgodException {
+    return keys(kind, prefix, BridgeAddress.ADDRESS_BYTES).stream()
+        .map(key -> BridgeAddress.of(key.toArray()))
+        .toList();
+  }
+
+  /** Returns the names of one kind of box, without the byte for the kind. */
+  private List<Bytes> keys(char kind, Bytes prefix, int size) throws AlgodException {
+    List<Bytes> names = new ArrayList<>();
+    while (names.size() < NAMES_MAX) {
+      BoxNames page =
+          deployment
+              .algod()
+              .boxNames(
+                  client.id(),
+                  Bytes.concatenate(Bytes.of(kind), prefix),
+                  names.isEmpty() ? Bytes.EMPTY : names.getLast(),
+                  BoxNames.LIMIT_MAX,
+                  OptionalLong.empty());
+      names.addAll(page.names());
+      if (!page.hasMore()) {
+        return names.stream().map(name -> name.slice(1)).filter(key -> key.size() == size).toList();
+      }
+    }
+    throw new AlgodException.Rejected(
+        "the TokenBridge has more than " + NAMES_MAX + " records to list");
+  }
+
+  private <T> Optional<T> box(char kind, Bytes key, Function<Bytes, T> decode)
+      throws AlgodException {
+    return deployment
+        .box(client.id(), Bytes.concatenate(Bytes.of(kind), key), decode)
+        .map(BridgeReader.At::value);
+  }
+}

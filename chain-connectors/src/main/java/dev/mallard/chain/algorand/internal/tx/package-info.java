@@ -1,8 +1,0 @@
-/**
- * Builds and signs Algorand transactions and groups, and computes their fees. This package is
- * internal and may change in any release.
- */
-@NullMarked
-package dev.mallard.chain.algorand.internal.tx;
-
-import org.jspecify.annotations.NullMarked;
