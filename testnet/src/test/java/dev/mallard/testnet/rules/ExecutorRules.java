@@ -51,7 +51,7 @@ interface ExecutorRules {
             "ChainClient[.]send",
             "(Ethereum|Web3j)[.]ethSend\\w+",
             "Algod[.]send(AndWait)?",
-            "(BridgeApps|GroupPlanner)[.]execute",
+            "(BridgeCaller|GroupPlanner)[.]execute",
             "Deployer[.](deploy|connect)",
             "(TransactionPort|EvmTransactions|AlgorandTransactions)[.]send");
     // ChainClient.send serves the load generators of test networks.
