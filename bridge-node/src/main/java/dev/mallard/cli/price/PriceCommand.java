@@ -13,16 +13,13 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.price.Price;
 import dev.mallard.operations.flow.connect.Comparison;
-import dev.mallard.operations.flow.connect.MessagePrice;
-import dev.mallard.operations.flow.price.PriceChange;
-import dev.mallard.operations.flow.price.PriceTarget;
-import dev.mallard.operations.flow.price.StreamPrice;
+import dev.mallard.operations.flow.price.PriceReview;
+import dev.mallard.operations.flow.price.PriceReview.Findings;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.MathContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -106,14 +103,17 @@ public final class PriceCommand extends BaseCommand {
   @Mixin private JsonOption json = new JsonOption();
   @Mixin private TransactionOptions options = new TransactionOptions();
 
-  /** Why an unattended run does not set a price in full. */
-  private final List<String> holds = new ArrayList<>();
-
-  private boolean isHeldTooLow;
-
   @Override
   public Integer call() throws IOException {
-    checkOptions();
+    PriceReview.Request request =
+        new PriceReview.Request(
+            Optional.ofNullable(from),
+            Optional.ofNullable(coinValue),
+            Optional.ofNullable(weiPerGas),
+            Optional.ofNullable(messageGas),
+            blocks,
+            isUnattended);
+    checkOptions(request);
     List<ChainDescriptor> chains = files.descriptors(bridge);
     if (from != null) {
       ChainDescriptor _ = new TokenChoice(this).chain("--from", from, chains);
@@ -121,30 +121,39 @@ public final class PriceCommand extends BaseCommand {
     Deployment first = openChains().openUnchecked(chains.getFirst());
     Deployment second = openChains().openUnchecked(chains.getLast());
     Comparison.requireNoError(Comparison.compareBindings(first, second));
-    List<PriceJson.Findings> directions = read(first, second);
-    PrintWriter text = isSet ? options.progressWriter() : json.text();
-    PriceText.lines(directions, isSet).forEach(text::println);
-    if (!isSet) {
-      json.print(PriceJson.of(directions, List.of()));
-      return ExitCode.OK;
+    if (isSet) {
+      return set(first, second, request);
     }
+    List<Findings> directions =
+        PriceReview.read(first, second, request, json.feedback()).directions();
+    return json.render(
+        Report.of(PriceText.lines(directions, isSet), PriceJson.of(directions, List.of())));
+  }
+
+  private int set(Deployment first, Deployment second, PriceReview.Request request)
+      throws IOException {
+    PrintWriter text = options.progressWriter();
+    PriceReview review = PriceReview.read(first, second, request, json.feedback());
+    PriceText.lines(review.directions(), isSet).forEach(text::println);
     PriceUpdater updater =
-        new PriceUpdater(options, options.openAccount(), isDerived(), isUnattended);
-    if (updater.resume(directions.stream().map(PriceJson.Findings::stream).toList())) {
-      directions = read(first, second);
-      PriceText.lines(directions, isSet).forEach(text::println);
+        new PriceUpdater(options, options.openAccount(), request.isDerived(), isUnattended);
+    if (updater.resume(review.directions().stream().map(Findings::stream).toList())) {
+      review = PriceReview.read(first, second, request, json.feedback());
+      PriceText.lines(review.directions(), isSet).forEach(text::println);
     }
-    holds.forEach(text::println);
+    review.holds().forEach(text::println);
     int exitCode =
-        updater.execute(directions.stream().flatMap(one -> one.change().stream()).toList());
+        updater.execute(
+            review.directions().stream().flatMap(one -> one.change().stream()).toList());
     if (options.executor().exportedFile().isPresent()) {
       return exitCode;
     }
-    json.print(PriceJson.of(directions, updater.calls()));
-    return exitCode == ExitCode.OK && isHeldTooLow ? ExitCode.FAILED : exitCode;
+    boolean isOk = exitCode == ExitCode.OK && !review.isHeldTooLow();
+    return json.render(
+        Report.of(List.of(), PriceJson.of(review.directions(), updater.calls()), isOk));
   }
 
-  private void checkOptions() {
+  private void checkOptions(PriceReview.Request request) {
     require(
         coinValue == null || coinValue.signum() > 0,
         "--coin-value " + coinValue + " must be greater than 0");
@@ -162,103 +171,13 @@ public final class PriceCommand extends BaseCommand {
         "the chains have different native tokens: give --wei-per-gas with --from, or with"
             + " --coin-value");
     require(
-        !isSet || hasTargetPrice(),
+        !isSet || request.hasTargetPrice(),
         "--set needs a price: give --coin-value to derive it, or --wei-per-gas, or --message-gas");
     require(
-        !isUnattended || (isSet && isDerived()),
+        !isUnattended || (isSet && request.isDerived()),
         "--unattended needs --set and --coin-value, without --wei-per-gas");
     if (!isSet) {
       warnOfUnused("without --set", TransactionOptions.NAMES);
     }
-  }
-
-  private boolean hasTargetPrice() {
-    return coinValue != null || weiPerGas != null || messageGas != null;
-  }
-
-  /**
-   * Returns whether the target price is derived from current gas prices, and so differs from run to
-   * run.
-   */
-  private boolean isDerived() {
-    return coinValue != null && weiPerGas == null;
-  }
-
-  private List<PriceJson.Findings> read(Deployment first, Deployment second) throws IOException {
-    holds.clear();
-    isHeldTooLow = false;
-    List<PriceJson.Findings> directions = new ArrayList<>();
-    for (Deployment source : List.of(first, second)) {
-      if (from != null && source.id().value() != from) {
-        continue;
-      }
-      boolean isFirst = source.equals(first);
-      StreamPrice stream = StreamPrice.read(source, isFirst ? second : first, blocks);
-      Optional<BigDecimal> rate =
-          Optional.ofNullable(coinValue)
-              .map(value -> isFirst ? value : BigDecimal.ONE.divide(value, MathContext.DECIMAL128));
-      Optional<PriceChange> change =
-          hasTargetPrice()
-              ? Optional.of(plan(stream, targetPrice(stream, rate, isFirst)))
-              : Optional.empty();
-      directions.add(new PriceJson.Findings(stream, rate, change));
-    }
-    return directions;
-  }
-
-  private PriceChange plan(StreamPrice stream, Price target) throws IOException {
-    if (!isUnattended) {
-      return PriceChange.plan(stream, target);
-    }
-    String name = "The price on " + stream.source().label();
-    if (PriceTarget.isUnderNotice(stream.source(), stream.destination().id())
-        || PriceTarget.isUnderNotice(stream.destination(), stream.source().id())) {
-      holds.add(name + " stays as it is while a replacement of a validator set is announced.");
-      return PriceTarget.plan(stream, stream.price());
-    }
-    PriceChange change = PriceTarget.plan(stream, target);
-    if (change.schedule().wanted().weiPerGas().compareTo(target.weiPerGas()) < 0) {
-      isHeldTooLow |= change.schedule().steps().isEmpty();
-      holds.add(
-          (name + " stays within its range, although gas prices ask for " + target.text())
-              + ". To move the range, run this without --unattended.");
-    }
-    return change;
-  }
-
-  private Price targetPrice(StreamPrice stream, Optional<BigDecimal> rate, boolean isFirst)
-      throws IOException {
-    long gas = messageGas == null ? stream.terms().usualMessageGas() : messageGas;
-    require(
-        !stream.rules().isMessageGasFixed() || gas == stream.price().messageGas(),
-        ("--message-gas: "
-                + stream.source().label()
-                + " has fixed it at "
-                + stream.price().messageGas())
-            + ": omit it, or name the other chain with --from");
-    BigInteger wei = stream.price().weiPerGas();
-    if (weiPerGas != null) {
-      wei =
-          from == null && !isFirst && coinValue != null
-              ? new MessagePrice(new BigDecimal(weiPerGas), coinValue).onSecond()
-              : weiPerGas;
-    } else if (rate.isPresent()) {
-      BigInteger destinationWei = PriceTarget.gasPrice(stream.destination());
-      wei =
-          MessagePrice.covering(PriceTarget.gasPrice(stream.source()), destinationWei, rate.get())
-              .onFirst()
-              .max(stream.breakEvenWei(gas, rate.get(), destinationWei));
-    }
-    require(
-        wei.compareTo(stream.rules().max()) <= 0,
-        (wei + " wei per gas is more than the Outbox of " + stream.source().label())
-            + " can charge: check --coin-value and --wei-per-gas");
-    BigInteger least = stream.weiPerGasMin(rate);
-    require(
-        wei.compareTo(least.min(stream.price().weiPerGas())) >= 0,
-        (wei + " wei per gas on " + stream.source().label() + " does not cover the minimum")
-            + " transaction fees, so senders could drain the validators' accounts and block the stream:"
-            + (" give at least " + least + ", or only --coin-value"));
-    return new Price(stream.rules().roundUp(wei), gas);
   }
 }

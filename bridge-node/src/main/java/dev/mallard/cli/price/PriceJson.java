@@ -9,6 +9,7 @@ import dev.mallard.operations.family.model.price.PriceRange;
 import dev.mallard.operations.family.model.price.PriceSchedule;
 import dev.mallard.operations.flow.price.Coverage;
 import dev.mallard.operations.flow.price.PriceChange;
+import dev.mallard.operations.flow.price.PriceReview.Findings;
 import dev.mallard.operations.flow.price.StreamPrice;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -28,14 +29,6 @@ import java.util.OptionalLong;
  *     after {@code --set} ran; empty without {@code --set}
  */
 record PriceJson(List<Direction> directions, List<Call> calls) {
-  /**
-   * One stream's message price and delivery cost, with the planned price change if the user asked
-   * for a new price.
-   *
-   * @param rate the value of one native token of the source in native tokens of the destination, if
-   *     the user gave it
-   */
-  record Findings(StreamPrice stream, Optional<BigDecimal> rate, Optional<PriceChange> change) {}
 
   record Call(
       RsmId chain,

@@ -9,6 +9,7 @@ import dev.mallard.operations.family.model.price.PriceSchedule;
 import dev.mallard.operations.flow.connect.MessagePrice;
 import dev.mallard.operations.flow.price.Coverage;
 import dev.mallard.operations.flow.price.PriceChange;
+import dev.mallard.operations.flow.price.PriceReview.Findings;
 import dev.mallard.operations.flow.price.StreamPrice;
 import dev.mallard.text.Plural;
 import dev.mallard.text.TextTable;
@@ -29,7 +30,7 @@ final class PriceText {
   private final String source;
   private final String destination;
 
-  private PriceText(PriceJson.Findings found) {
+  private PriceText(Findings found) {
     this.stream = found.stream();
     this.rate = found.rate();
     this.source = stream.source().label();
@@ -42,9 +43,9 @@ final class PriceText {
    * @param isSet whether {@code --set} was given; if so, the closing advice on what to do next is
    *     omitted, because the command goes on to change the price
    */
-  static List<String> lines(List<PriceJson.Findings> directions, boolean isSet) {
+  static List<String> lines(List<Findings> directions, boolean isSet) {
     List<String> all = new ArrayList<>();
-    for (PriceJson.Findings found : directions) {
+    for (Findings found : directions) {
       PriceText text = new PriceText(found);
       text.price();
       text.deliveries();
@@ -53,7 +54,7 @@ final class PriceText {
       all.addAll(text.lines);
       all.add("");
     }
-    PriceJson.Findings first = directions.getFirst();
+    Findings first = directions.getFirst();
     if (!isSet) {
       all.add(
           first.change().isEmpty()
