@@ -10,13 +10,13 @@ import java.math.RoundingMode;
 /**
  * Formats amounts of a native token, without its label. A token with few decimals is never rounded.
  */
-public final class AmountText {
+final class AmountText {
   private static final MathContext PRECISION = new MathContext(6, RoundingMode.DOWN);
 
   private AmountText() {}
 
   /** Formats an amount exactly, or rounded down to six significant digits. */
-  public static String detailed(Currency currency, BigInteger units) {
+  static String detailed(Currency currency, BigInteger units) {
     BigInteger shown =
         currency.hasFewDecimals() ? units : new BigDecimal(units).round(PRECISION).toBigInteger();
     return Amounts.format(shown, currency.decimals());

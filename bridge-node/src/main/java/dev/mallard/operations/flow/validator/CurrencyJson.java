@@ -4,9 +4,9 @@ import dev.mallard.operations.family.chain.Currency;
 import java.util.Optional;
 
 /** The token in whose smallest unit a JSON report gives its amounts. */
-public record CurrencyJson(String symbol, int decimals) {
+record CurrencyJson(String symbol, int decimals) {
   /** Returns empty for amounts in wei, which is the default unit. */
-  public static Optional<CurrencyJson> of(Currency currency) {
+  static Optional<CurrencyJson> of(Currency currency) {
     return currency.decimals() == Currency.EVM.decimals()
         ? Optional.empty()
         : Optional.of(new CurrencyJson(currency.label(), currency.decimals()));
