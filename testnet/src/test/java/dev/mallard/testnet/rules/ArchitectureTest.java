@@ -35,7 +35,12 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("lint")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest
-    implements ExecutorRules, FindingRules, OneMechanismRules, ReaderRules, ScenarioRules {
+    implements ExecutorRules,
+        FindingRules,
+        OneMechanismRules,
+        ReaderRules,
+        ScenarioRules,
+        ThinCommandRules {
   private static final String[] GENERATED = {
     "dev.mallard.contracts..", "dev.mallard.chain.generated..", "dev.mallard.rest.."
   };
