@@ -169,7 +169,7 @@ final class JsonReportsTest {
          'settled': true, 'stages': [],
          'outcome': 'executed', 'waitsOn': [], 'gatewayError': 'e'}
         """,
-        new MessageCommand.Report(
+        new MessageLookup.Document(
             "1-2-7",
             true,
             summary,

@@ -41,8 +41,7 @@ interface ThinCommandRules {
             "SendingCommand",
             "TransferCommand",
             "ValidatorSetupCommand");
-    Set<String> others =
-        Set.of("JsonOption", "CheckCommand", "GatewayStatusCommand", "MessageCommand");
+    Set<String> others = Set.of("JsonOption", "CheckCommand");
     Predicate<JavaClass> isMeant =
         type -> !sending.contains(type.getSimpleName()) && !others.contains(type.getSimpleName());
     assertEquals(List.of(), callers(isMeant, ".*[.]JsonOption[.]print"));
@@ -58,13 +57,12 @@ interface ThinCommandRules {
             ".*[.](Evm)?Deployment[.](outbox|inbox|registry|tokenBridge|roles|routes|gasPools|history"
                 + "|pin\\w*|scan|check|time|stalledFor|isContract|administrator|governance|pause|recovery)",
             ".*[.]operations[.].*[.](\\w+Contract|CouncilClient)[.].*");
-    // These commands read the chains themselves, mostly to plan their transactions.
+    // These commands read the chains themselves, to plan their transactions.
     Set<String> exempt =
         Set.of(
             "CouncilCommand",
             "DeliverCommand",
             "GatewayCommand",
-            "GatewayStatusCommand",
             "MigrateCommand",
             "ReleaseCommand",
             "RoleSetCommand",
