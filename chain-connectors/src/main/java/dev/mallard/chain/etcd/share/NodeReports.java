@@ -61,7 +61,7 @@ record NodeReports(Optional<String> objection, boolean isPrimaryConnected) {
           Optional.of(
               "the copy's nodes "
                   + silent
-                  + " do not respond, and may hold unapplied changes: start them");
+                  + " do not respond, and may hold unapplied changes: start or upgrade them");
     } else if (isAnnounced) {
       objection =
           Optional.of(
