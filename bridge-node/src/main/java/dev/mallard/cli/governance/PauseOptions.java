@@ -113,11 +113,9 @@ final class PauseOptions extends CommandSupport {
     }
     List<ChainDescriptor> selected = withChosenSwitches(files);
     AccountKey key = options.openAccount();
-
     for (ChainDescriptor file : selected) {
       try {
         apply(pauses, openChains().open(file).as(key));
-
       } catch (IOException failure) {
         fail(file.label() + ": " + failure.getMessage());
       }

@@ -224,7 +224,6 @@ final class RecoveryRound {
       StepPlanner _ = planner(file);
     } catch (IOException | RuntimeException failure) {
       // Reading the chain or planning a step reports the failure, if it matters.
-
     }
   }
 
@@ -399,7 +398,6 @@ final class RecoveryRound {
 
   /** The cause may be unchecked, because decoders report a malformed response that way. */
   private void fail(String problem, Exception cause) {
-
     hasFailed = true;
     options.warn(problem + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
   }

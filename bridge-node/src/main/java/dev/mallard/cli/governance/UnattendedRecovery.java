@@ -88,7 +88,6 @@ final class UnattendedRecovery {
             }
             return round;
           }));
-
     } catch (IOException failure) {
       options.warn("a check of the recovery was abandoned: " + failure.getMessage());
       return Optional.empty();

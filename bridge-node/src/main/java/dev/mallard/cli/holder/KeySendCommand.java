@@ -116,7 +116,6 @@ final class KeySendCommand extends BaseCommand {
     List<String> addresses = recipients.stream().map(AccountAddress::text).toList();
     Optional<Long> chain = network.id().chain();
     int first = transfers.size();
-
     List<String> unpaid = new ArrayList<>();
     for (String to : addresses) {
       Optional<String> earlier = history.executed(to).map(TransactionRecord::id);

@@ -183,7 +183,6 @@ public final class ReleaseCommand extends BaseCommand {
       } else {
         release(chains, payer.get(), payouts);
       }
-
     } catch (IOException failure) {
       if (text != null) {
         throw failure;

@@ -190,7 +190,6 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
                 client().addSlots(wallet.signer(), from, missing))
             .permanent(PermanentEffects.SLOTS);
     // Arrivals use slots, so the number of free ones does not show an earlier payment.
-
     return Optional.of(
         new AlgorandChange(
             deployment.chain(),

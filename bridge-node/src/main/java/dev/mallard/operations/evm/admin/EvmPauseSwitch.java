@@ -143,7 +143,6 @@ public final class EvmPauseSwitch {
     Work call =
         wallet.confirmedTransaction(
             guarded, setPausedCall(true), Contention.REPEATABLE, this::isPaused);
-
     Step pause =
         new Step(
             "pause the " + part + " for " + chainLabel(remote) + ": " + part.effect(),

@@ -42,7 +42,6 @@ public final class ChainTime {
    */
   public static Step planBlockAt(Wallet payer, BigInteger seconds) {
     ChainClient chain = payer.chain();
-
     return new Step(
         "produce a block with an empty transfer, because the chain is idle",
         () -> newest(chain).compareTo(seconds) >= 0 || now(chain).compareTo(seconds) < 0,

@@ -247,7 +247,6 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
 
   /** Returns a plan that pays into the pool, each time that it runs. */
   public Plan planFunding(Wallet wallet, BigInteger wei) {
-
     Step step =
         new Step(
             "send "
