@@ -110,8 +110,9 @@ interface ExecutorRules {
             "Unrecorded.send",
             "Wallet.send"),
         callers(
-            uses(
-                "Unrecorded[.].*|ChainClient[.](transact|deploy|transfer)|Wallet[.]send|AppDeployment[.]run|GatewayContract[.]install")));
+            uses("Unrecorded[.].*|ChainClient[.](transact|deploy|transfer)|Wallet[.]send|AppDeployment[.]run|GatewayContract[.]install")
+                // This leaves out RefusedPayout.Unrecorded.
+                .filter(use -> use.getTargetOwner().isTopLevelClass())));
   }
 
   /** Returns the product's uses of the members whose class and name match. */
