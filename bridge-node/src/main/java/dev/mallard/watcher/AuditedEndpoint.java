@@ -1,5 +1,6 @@
 package dev.mallard.watcher;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Snapshot;
@@ -7,7 +8,6 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.stream.BundleEnd;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.flow.audit.Audit;
 import dev.mallard.operations.flow.audit.BundleCount;
 import dev.mallard.operations.flow.audit.SnapshotSeries;

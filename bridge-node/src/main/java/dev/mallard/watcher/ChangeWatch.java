@@ -1,9 +1,9 @@
 package dev.mallard.watcher;
 
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.RouteReport;
 import dev.mallard.operations.family.model.route.RouteRoles;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.flow.register.TokenSetup;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

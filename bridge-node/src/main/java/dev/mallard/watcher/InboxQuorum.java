@@ -2,7 +2,7 @@ package dev.mallard.watcher;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.flow.audit.SourceCheck;
 import dev.mallard.stake.StreamId;
 import dev.mallard.watcher.evidence.Proof;

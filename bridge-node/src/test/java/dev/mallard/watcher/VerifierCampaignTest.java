@@ -3,7 +3,7 @@ package dev.mallard.watcher;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.flow.audit.SourceCheck.Outcome;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

@@ -3,6 +3,7 @@ package dev.mallard.cli.audit;
 import static dev.mallard.chain.evm.ContractsFeature.CLAIMS;
 import static dev.mallard.operations.family.chain.ChainNames.nameOrId;
 
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
 import dev.mallard.operations.family.model.audit.AuditReport;
@@ -11,7 +12,6 @@ import dev.mallard.operations.family.model.audit.AuditReport.Token;
 import dev.mallard.operations.family.model.audit.Shortfall;
 import dev.mallard.operations.family.model.audit.StreamProgress;
 import dev.mallard.operations.family.model.guide.Governance;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.flow.audit.ForgeryLoss;
 import dev.mallard.operations.flow.register.TokenSetup;
 import dev.mallard.operations.flow.report.CodeTable;

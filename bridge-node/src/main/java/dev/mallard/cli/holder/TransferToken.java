@@ -1,5 +1,6 @@
 package dev.mallard.cli.holder;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.cli.common.TokenChoice;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
@@ -8,7 +9,6 @@ import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.flow.route.ListedRoute;
 import dev.mallard.operations.flow.route.RoutePair;

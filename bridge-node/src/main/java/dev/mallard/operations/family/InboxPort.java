@@ -2,13 +2,13 @@ package dev.mallard.operations.family;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.InboxStream;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.connect.SourceLimits;
 import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.price.GasCosts;
 import dev.mallard.operations.family.model.price.GasNeeds;
-import dev.mallard.operations.family.model.stream.InboxStream;
 import dev.mallard.operations.family.model.trust.SetHistory;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.operations.family.model.trust.TrustedSet;

@@ -1,5 +1,6 @@
 package dev.mallard.operations.family;
 
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.connect.Candidates;
 import dev.mallard.operations.family.model.connect.SourceLimits;
@@ -9,7 +10,6 @@ import dev.mallard.operations.family.model.price.PriceBasis;
 import dev.mallard.operations.family.model.price.PriceSchedule;
 import dev.mallard.operations.family.model.price.PriceTerms;
 import dev.mallard.operations.family.model.stream.Opening;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.operations.family.model.validator.Earnings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;

@@ -2,6 +2,7 @@ package dev.mallard.operations.family;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
@@ -11,7 +12,6 @@ import dev.mallard.operations.family.model.price.ArrivalTarget;
 import dev.mallard.operations.family.model.route.RouteTransfer;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.Wrapping;
 import dev.mallard.operations.family.model.transfer.ContractCall;
 import dev.mallard.operations.family.model.transfer.SentTransfer;

@@ -1,6 +1,6 @@
 package dev.mallard.watcher.evidence;
 
-import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.model.trust.InboxTrust;
 import java.time.Duration;
 import java.time.Instant;

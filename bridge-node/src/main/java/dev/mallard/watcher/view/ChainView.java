@@ -1,9 +1,9 @@
 package dev.mallard.watcher.view;
 
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.model.recover.RecoveryFacts;
 import dev.mallard.operations.family.model.stream.RawDelivery;
 import dev.mallard.operations.family.model.stream.StandingProof;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.operations.family.model.trust.InboxTrust;
 import dev.mallard.operations.flow.audit.SourceCheck;
 import dev.mallard.stake.Hash32;

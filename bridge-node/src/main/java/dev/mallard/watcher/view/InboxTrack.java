@@ -1,6 +1,6 @@
 package dev.mallard.watcher.view;
 
-import dev.mallard.operations.family.model.stream.StreamPosition;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.flow.audit.SourceCheck;
 import dev.mallard.watcher.evidence.Sighting;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package dev.mallard.watcher.view;
 
 import dev.mallard.chain.http.HttpEndpoint;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.InboxPort;
@@ -11,7 +12,6 @@ import dev.mallard.operations.family.model.pause.Pause;
 import dev.mallard.operations.family.model.recover.RecoveryFacts;
 import dev.mallard.operations.family.model.stream.RawDelivery;
 import dev.mallard.operations.family.model.stream.StandingProof;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.operations.family.model.trust.InboxTrust;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.operations.flow.audit.SnapshotSeries;

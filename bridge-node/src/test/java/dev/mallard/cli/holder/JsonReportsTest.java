@@ -6,6 +6,7 @@ import static java.math.BigInteger.TWO;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.cli.audit.AuditJson;
 import dev.mallard.cli.client.MessageLifecycle;
 import dev.mallard.node.api.json.Json;
@@ -20,7 +21,6 @@ import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StakeCoverage;
 import dev.mallard.operations.family.model.guide.StakeSource;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.time.Instant;

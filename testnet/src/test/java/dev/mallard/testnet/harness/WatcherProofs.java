@@ -1,7 +1,7 @@
 package dev.mallard.testnet.harness;
 
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.operations.family.model.trust.InboxTrust;
 import dev.mallard.operations.flow.audit.SourceCheck;
 import dev.mallard.stake.Hash32;

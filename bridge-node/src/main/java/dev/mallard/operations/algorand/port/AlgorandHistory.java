@@ -2,6 +2,7 @@ package dev.mallard.operations.algorand.port;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.algorand.message.AlgorandDeliveryLog;
 import dev.mallard.operations.algorand.message.EventSearch;
 import dev.mallard.operations.algorand.message.PendingEntries;
@@ -20,7 +21,6 @@ import dev.mallard.operations.family.model.message.Lookup;
 import dev.mallard.operations.family.model.price.DeliveryCosts;
 import dev.mallard.operations.family.model.stream.DeliveryLog;
 import dev.mallard.operations.family.model.stream.RawDelivery;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.operations.family.model.transfer.PayoutStatus;
 import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.stake.Hash32;

@@ -1,5 +1,6 @@
 package dev.mallard.operations.evm.admin;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.EventQuery;
@@ -7,7 +8,6 @@ import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

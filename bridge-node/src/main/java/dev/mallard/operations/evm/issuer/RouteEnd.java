@@ -4,6 +4,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -18,7 +19,6 @@ import dev.mallard.operations.family.model.route.RouteLink;
 import dev.mallard.operations.family.model.route.RouteMode;
 import dev.mallard.operations.family.model.route.RouteRoles;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.transfer.Carrier;
 import dev.mallard.operations.flow.register.LimitChoice;

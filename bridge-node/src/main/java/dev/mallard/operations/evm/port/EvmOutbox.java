@@ -4,6 +4,7 @@ import static dev.mallard.operations.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.internal.contracts.OutboxReader;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -26,7 +27,6 @@ import dev.mallard.operations.family.model.price.PriceBasis;
 import dev.mallard.operations.family.model.price.PriceSchedule;
 import dev.mallard.operations.family.model.price.PriceTerms;
 import dev.mallard.operations.family.model.stream.Opening;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.operations.family.model.validator.Earnings;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;

@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.port;
 import static dev.mallard.operations.evm.port.EvmDeployment.number;
 
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.admin.AdminCalls;
 import dev.mallard.operations.evm.admin.AdminChange;
 import dev.mallard.operations.evm.admin.CouncilCall;
@@ -21,7 +22,6 @@ import dev.mallard.operations.family.model.price.ArrivalTarget;
 import dev.mallard.operations.family.model.route.RouteTransfer;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.token.Wrapping;
 import dev.mallard.operations.family.model.transfer.Carrier;

@@ -1,5 +1,6 @@
 package dev.mallard.operations.evm.route;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation;
@@ -20,7 +21,6 @@ import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.route.RouteCustody;
 import dev.mallard.operations.family.model.route.RouteLink;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.transfer.Carrier;
 import dev.mallard.operations.family.model.transfer.Inbound;
 import dev.mallard.operations.family.model.transfer.Outbound;

@@ -5,6 +5,7 @@ import static dev.mallard.chain.evm.ContractsFeature.EXPIRY_STOPS_RETRIES;
 import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.model.InboxStream;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -26,7 +27,6 @@ import dev.mallard.operations.evm.transfer.DelayedPayouts;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.model.recover.RecoveryFacts;
 import dev.mallard.operations.family.model.recover.RecoverySide;
-import dev.mallard.operations.family.model.stream.InboxStream;
 import dev.mallard.operations.family.model.stream.StandingProof;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.operations.flow.audit.Containment;

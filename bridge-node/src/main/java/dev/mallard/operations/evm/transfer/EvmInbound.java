@@ -1,9 +1,9 @@
 package dev.mallard.operations.evm.transfer;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.TransferRequest;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.transfer.Inbound;
 import dev.mallard.operations.family.model.transfer.Inbound.Payment;
 import dev.mallard.operations.family.model.transfer.LimitBucket;

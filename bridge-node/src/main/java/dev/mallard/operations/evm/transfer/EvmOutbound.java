@@ -1,6 +1,7 @@
 package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.family.model.Finding;
@@ -9,7 +10,6 @@ import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.TransferRequest;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.transfer.Outbound;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.stake.BridgeAddress;

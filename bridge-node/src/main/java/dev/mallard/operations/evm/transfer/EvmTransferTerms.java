@@ -1,12 +1,12 @@
 package dev.mallard.operations.evm.transfer;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.InboxPort;
 import dev.mallard.operations.family.model.ExpiringCache;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.TransferRequest;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.transfer.Inbound;
 import dev.mallard.operations.family.model.transfer.Outbound;
 import dev.mallard.operations.family.model.trust.SetTrust;

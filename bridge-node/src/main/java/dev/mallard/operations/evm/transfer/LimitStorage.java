@@ -2,10 +2,10 @@ package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.family.model.IoFuture;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

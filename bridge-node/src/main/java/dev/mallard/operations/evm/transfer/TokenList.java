@@ -1,5 +1,6 @@
 package dev.mallard.operations.evm.transfer;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.chainfile.NativeToken;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -9,7 +10,6 @@ import dev.mallard.operations.family.model.ExpiringCache;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.BridgeDirectory;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenListing;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.picsou.internal.limit.ReadLimit;

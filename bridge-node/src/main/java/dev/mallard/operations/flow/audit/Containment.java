@@ -3,12 +3,12 @@ package dev.mallard.operations.flow.audit;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.Snapshot;
 import dev.mallard.operations.family.model.audit.TokenAccounts;
 import dev.mallard.operations.family.model.stream.BundleEnd;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.family.model.trust.InboxTrust;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.operations.flow.audit.SourceCheck.Outcome;

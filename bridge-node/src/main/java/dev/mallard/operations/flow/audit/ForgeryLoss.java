@@ -1,11 +1,11 @@
 package dev.mallard.operations.flow.audit;
 
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.audit.AuditCode;
 import dev.mallard.operations.family.model.audit.AuditReport;
 import dev.mallard.operations.family.model.audit.AuditReport.Token;
 import dev.mallard.operations.family.model.guide.Governance;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.flow.register.TokenSetup;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

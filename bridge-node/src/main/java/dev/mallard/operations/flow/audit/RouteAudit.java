@@ -4,6 +4,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.Snapshot;
 import dev.mallard.operations.family.model.Finding;
@@ -19,7 +20,6 @@ import dev.mallard.operations.family.model.audit.Shortfall;
 import dev.mallard.operations.family.model.route.RouteCustody;
 import dev.mallard.operations.family.model.route.RouteLink;
 import dev.mallard.operations.family.model.route.RouteMode;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -2,10 +2,10 @@ package dev.mallard.operations.flow.audit;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Snapshot;
 import dev.mallard.operations.family.model.stream.StreamEnds;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;

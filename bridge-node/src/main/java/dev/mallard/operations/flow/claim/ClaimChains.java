@@ -3,7 +3,9 @@ package dev.mallard.operations.flow.claim;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.InboxStream;
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
@@ -19,8 +21,6 @@ import dev.mallard.operations.family.model.claim.Claimable;
 import dev.mallard.operations.family.model.claim.EntryLog;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.operations.family.model.claim.TransferEntry;
-import dev.mallard.operations.family.model.stream.InboxStream;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.traits.FamilyTraits;
 import dev.mallard.operations.flow.route.RoutedTransfer;
 import dev.mallard.stake.RsmId;

@@ -1,13 +1,13 @@
 package dev.mallard.operations.flow.claim;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.model.InboxStream;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.model.claim.ClaimStreams;
 import dev.mallard.operations.family.model.claim.Claimable;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.operations.family.model.claim.TransferEntry;
-import dev.mallard.operations.family.model.stream.InboxStream;
 import dev.mallard.operations.family.model.traits.DeferredExecution;
 import dev.mallard.operations.flow.route.RoutedTransfer;
 import dev.mallard.operations.flow.token.TokenText;

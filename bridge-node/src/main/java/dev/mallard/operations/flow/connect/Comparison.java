@@ -1,5 +1,6 @@
 package dev.mallard.operations.flow.connect;
 
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.chain.spi.Notation;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.model.Finding;
@@ -7,7 +8,6 @@ import dev.mallard.operations.family.model.Finding.Code;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.stream.Opening;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

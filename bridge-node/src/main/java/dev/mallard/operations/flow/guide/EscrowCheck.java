@@ -1,12 +1,12 @@
 package dev.mallard.operations.flow.guide;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.flow.route.RoutePair;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.stake.BridgeAddress;

@@ -1,12 +1,12 @@
 package dev.mallard.operations.flow.guide;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.model.guide.BridgeDirectory;
 import dev.mallard.operations.family.model.guide.BridgeDirectory.ChainAddress;
 import dev.mallard.operations.family.model.guide.BridgeDirectory.Token;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenListing;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;

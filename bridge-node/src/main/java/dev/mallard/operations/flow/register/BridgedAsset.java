@@ -1,9 +1,9 @@
 package dev.mallard.operations.flow.register;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenInspection;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.token.TokenRules;

@@ -1,12 +1,12 @@
 package dev.mallard.operations.flow.register;
 
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.TokenBridgePort;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.family.model.token.Wrapping;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

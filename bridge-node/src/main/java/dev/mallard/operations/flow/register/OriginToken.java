@@ -2,10 +2,10 @@ package dev.mallard.operations.flow.register;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.RoutePort;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;

@@ -1,5 +1,6 @@
 package dev.mallard.operations.flow.register;
 
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.TokenBridgePort;
@@ -8,7 +9,6 @@ import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.price.ArrivalTarget;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.RateLimit;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.transfer.Carrier;
 import dev.mallard.operations.flow.token.TokenCatalog;

@@ -2,9 +2,9 @@ package dev.mallard.operations.flow.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.mallard.chain.model.InboxStream;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.stream.InboxStream;
 import dev.mallard.stake.RsmId;
 import dev.mallard.text.TextTable;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.mallard.operations.flow.token;
 
+import dev.mallard.chain.model.RateLimit;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.RateLimit;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.audit.Acknowledgement;
@@ -16,7 +17,6 @@ import dev.mallard.operations.family.model.audit.OpenItem;
 import dev.mallard.operations.family.model.audit.Shortfall;
 import dev.mallard.operations.family.model.audit.TokenAccounts;
 import dev.mallard.operations.family.model.audit.TokenEntry;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -2,6 +2,7 @@ package dev.mallard.operations.flow.connect;
 
 import dev.mallard.chain.BundleLimits;
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.chain.model.InboxStream;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.FakePorts;
@@ -18,7 +19,6 @@ import dev.mallard.operations.family.model.connect.SourceLimits;
 import dev.mallard.operations.family.model.price.FeeShare;
 import dev.mallard.operations.family.model.price.GasCosts;
 import dev.mallard.operations.family.model.price.PriceBasis;
-import dev.mallard.operations.family.model.stream.InboxStream;
 import dev.mallard.operations.family.model.stream.Opening;
 import dev.mallard.operations.family.model.token.TokenRules;
 import dev.mallard.operations.family.model.traits.FamilyTraits;

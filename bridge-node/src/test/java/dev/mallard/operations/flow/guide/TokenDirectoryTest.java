@@ -3,6 +3,7 @@ package dev.mallard.operations.flow.guide;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.algorand.AlgorandFamily;
 import dev.mallard.operations.evm.EvmFamily;
 import dev.mallard.operations.evm.chainfile.ChainFile;
@@ -14,7 +15,6 @@ import dev.mallard.operations.family.model.guide.BridgeDirectory;
 import dev.mallard.operations.family.model.guide.BridgeDirectory.ChainAddress;
 import dev.mallard.operations.family.model.guide.BridgeDirectory.Token;
 import dev.mallard.operations.family.model.token.LocalToken;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenListing;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;

@@ -1,11 +1,11 @@
 package dev.mallard.operations.flow.recover;
 
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.operations.family.model.recover.RecoveryFacts;
 import dev.mallard.operations.family.model.recover.RecoverySide;
 import dev.mallard.operations.family.model.recover.RecoveryStep;
 import dev.mallard.operations.family.model.stream.StandingProof;
-import dev.mallard.operations.family.model.stream.StreamPosition;
 import dev.mallard.operations.family.model.trust.ReplacementNotice;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.stake.BridgeAddress;

@@ -1,6 +1,8 @@
 package dev.mallard.operations.flow.register;
 
 import dev.mallard.chain.ledger.NamedTable;
+import dev.mallard.chain.model.RateLimit;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.FakePorts;
 import dev.mallard.operations.family.Planner;
@@ -11,8 +13,6 @@ import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.price.GasNeeds;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.RateLimit;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenInspection;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.token.TokenRules;

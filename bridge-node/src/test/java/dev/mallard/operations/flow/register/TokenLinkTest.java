@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.operations.flow.token.TokenCatalog;

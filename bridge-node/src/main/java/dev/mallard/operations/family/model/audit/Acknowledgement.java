@@ -1,6 +1,6 @@
 package dev.mallard.operations.family.model.audit;
 
-import dev.mallard.operations.family.model.token.TokenId;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;

@@ -1,13 +1,13 @@
 package dev.mallard.operations.family.model.audit;
 
+import dev.mallard.chain.model.RateLimit;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.operations.family.model.guide.EscrowCover;
 import dev.mallard.operations.family.model.guide.Governance;
 import dev.mallard.operations.family.model.guide.StakeCoverage;
-import dev.mallard.operations.family.model.token.RateLimit;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

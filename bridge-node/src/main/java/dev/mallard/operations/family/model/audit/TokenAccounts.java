@@ -3,7 +3,7 @@ package dev.mallard.operations.family.model.audit;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.model.Payout;
-import dev.mallard.operations.family.model.token.RateLimit;
+import dev.mallard.chain.model.RateLimit;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;

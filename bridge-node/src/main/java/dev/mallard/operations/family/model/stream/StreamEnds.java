@@ -1,5 +1,6 @@
 package dev.mallard.operations.family.model.stream;
 
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
 import java.util.List;

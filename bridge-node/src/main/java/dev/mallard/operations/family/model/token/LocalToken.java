@@ -1,5 +1,6 @@
 package dev.mallard.operations.family.model.token;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.stake.BridgeAddress;
 
 /**

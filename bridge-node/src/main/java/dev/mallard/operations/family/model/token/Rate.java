@@ -1,5 +1,6 @@
 package dev.mallard.operations.family.model.token;
 
+import dev.mallard.chain.model.RateLimit;
 import java.math.BigInteger;
 import java.util.Optional;
 

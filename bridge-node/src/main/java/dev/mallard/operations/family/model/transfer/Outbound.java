@@ -1,9 +1,9 @@
 package dev.mallard.operations.family.model.transfer;
 
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.Quote;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.trust.SetTrust;
 import dev.mallard.stake.BridgeAddress;
 import java.math.BigInteger;

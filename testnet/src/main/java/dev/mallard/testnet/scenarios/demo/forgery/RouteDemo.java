@@ -3,6 +3,7 @@ package dev.mallard.testnet.scenarios.demo.forgery;
 import static dev.mallard.testnet.harness.Wrappers.callView;
 
 import dev.mallard.chain.model.Payout;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
@@ -11,7 +12,6 @@ import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.evm.route.RouteContract;
 import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
-import dev.mallard.operations.family.model.token.TokenId;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.LocalNetwork;

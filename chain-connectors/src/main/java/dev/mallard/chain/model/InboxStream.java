@@ -1,4 +1,4 @@
-package dev.mallard.operations.family.model.stream;
+package dev.mallard.chain.model;
 
 import java.math.BigInteger;
 

@@ -1,4 +1,4 @@
-package dev.mallard.operations.family.model.token;
+package dev.mallard.chain.model;
 
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;

@@ -1,4 +1,4 @@
-package dev.mallard.operations.family.model.token;
+package dev.mallard.chain.model;
 
 import java.math.BigInteger;
 
