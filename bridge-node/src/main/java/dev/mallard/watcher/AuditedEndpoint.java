@@ -166,10 +166,10 @@ final class AuditedEndpoint {
       throw new IOException(
           "the RPC of " + destination.label() + " returned an inconsistent Inbox");
     }
-    long count = last.position().last();
+    long count = last.position().count();
     BundleEnd known = saved.bundle();
-    if (count < known.position().last()
-        || count > source.outbox().stream(destination.id()).last()) {
+    if (count < known.position().count()
+        || count > source.outbox().stream(destination.id()).count()) {
       return; // One of the RPCs lags.
     }
     OptionalLong expected = BundleCount.numberOf(source, destination.id(), known, count);
@@ -177,7 +177,7 @@ final class AuditedEndpoint {
       return; // Only an exact count ends the alert.
     }
     // Even if the entries are pruned, each bundle has at least one.
-    long highest = known.sequence() + count - known.position().last();
+    long highest = known.sequence() + count - known.position().count();
     if (last.sequence() == expected.orElse(Math.min(last.sequence(), highest))) {
       saved = new Saved(last, Optional.empty());
       return;

@@ -209,7 +209,7 @@ final class InboxQuorum {
     StreamPosition position =
         current.stream()
             .map(one -> one.track().verifiedPosition())
-            .filter(one -> one.last() == verified)
+            .filter(one -> one.count() == verified)
             .findFirst()
             .orElseThrow();
     if (!position.equals(rechecked)) {
@@ -239,7 +239,7 @@ final class InboxQuorum {
         .reached(
             rechecks.values().stream()
                 .filter(one -> one.outcome() == SourceCheck.Outcome.GENUINE)
-                .<Long>map(one -> one.position().last()))
+                .<Long>map(one -> one.position().count()))
         .orElse(0L);
   }
 
@@ -326,13 +326,13 @@ final class InboxQuorum {
     long ahead =
         count(other ->
             other.seen().block() > seen.block()
-                && other.track().verified() >= seen.accepted().last());
+                && other.track().verified() >= seen.accepted().count());
     return context.hasPassed(REPLAY_AGE, seen.time())
         || (ahead >= context.quorum() && context.hasPassed(ageMax, seen.time()));
   }
 
   long accepted() {
-    return reached(one -> one.seen().accepted().last());
+    return reached(one -> one.seen().accepted().count());
   }
 
   long verified() {

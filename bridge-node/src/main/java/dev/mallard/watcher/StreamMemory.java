@@ -45,7 +45,7 @@ final class StreamMemory {
 
   private static boolean hadComparedEntries(StreamWatch.Saved saved) {
     return saved.proof().isPresent()
-        || saved.endpoints().values().stream().anyMatch(track -> track.verified().last() > 0);
+        || saved.endpoints().values().stream().anyMatch(track -> track.verified().count() > 0);
   }
 
   private static boolean hadReadDestination(StreamWatch.Saved saved) {

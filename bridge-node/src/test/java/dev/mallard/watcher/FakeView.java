@@ -12,7 +12,6 @@ import dev.mallard.watcher.evidence.Proof;
 import dev.mallard.watcher.view.ChainView;
 import dev.mallard.watcher.view.WaitingPayout;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -54,11 +53,11 @@ final class FakeView implements ChainView {
   }
 
   static StreamPosition genuine(long count) {
-    return new StreamPosition(BigInteger.valueOf(count), hash(count));
+    return new StreamPosition(count, hash(count));
   }
 
   static StreamPosition forged(long count) {
-    return new StreamPosition(BigInteger.valueOf(count), hash(-count));
+    return new StreamPosition(count, hash(-count));
   }
 
   static Hash32 hash(long seed) {
@@ -134,7 +133,7 @@ final class FakeView implements ChainView {
     if (failsToList) {
       throw new IOException("missing trie node");
     }
-    return respond(new Payouts(clock.instant(), accepted.last(), waiting));
+    return respond(new Payouts(clock.instant(), accepted.count(), waiting));
   }
 
   @Override
@@ -148,10 +147,10 @@ final class FakeView implements ChainView {
       throw new IOException("timeout");
     }
     Outcome outcome =
-        position.equals(history.apply(position.last())) ? Outcome.GENUINE : Outcome.CONFLICT;
-    if (position.last() > sent) {
+        position.equals(history.apply(position.count())) ? Outcome.GENUINE : Outcome.CONFLICT;
+    if (position.count() > sent) {
       outcome = clock.instant().isAfter(sentBy) ? Outcome.ABSENT : Outcome.PENDING;
-    } else if (position.last() < prunedBelow) {
+    } else if (position.count() < prunedBelow) {
       outcome = Outcome.UNREADABLE;
     }
     return respond(new SourceCheck.Result(outcome, 1, clock.instant(), history.apply(sent)));

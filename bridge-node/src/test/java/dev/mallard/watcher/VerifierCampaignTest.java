@@ -10,7 +10,6 @@ import dev.mallard.stake.StreamId;
 import dev.mallard.watcher.route.ChosenAllowances;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -140,8 +139,7 @@ final class VerifierCampaignTest extends WatchTestBase {
   private static StreamPosition position(List<Entry> entries, int count) {
     return count == 0
         ? StreamPosition.START
-        : new StreamPosition(
-            BigInteger.valueOf(count), FakeView.hash(entries.subList(0, count).hashCode()));
+        : new StreamPosition(count, FakeView.hash(entries.subList(0, count).hashCode()));
   }
 
   private Entry entry(int index) {

@@ -59,7 +59,7 @@ public final class DeliverCommand extends BaseCommand {
     boolean wasDone = chain.inbox().isSettledUpTo(id);
     if (!wasDone) {
       if (source.isPresent() && isUnsent(id, source.get())) {
-        long accepted = chain.inbox().stream(id.stream().source()).accepted().last();
+        long accepted = chain.inbox().stream(id.stream().source()).accepted().count();
         throw new IOException(ClaimText.unsent(id, id.index() <= accepted));
       }
       if (nodes.isEmpty()) {
@@ -89,7 +89,7 @@ public final class DeliverCommand extends BaseCommand {
    */
   private boolean isUnsent(MessageId id, ChainDescriptor source) {
     try {
-      return openChains().openUnchecked(source).outbox().stream(id.stream().destination()).last()
+      return openChains().openUnchecked(source).outbox().stream(id.stream().destination()).count()
           < id.index();
     } catch (IOException unreachable) {
       return false;

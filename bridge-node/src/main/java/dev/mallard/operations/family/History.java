@@ -22,7 +22,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,11 +39,11 @@ public interface History {
    *
    * @param sent a known position of the Outbox, with at least as many entries
    */
-  default Optional<StreamPosition> positionAt(
-      RsmId destination, BigInteger count, StreamPosition sent) throws IOException {
-    return count.equals(sent.count())
+  default Optional<StreamPosition> positionAt(RsmId destination, long count, StreamPosition sent)
+      throws IOException {
+    return count == sent.count()
         ? Optional.of(sent)
-        : accumulatorAt(destination, count.longValue()).map(acc -> new StreamPosition(count, acc));
+        : accumulatorAt(destination, count).map(acc -> new StreamPosition(count, acc));
   }
 
   /**

@@ -101,6 +101,6 @@ public interface InboxPort {
 
   /** Returns whether a message and all earlier entries have their outcome. */
   default boolean isSettledUpTo(MessageId id) throws IOException {
-    return stream(id.stream().source()).accepted().last() >= id.index();
+    return stream(id.stream().source()).accepted().count() >= id.index();
   }
 }

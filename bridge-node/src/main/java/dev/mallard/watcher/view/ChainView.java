@@ -36,12 +36,10 @@ public interface ChainView {
       boolean paysAfterExpiry) {
     private static final Instant TIME_MAX = Instant.parse("9999-01-01T00:00:00Z");
 
-    /** Rejects values that would overflow later, outside the endpoint's own task. */
+    /** Rejects a time that would overflow later, outside the endpoint's own task. */
     public Observation {
-      if (accepted.count().signum() < 0
-          || accepted.count().bitLength() >= Long.SIZE
-          || time.isAfter(TIME_MAX)) {
-        throw new IllegalArgumentException("it returned an impossible count or timestamp");
+      if (time.isAfter(TIME_MAX)) {
+        throw new IllegalArgumentException("it returned an impossible timestamp");
       }
     }
   }

@@ -53,19 +53,19 @@ public final class InboxTrack {
     if (newest.filter(one -> one.accepted().equals(accepted)).isPresent()) {
       return;
     }
-    if (accepted.equals(verified) || accepted.last() == 0) {
+    if (accepted.equals(verified) || accepted.count() == 0) {
       verifyAll(accepted);
       return;
     }
     // Positions that the Inbox has not passed were undone by a reorg or a rewind.
-    if (accepted.last() <= verified.last()) {
+    if (accepted.count() <= verified.count()) {
       verified = StreamPosition.START;
     }
     newest = Optional.of(new Sighting(accepted, seen.block(), seen.time(), seen.trust(), now));
     oldest =
         oldest
             .filter(
-                one -> one.accepted().last() < accepted.last() || one.accepted().equals(accepted))
+                one -> one.accepted().count() < accepted.count() || one.accepted().equals(accepted))
             .or(() -> newest);
     uncheckedSince = uncheckedSince.or(() -> Optional.of(now));
   }
@@ -110,7 +110,7 @@ public final class InboxTrack {
 
   /** Returns the number of entries that are known to be genuine. */
   public long verified() {
-    return verified.last();
+    return verified.count();
   }
 
   public Optional<Instant> uncheckedSince() {

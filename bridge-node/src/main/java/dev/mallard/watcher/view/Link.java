@@ -39,7 +39,7 @@ public record Link(BigInteger remote, Fact fact) {
             allows(opening.get().remoteInbox(), file.inbox())
                 && allows(opening.get().remoteOutbox(), file.outbox());
         links.add(new Link(remote, matches ? Fact.MATCHING : Fact.FOREIGN));
-        if (matches && chain.inbox().stream(file.id()).accepted().count().signum() > 0) {
+        if (matches && chain.inbox().stream(file.id()).accepted().count() > 0) {
           links.add(new Link(remote, Fact.USED));
         }
       }

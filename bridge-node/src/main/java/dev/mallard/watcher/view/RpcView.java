@@ -66,7 +66,7 @@ public final class RpcView implements ChainView {
         Stream.concat(pause.until().stream(), pause.heldUntil().stream()).max(Instant::compareTo),
         hasInboxSwitch() && newest.deployment().pause(Part.INBOX, source).isPaused(),
         trust,
-        accepted.last() > 0 && time.isAfter(trust.trustedUntil()) && paysAfterExpiry());
+        accepted.count() > 0 && time.isAfter(trust.trustedUntil()) && paysAfterExpiry());
   }
 
   private boolean paysAfterExpiry() throws IOException {
@@ -116,7 +116,7 @@ public final class RpcView implements ChainView {
             .map(payout ->
                 new WaitingPayout(payout.name(), payout.cause(), payout.dueAt().orElseThrow()))
             .toList();
-    return new Payouts(newest.time(), newest.streams().accepted().last(), waiting);
+    return new Payouts(newest.time(), newest.streams().accepted().count(), waiting);
   }
 
   @Override

@@ -65,7 +65,7 @@ import dev.mallard.chain.evm.internal.tx.EvmSubmitter;
 import dev.mallard.chain.evm.internal.tx.NonceQueue;
 import dev.mallard.chain.evm.internal.tx.RoutineSender;
 import dev.mallard.chain.evm.internal.tx.SenderAccount;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.BelievedTable;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -313,7 +313,7 @@ public final class EvmConnector implements ChainConnector {
   @Override
   public OptionalLong sentCount(StreamId outgoing, BlockRef at) {
     requireSource(outgoing);
-    return outboxStreams.cached(outgoing, at).stream().mapToLong(StreamState::count).findFirst();
+    return outboxStreams.cached(outgoing, at).stream().mapToLong(StreamPosition::count).findFirst();
   }
 
   @Override

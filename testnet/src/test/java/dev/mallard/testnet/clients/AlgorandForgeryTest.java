@@ -188,7 +188,7 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
     assertFalse(
         victim.pin(forged.source(), Snapshot.Scope.TOKENS).accounts().delayedPayouts().isEmpty());
     MessageId last =
-        new MessageId(forged.reverse(), victim.outbox().stream(forged.source()).last());
+        new MessageId(forged.reverse(), victim.outbox().stream(forged.source()).count());
     try (ManualNode node = new ManualNode(bridge, UnaryOperator.identity())) {
       asAdmin(0, "deliver " + last + node.option(), "is delivered");
     }
@@ -249,7 +249,7 @@ final class AlgorandForgeryTest extends AlgorandAuditTestBase {
   }
 
   private void forgeOnEvm(List<OutboxEntry> entries) throws IOException {
-    long count = open(EVM).inbox().stream(ALGORAND).accepted().last();
+    long count = open(EVM).inbox().stream(ALGORAND).accepted().count();
     for (OutboxEntry entry : entries) {
       bridge.deliverToEvm(entry.at(++count, 0));
     }

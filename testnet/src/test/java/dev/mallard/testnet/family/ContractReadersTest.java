@@ -186,7 +186,20 @@ final class ContractReadersTest {
     same(reader.pausedUntil(REMOTE), wrapper.pausedUntil(REMOTE));
     same(reader.destination(), wrapper.destination());
     same(reader.outbox(), wrapper.outbox());
-    same(reader.stream(REMOTE), wrapper.stream(REMOTE));
+    same(
+        reader.stream(REMOTE),
+        wrapper.stream(REMOTE),
+        stream ->
+            List.of(
+                stream.component1(),
+                stream.component4(),
+                stream.component2(),
+                0,
+                stream.component3()));
+    byte[] forgedEpoch =
+        Numeric.hexStringToByteArray("%064x%064x%064x%064x".formatted(0, 0, -1L, 0));
+    assertEquals(
+        ONE.shiftLeft(64).subtract(ONE), reader.stream(REMOTE).decode(forgedEpoch).epoch());
     same(reader.recoveryOf(REMOTE), wrapper.recoveryOf(REMOTE));
     sameOnChain(
         reader.stakeTable(REMOTE, ONE),
@@ -274,7 +287,11 @@ final class ContractReadersTest {
     same(reader.peers(REMOTE), wrapper.peers(REMOTE));
     same(reader.arrivalGas(REMOTE), wrapper.arrivalGas(REMOTE));
     same(reader.isHome(NATIVE), wrapper.isHome(NATIVE.toHex()));
-    same(reader.homeOf(wrapped), wrapper.homeOf(wrapped.toHex()));
+    sameOnChain(reader.homeOf(wrapped), wrapper.homeOf(wrapped.toHex()), home -> home);
+    for (long invalidChain : new long[] {0, Long.MIN_VALUE}) {
+      byte[] home = Numeric.hexStringToByteArray("%064x%064x".formatted(invalidChain, 1));
+      assertEquals(Optional.empty(), reader.homeOf(wrapped).decode(home));
+    }
     same(reader.bridged(REMOTE, NATIVE), wrapper.bridged(REMOTE, NATIVE.toHex()));
     same(reader.escrowed(NATIVE, REMOTE), wrapper.escrowed(NATIVE.toHex(), REMOTE));
     same(reader.limitOf(NATIVE, REMOTE), wrapper.limitOf(NATIVE.toHex(), REMOTE));

@@ -239,8 +239,8 @@ public final class DialectBridge implements AutoCloseable {
       Deployment source = opened.open(unproxiedChainFile(from));
       Deployment destination = opened.open(unproxiedChainFile(other(from)));
       return new Count(
-          source.outbox().stream(destination.id()).last(),
-          destination.inbox().stream(source.id()).accepted().last());
+          source.outbox().stream(destination.id()).count(),
+          destination.inbox().stream(source.id()).accepted().count());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

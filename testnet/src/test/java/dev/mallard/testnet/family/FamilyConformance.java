@@ -319,8 +319,7 @@ abstract class FamilyConformance {
     LoggedEntry entry = history.entries(transfer.stream()).at(transfer.index());
     assertEquals(coin, a.chain.tokenBridge().escrowed(NATIVE, b.id()));
     assertEquals(
-        new StreamPosition(BigInteger.valueOf(transfer.index()), entry.acc()),
-        a.chain.outbox().stream(b.id()));
+        new StreamPosition(transfer.index(), entry.acc()), a.chain.outbox().stream(b.id()));
     assertEquals(transfer, a.chain.tokenBridge().transferIn(entry).orElseThrow().id());
     assertTrue(family.isTransferReference(sent.transaction()));
     assertEquals(Optional.of(List.of(sent)), history.transfers(sent.transaction()).found());
@@ -382,7 +381,7 @@ abstract class FamilyConformance {
     assertEquals(escrow, pinned.escrow(NATIVE).amount());
     assertTrue(pinned.isCanonical());
     Snapshot advanced = pinned.advance();
-    assertEquals(later.index(), advanced.streams().sent().last());
+    assertEquals(later.index(), advanced.streams().sent().count());
     assertEquals(escrow.add(coin), advanced.escrow(NATIVE).amount());
   }
 
@@ -496,7 +495,8 @@ abstract class FamilyConformance {
 
   private void deliverAll(Side from, Side to) throws IOException {
     MessageId last =
-        new MessageId(new StreamId(from.id(), to.id()), from.chain.outbox().stream(to.id()).last());
+        new MessageId(
+            new StreamId(from.id(), to.id()), from.chain.outbox().stream(to.id()).count());
     SelfDelivery delivery =
         new SelfDelivery(
             last, List.of(new HistoryCertifier(VALIDATOR, from.chain, to.chain.file())));

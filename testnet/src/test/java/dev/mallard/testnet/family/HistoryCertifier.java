@@ -34,7 +34,7 @@ record HistoryCertifier(BridgeKey validator, Deployment source, ChainDescriptor 
   public BundlePage bundles(StreamId stream, long from) throws IOException {
     List<CertifiedBundle> bundles = new ArrayList<>();
     Hash32 before = Hash32.ZERO;
-    long last = source.outbox().stream(destination.id()).last();
+    long last = source.outbox().stream(destination.id()).count();
     for (long index = 1; index <= last; index++) {
       LoggedEntry entry = source.history().entries(stream).at(index);
       if (index >= from) {

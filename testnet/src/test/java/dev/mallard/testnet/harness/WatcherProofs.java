@@ -10,7 +10,6 @@ import dev.mallard.watcher.evidence.Evidence;
 import dev.mallard.watcher.evidence.Proof;
 import dev.mallard.watcher.evidence.Sighting;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,8 +25,7 @@ public final class WatcherProofs {
       throws IOException {
     Instant time = Instant.EPOCH;
     InboxTrust trust = new InboxTrust(time, 0, /* isRewinding= */ false);
-    Sighting seen =
-        new Sighting(new StreamPosition(BigInteger.ONE, Hash32.ZERO), 1, time, trust, time);
+    Sighting seen = new Sighting(new StreamPosition(1, Hash32.ZERO), 1, time, trust, time);
     var absent = new SourceCheck.Result(SourceCheck.Outcome.ABSENT, 1, time, StreamPosition.START);
     var finding = new Proof.Finding("a", seen, List.of(new Proof.Response("b", absent)));
     String stream = source.id() + "-" + destination.id();

@@ -172,9 +172,7 @@ public final class AlgorandSnapshot implements Snapshot {
     return boxes
         .one(
             chain.apps().inbox().id(), 's', Bytes.ofUnsignedLong(remote.value()), SourceBox::decode)
-        .map(box ->
-            new BundleEnd(
-                new StreamPosition(BigInteger.valueOf(box.count()), box.acc()), box.sequence()))
+        .map(box -> new BundleEnd(new StreamPosition(box.count(), box.acc()), box.sequence()))
         .orElse(BundleEnd.START);
   }
 

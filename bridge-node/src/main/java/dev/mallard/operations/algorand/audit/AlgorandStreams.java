@@ -22,7 +22,6 @@ import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -74,12 +73,8 @@ final class AlgorandStreams {
   StreamEnds ends(boolean isCatchingUp) {
     return new StreamEnds(
         new StreamId(chain.id(), remote),
-        outbox
-            .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
-            .orElse(StreamPosition.START),
-        inbox
-            .map(box -> new StreamPosition(BigInteger.valueOf(box.count()), box.acc()))
-            .orElse(StreamPosition.START),
+        outbox.map(box -> new StreamPosition(box.count(), box.acc())).orElse(StreamPosition.START),
+        inbox.map(box -> new StreamPosition(box.count(), box.acc())).orElse(StreamPosition.START),
         pending,
         isCatchingUp);
   }

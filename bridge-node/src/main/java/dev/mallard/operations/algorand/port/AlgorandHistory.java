@@ -61,7 +61,7 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
 
   @Override
   public Lookup<ChainLocation> departure(MessageId id, Optional<Instant> near) throws IOException {
-    if (id.index() > deployment.outbox().stream(id.stream().destination()).last()) {
+    if (id.index() > deployment.outbox().stream(id.stream().destination()).count()) {
       return new Lookup.NotYet<>();
     }
     return new EventSearch(deployment.chain()).sent(id, near, (location, _) -> location);
@@ -71,7 +71,7 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
   public Lookup<Arrival> arrival(MessageId id, Optional<Instant> near) throws IOException {
     RsmId source = id.stream().source();
     // The count is read first: an entry that is accepted between the reads must not look settled.
-    if (id.index() > deployment.inbox().stream(source).accepted().last()
+    if (id.index() > deployment.inbox().stream(source).accepted().count()
         || new PendingEntries(deployment.chain(), source).due(id.index()) != 0) {
       return new Lookup.NotYet<>();
     }
@@ -99,7 +99,7 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
   @Override
   public Optional<Duration> overdue(MessageId id) throws IOException {
     // Block times lag after a halt, so they are compared only with each other.
-    return deployment.outbox().stream(id.stream().destination()).last() < id.index()
+    return deployment.outbox().stream(id.stream().destination()).count() < id.index()
         ? Optional.empty()
         : new EventSearch(deployment.chain())
             .age(id, StreamWarning.OVERDUE_AGE, deployment.access() == Access.THIRD_PARTIES);
@@ -127,7 +127,7 @@ record AlgorandHistory(AlgorandDeployment deployment) implements History {
       if (!stream.source().equals(deployment.id())) {
         throw new IOException(deployment.label() + " does not store incoming entries");
       }
-      return deployment.outbox().stream(stream.destination()).last() == 0
+      return deployment.outbox().stream(stream.destination()).count() == 0
           ? Optional.empty()
           : new EventSearch(deployment.chain())
               .newestSent(stream, entry -> entry.index() <= last && match.test(entry));

@@ -41,7 +41,8 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
     return box(source)
         .map(box ->
             new InboxStream(
-                new StreamPosition(unsigned(box.count()), box.acc()),
+                new StreamPosition(box.count(), box.acc()),
+                box.sequence(),
                 box.pending(),
                 unsigned(box.epoch())))
         .orElse(InboxStream.NONE);

@@ -87,7 +87,7 @@ record AlgorandInboxPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
   @Override
   public List<Claimable> claims(ClaimStreams streams, Optional<TransferEntry> only)
       throws IOException {
-    return deployment.inbox().stream(streams.remote()).accepted().last() == 0
+    return deployment.inbox().stream(streams.remote()).accepted().count() == 0
         ? List.of()
         : new OpenClaims(deployment.claimant(Optional.of(wallet)), streams, only).find();
   }

@@ -45,7 +45,7 @@ record AlgorandOutbox(AlgorandDeployment deployment) implements OutboxPort {
   @Override
   public StreamPosition stream(RsmId destination) throws IOException {
     return box(destination)
-        .map(box -> new StreamPosition(unsigned(box.count()), box.acc()))
+        .map(box -> new StreamPosition(box.count(), box.acc()))
         .orElse(StreamPosition.START);
   }
 

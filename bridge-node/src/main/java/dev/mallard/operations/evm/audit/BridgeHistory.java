@@ -106,9 +106,10 @@ final class BridgeHistory {
     for (Log log : EventLogs.of(ofBridge, bridge, TokenBridge.BRIDGEDREGISTERED_EVENT)) {
       var registered = TokenBridgeReader.BRIDGED_REGISTERED.decode(log);
       wrappedContracts.add(registered.token());
-      if (registered.home().chain().equals(other)) {
-        wrappedTokens.add(registered.home().token());
-      }
+      registered
+          .home()
+          .filter(home -> home.chain().value() == other.longValue())
+          .ifPresent(home -> wrappedTokens.add(home.address()));
     }
     for (PayoutEvent event : PayoutEvent.decodeAll(ofBridge, Kind.values())) {
       if (event instanceof PayoutEvent.Ended end) {

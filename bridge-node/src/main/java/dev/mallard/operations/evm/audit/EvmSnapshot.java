@@ -7,7 +7,6 @@ import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.EvmTransaction;
 import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.chain.evm.internal.contracts.InboxReader;
-import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.PinnedChain;
@@ -129,8 +128,7 @@ public final class EvmSnapshot implements Snapshot {
   @Override
   public BundleEnd readAccepted() throws IOException {
     var stream = pinned.read(pinned.inboxReader().stream(remote));
-    return new BundleEnd(
-        new StreamPosition(BigInteger.valueOf(stream.count()), stream.acc()), stream.sequence());
+    return new BundleEnd(stream.accepted(), stream.sequence());
   }
 
   @Override
@@ -178,7 +176,7 @@ public final class EvmSnapshot implements Snapshot {
    */
   @Override
   public Optional<String> readSent(Predicate<OutboxEntry> reader) throws IOException {
-    AtomicLong missing = new AtomicLong(streams.sent().last());
+    AtomicLong missing = new AtomicLong(streams.sent().count());
     Optional<SentSearch.Sent> last =
         new SentSearch(pinned, remote)
             .newestNear(
@@ -196,7 +194,7 @@ public final class EvmSnapshot implements Snapshot {
 
   @Override
   public Lookup<StreamFault> findReorg(Snapshot destination) throws IOException {
-    long count = destination.streams().accepted().last();
+    long count = destination.streams().accepted().count();
     Lookup<Certified> last = destination.lastCertificate();
     if (last instanceof Lookup.Unavailable<Certified>(String why, _)) {
       return new Lookup.Unavailable<>(why);
@@ -211,7 +209,7 @@ public final class EvmSnapshot implements Snapshot {
 
   @Override
   public Lookup<Certified> lastCertificate() throws IOException {
-    if (streams.accepted().count().signum() == 0) {
+    if (streams.accepted().count() == 0) {
       return new Lookup.NotYet<>();
     }
     Log delivery = lastDelivery();

@@ -246,7 +246,7 @@ public record KeptEntries(WritableChain deployment) {
     MessageId first = responses.unsent().getFirst();
     RsmId remote = first.stream().source();
     // A rewind has removed the entries beyond the Inbox's count.
-    if (first.index() > deployment.read(deployment.inboxReader().stream(number(remote))).count()) {
+    if (first.index() > deployment.inboxStream(remote).accepted().count()) {
       return Optional.empty();
     }
     return Optional.of(

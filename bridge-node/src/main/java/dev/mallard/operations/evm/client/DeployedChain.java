@@ -21,7 +21,6 @@ import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.model.InboxStream;
 import dev.mallard.chain.model.RateLimit;
-import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.contracts.BridgedToken;
@@ -283,14 +282,13 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
 
   /** Returns the rate limit on a token's payouts for transfers from a chain, if there is one. */
   public Optional<RateLimit> limit(BridgeAddress token, BigInteger from) throws IOException {
-    var limit = read(bridgeReader().limitOf(token, from));
-    return Optional.of(new RateLimit(limit.capacity(), limit.perSecond(), limit.room()))
+    return Optional.of(read(bridgeReader().limitOf(token, from)))
         .filter(set -> set.capacity().signum() != 0);
   }
 
   /** Returns the number of entries that the Inbox has accepted from a chain. */
   public long acceptedFrom(DeployedChain source) throws IOException {
-    return read(inboxReader().stream(source.number())).count();
+    return inboxStream(source.id()).accepted().count();
   }
 
   /**
@@ -390,9 +388,7 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
 
   /** Returns how far the Inbox has accepted the stream from a chain. */
   public InboxStream inboxStream(RsmId source) throws IOException {
-    var stream = read(inboxReader().stream(BigInteger.valueOf(source.value())));
-    return new InboxStream(
-        new StreamPosition(BigInteger.valueOf(stream.count()), stream.acc()), 0, stream.epoch());
+    return read(inboxReader().stream(BigInteger.valueOf(source.value())));
   }
 
   /**

@@ -186,6 +186,7 @@ public final class EvmDelivery {
 
   private Position position() throws IOException {
     var stream = destination.read(destination.inboxReader().stream(source));
-    return new Position(stream.count(), stream.sequence(), stream.epoch().longValueExact());
+    return new Position(
+        stream.accepted().count(), stream.sequence(), stream.epoch().longValueExact());
   }
 }

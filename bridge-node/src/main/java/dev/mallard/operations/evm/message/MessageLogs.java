@@ -43,7 +43,7 @@ public record MessageLogs(DeployedChain deployment) {
   /** Finds the outcome of an incoming message. */
   public Lookup<Arrival> arrival(MessageId id) throws IOException {
     RsmId source = id.stream().source();
-    if (id.index() > deployment.read(deployment.inboxReader().stream(number(source))).count()) {
+    if (id.index() > deployment.inboxStream(source).accepted().count()) {
       return new Lookup.NotYet<>();
     }
     Optional<Log> delivered =

@@ -131,8 +131,8 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
     Snapshot inbox = destination.pin(chain.id(), Snapshot.Scope.STREAMS);
     StreamPosition accepted = inbox.streams().accepted();
     return inbox.trust().replacements() == 0
-        && (accepted.last() == 0
-            || accumulatorAt(destination.id(), accepted.last())
+        && (accepted.count() == 0
+            || accumulatorAt(destination.id(), accepted.count())
                 .equals(Optional.of(accepted.acc())));
   }
 

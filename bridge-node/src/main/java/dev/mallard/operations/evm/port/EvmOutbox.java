@@ -44,8 +44,7 @@ import org.web3j.protocol.core.methods.response.Log;
 record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort {
   @Override
   public StreamPosition stream(RsmId destination) throws IOException {
-    var stream = chain.read(chain.outboxReader().stream(number(destination)));
-    return new StreamPosition(BigInteger.valueOf(stream.count()), stream.acc());
+    return chain.read(chain.outboxReader().stream(number(destination)));
   }
 
   @Override

@@ -109,13 +109,15 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
 
   @Override
   public TokenId originOf(BridgeAddress token) throws IOException {
-    var home = chain.read(chain.bridgeReader().homeOf(token));
-    if (home.chain().longValue() <= 0) {
-      throw new IOException(
-          ("token " + token.toHex() + " of " + chain.file().label())
-              + (" names an invalid origin chain: " + home.chain()));
-    }
-    return new TokenId(new RsmId(home.chain().longValue()), home.token());
+    return chain
+        .read(chain.bridgeReader().homeOf(token))
+        .orElseThrow(() ->
+            new IOException(
+                "token "
+                    + token.toHex()
+                    + " of "
+                    + chain.file().label()
+                    + " names an invalid origin chain"));
   }
 
   @Override

@@ -50,10 +50,10 @@ public final class AcceptedHistory {
     var inboxState = destination.read(destination.inboxReader().stream(source.number()));
     this.state =
         new State(
-            inboxState.count(),
+            inboxState.accepted().count(),
             inboxState.sequence(),
             inboxState.epoch().longValue(),
-            inboxState.acc());
+            inboxState.accepted().acc());
   }
 
   static AcceptedHistory read(DeployedChain source, DeployedChain destination) throws IOException {

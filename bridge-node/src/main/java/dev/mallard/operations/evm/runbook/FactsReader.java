@@ -185,7 +185,7 @@ public record FactsReader(
         .upTo(block)
         .stream()
         .mapToLong(log -> SentSearch.read(sender.file(), log).entry().index())
-        .filter(index -> index > received.accepted().last())
+        .filter(index -> index > received.accepted().count())
         .max();
   }
 

@@ -2,6 +2,7 @@ package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
@@ -65,8 +66,10 @@ public record BridgeSuccession(
    * origin chain is not {@link #origin}.
    */
   Optional<BridgeAddress> originOf(BridgeAddress wrapped) throws IOException {
-    var home = holder.read(holder.bridgeReader().homeOf(wrapped));
-    return home.chain().equals(origin.number()) ? Optional.of(home.token()) : Optional.empty();
+    return holder
+        .read(holder.bridgeReader().homeOf(wrapped))
+        .filter(home -> home.chain().equals(origin.id()))
+        .map(TokenId::address);
   }
 
   private static void requireSuccessor(WritableChain old, ChainFile next) throws IOException {

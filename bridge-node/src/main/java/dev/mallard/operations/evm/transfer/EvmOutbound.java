@@ -40,15 +40,19 @@ public record EvmOutbound(
     IoFuture<Boolean> isBridgePaused = source.start(source.bridgeReader().isPaused(destination));
     IoFuture<Boolean> isOutboxPaused = source.start(source.outboxReader().isPaused(destination));
     IoFuture<Long> arrivalGas = source.start(source.bridgeReader().arrivalGas(destination));
-    var origin = source.read(source.bridgeReader().homeOf(token));
-    boolean isReturn = origin.chain().equals(destination);
-    if (!isReturn && !(origin.chain().equals(source.number()) && isRegistered.get())) {
+    Optional<TokenId> home = source.read(source.bridgeReader().homeOf(token));
+    if (home.isEmpty()) {
+      return Optional.empty();
+    }
+    TokenId origin = home.get();
+    boolean isReturn = origin.chain().equals(to);
+    if (!isReturn && !(origin.chain().equals(source.id()) && isRegistered.get())) {
       return Optional.empty();
     }
     return Optional.of(
         new EvmOutbound(
             source,
-            new TokenId(isReturn ? to : source.id(), origin.token()),
+            origin,
             // The bridge pulls only a token that leaves its origin chain; it burns a wrapped token.
             !isReturn && !token.equals(BridgeAddress.ZERO),
             BigInteger.valueOf(arrivalGas.get()),

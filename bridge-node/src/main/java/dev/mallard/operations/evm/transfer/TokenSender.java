@@ -100,8 +100,8 @@ public record TokenSender(DeployedChain source) {
         !request.isNativeToken()
             && source
                 .read(source.bridgeReader().homeOf(request.token()))
-                .chain()
-                .equals(source.number());
+                .filter(home -> home.chain().equals(source.id()))
+                .isPresent();
     return plan(request, destination, needsApproval);
   }
 

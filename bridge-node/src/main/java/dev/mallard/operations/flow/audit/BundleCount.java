@@ -34,7 +34,7 @@ public final class BundleCount {
    */
   public static OptionalLong numberOf(
       Deployment source, RsmId destination, BundleEnd known, long last) throws IOException {
-    long after = known.position().last();
+    long after = known.position().count();
     if (last == after) {
       return OptionalLong.of(known.sequence());
     }

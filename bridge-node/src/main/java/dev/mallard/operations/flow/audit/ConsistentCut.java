@@ -5,7 +5,6 @@ import dev.mallard.operations.family.Snapshot;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.math.BigInteger;
 
 /**
  * One block of each chain, such that neither chain has executed an entry that the other has not yet
@@ -34,7 +33,7 @@ record ConsistentCut(Snapshot first, Snapshot second) {
     for (int round = 0; round < ROUNDS_MAX; round++) {
       boolean hasMoved = false;
       for (int side = 0; side < 2; side++) {
-        BigInteger needed = sides[1 - side].streams().accepted().count();
+        long needed = sides[1 - side].streams().accepted().count();
         if (!isStuck[side] && isBehind(sides[side], needed)) {
           boolean isMissing = isBehind(catchUp(sides[side].deployment(), sides[1 - side]), needed);
           sides[side] = sides[side].advance();
@@ -59,7 +58,7 @@ record ConsistentCut(Snapshot first, Snapshot second) {
    */
   static Snapshot catchUp(Deployment source, Snapshot destination) throws IOException {
     RsmId remote = destination.streams().outgoing().source();
-    BigInteger needed = destination.streams().accepted().count();
+    long needed = destination.streams().accepted().count();
     Snapshot newest = source.pin(remote, Snapshot.Scope.STREAMS);
     for (int poll = 0; poll < POLLS_MAX && isBehind(newest, needed); poll++) {
       try {
@@ -77,8 +76,8 @@ record ConsistentCut(Snapshot first, Snapshot second) {
     return newest;
   }
 
-  private static boolean isBehind(Snapshot source, BigInteger needed) {
-    return source.streams().sent().count().compareTo(needed) < 0;
+  private static boolean isBehind(Snapshot source, long needed) {
+    return source.streams().sent().count() < needed;
   }
 
   /** Returns the name of one of the two chains for reports. */

@@ -69,7 +69,7 @@ public record Containment(
     if (!inbox.trust().isRewinding()) {
       reasons.addAll(proofs);
       BundleEnd accepted = inbox.readAccepted();
-      if (accepted.sequence() > accepted.position().last()) {
+      if (accepted.sequence() > accepted.position().count()) {
         reasons.add("the Inbox has accepted a bundle number above its number of entries");
       } else {
         source.flatMap(chain -> falseEntries(chain, accepted)).ifPresent(reasons::add);

@@ -270,8 +270,8 @@ final class RouteAudit {
   private static RouteReport report(
       End own, Side other, Optional<RouteMatch> match, Map<Payment, String> forged) {
     RouteAccounts route = own.route();
-    long delivered = other.state().streams().accepted().last();
-    long received = own.side().state().streams().accepted().last();
+    long delivered = other.state().streams().accepted().count();
+    long received = own.side().state().streams().accepted().count();
     return new RouteReport(
         own.side().id(),
         route.address(),

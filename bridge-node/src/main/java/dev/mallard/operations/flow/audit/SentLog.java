@@ -38,8 +38,8 @@ final class SentLog {
     this.source = source;
     this.destination = destination;
     this.listener = listener;
-    this.sent = source.streams().sent().last();
-    this.accepted = destination.accepted().last();
+    this.sent = source.streams().sent().count();
+    this.accepted = destination.accepted().count();
     this.lowest = sent + 1;
   }
 

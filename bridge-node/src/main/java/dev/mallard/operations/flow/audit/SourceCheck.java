@@ -83,7 +83,7 @@ public record SourceCheck(Deployment source, RsmId destination) {
     Snapshot finalized = source.pinFinalized(destination);
     StreamPosition sent = finalized.streams().sent();
     Instant time = finalized.time();
-    if (sent.last() < accepted.last()) {
+    if (sent.count() < accepted.count()) {
       boolean isAbsent = time.isAfter(sentBy) && !mayBeInLaterBlock(accepted);
       return new Result(isAbsent ? Outcome.ABSENT : Outcome.PENDING, finalized.block(), time, sent);
     }
@@ -103,14 +103,14 @@ public record SourceCheck(Deployment source, RsmId destination) {
    */
   private boolean mayBeInLaterBlock(StreamPosition accepted) throws IOException {
     StreamPosition newest = source.outbox().stream(destination);
-    return newest.last() >= accepted.last()
+    return newest.count() >= accepted.count()
         && source.history().positionAt(destination, accepted.count(), newest).stream()
             .allMatch(accepted::equals);
   }
 
   /** Verifies a position from a log, which may belong to an abandoned fork, against the state. */
   private static boolean leadsTo(StreamPosition logged, Snapshot finalized) throws IOException {
-    return finalized.streams().sent().last() - logged.last() <= ENTRIES_MAX
+    return finalized.streams().sent().count() - logged.count() <= ENTRIES_MAX
         && log(finalized, logged, (_, _) -> {}).compare().isGenuine();
   }
 
@@ -122,7 +122,7 @@ public record SourceCheck(Deployment source, RsmId destination) {
    */
   boolean hasSent(StreamPosition accepted) throws IOException {
     StreamEnds newest = source.pin(destination, Snapshot.Scope.STREAMS).streams();
-    if (newest.sent().last() < accepted.last()) {
+    if (newest.sent().count() < accepted.count()) {
       if (newest.isCatchingUp()) {
         throw new IOException("the node of " + source.label() + " is still catching up");
       }
@@ -151,7 +151,7 @@ public record SourceCheck(Deployment source, RsmId destination) {
                 found.add(hash);
               }
             });
-    log.readDownTo(finalized.streams().sent().last() - ENTRIES_MAX);
+    log.readDownTo(finalized.streams().sent().count() - ENTRIES_MAX);
     return found;
   }
 
@@ -165,8 +165,8 @@ public record SourceCheck(Deployment source, RsmId destination) {
   public Map<Payout, Outcome> checkCauses(List<Payout> payouts, Duration margin)
       throws IOException {
     Snapshot finalized = source.pinFinalized(destination);
-    long sent = finalized.streams().sent().last();
-    long newest = source.outbox().stream(destination).last();
+    long sent = finalized.streams().sent().count();
+    long newest = source.outbox().stream(destination).count();
     Map<Payout, Outcome> outcomes = new HashMap<>();
     Optional<IOException> failure = Optional.empty();
     for (List<Payout> group : neighbours(payouts)) {

@@ -67,7 +67,7 @@ final class TokenEntries {
       at(index).ifPresent(entries::add);
     }
     log.readUndelivered();
-    entries.addAll(byIndex.tailMap(destination.accepted().last(), false).values());
+    entries.addAll(byIndex.tailMap(destination.accepted().count(), false).values());
     return entries;
   }
 

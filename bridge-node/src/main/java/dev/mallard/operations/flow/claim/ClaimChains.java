@@ -218,14 +218,14 @@ public final class ClaimChains {
   /** An unreachable destination must not hide that the source has not sent the message. */
   private boolean isAccepted(MessageId id) {
     try {
-      return id.index() <= received(id.stream()).accepted().last();
+      return id.index() <= received(id.stream()).accepted().count();
     } catch (IOException unreachable) {
       return false;
     }
   }
 
   long sent(StreamId stream) throws IOException {
-    return get(stream.source()).outbox().stream(stream.destination()).last();
+    return get(stream.source()).outbox().stream(stream.destination()).count();
   }
 
   InboxStream received(StreamId stream) throws IOException {
@@ -256,7 +256,8 @@ public final class ClaimChains {
       }
 
       private EntryLog combined() throws IOException {
-        return new CombinedLog(originals, sent(stream), copies, received(stream).accepted().last());
+        return new CombinedLog(
+            originals, sent(stream), copies, received(stream).accepted().count());
       }
     };
   }

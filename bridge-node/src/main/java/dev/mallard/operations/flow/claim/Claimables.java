@@ -117,7 +117,7 @@ public record Claimables(ClaimChains chains) {
     for (StreamId stream : streams(chains.ids())) {
       long sent = chains.sent(stream);
       InboxStream received = chains.received(stream);
-      if (sent > received.accepted().last() - received.pending()) {
+      if (sent > received.accepted().count() - received.pending()) {
         last.add(new MessageId(stream, sent));
       }
     }

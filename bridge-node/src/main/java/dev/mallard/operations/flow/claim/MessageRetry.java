@@ -30,7 +30,7 @@ public record MessageRetry(ClaimChains chains, MessageId id) {
       Optional<Retry> response = response();
       return response.isEmpty() ? Optional.empty() : Optional.of(response.get().orThrow());
     }
-    if (id.index() > chains.received(id.stream()).accepted().last()) {
+    if (id.index() > chains.received(id.stream()).accepted().count()) {
       throw undelivered();
     }
     LoggedEntry sent = chains.log(id.stream()).at(id.index());

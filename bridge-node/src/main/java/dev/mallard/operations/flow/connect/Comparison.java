@@ -247,14 +247,14 @@ public final class Comparison {
 
   private void compareAccumulator() throws IOException {
     StreamPosition accepted = destination.inbox().stream(source.id()).accepted();
-    BigInteger count = accepted.count();
-    if (count.signum() == 0) {
+    long count = accepted.count();
+    if (count == 0) {
       return;
     }
     StreamPosition sent = source.outbox().stream(destination.id());
-    String entries = count + (count.equals(BigInteger.ONE) ? " entry" : " entries");
+    String entries = count + (count == 1 ? " entry" : " entries");
     String held = "the Inbox's accumulator after " + entries;
-    if (count.compareTo(sent.count()) > 0) {
+    if (count > sent.count()) {
       add(
           Code.ACCUMULATOR,
           Severity.ERROR,

@@ -89,7 +89,7 @@ public record SetVerdict(State state, BigInteger epoch, BigInteger firstEpoch) {
     } else if (first.signum() == 0) {
       state = State.PROVISIONAL;
     } else if (!held.epoch().equals(first)
-        && destination.inbox().stream(source.id()).accepted().count().signum() == 0
+        && destination.inbox().stream(source.id()).accepted().count() == 0
         && !isReplacement(source, destination, held.epoch(), first)) {
       state = State.STALE;
     } else {

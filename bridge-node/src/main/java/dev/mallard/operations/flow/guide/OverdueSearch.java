@@ -67,7 +67,7 @@ final class OverdueSearch {
         "it has not arrived on "
             + destination.label()
             + "; see the status of both chains' nodes for the cause";
-    long next = destination.inbox().stream(source.id()).accepted().last() + 1;
+    long next = destination.inbox().stream(source.id()).accepted().count() + 1;
     Optional<Duration> age = age(new MessageId(stream, next));
     if (age.isPresent()
         && age.get().compareTo(ReceiptWait.LIMIT.plus(StreamWarning.OVERDUE_AGE)) < 0) {
@@ -79,7 +79,7 @@ final class OverdueSearch {
 
   /** Returns the first index from {@code next} on that is no receipt which nodes may let wait. */
   private long afterReceipts(StreamId stream, long next) throws IOException {
-    long sent = source.outbox().stream(destination.id()).last();
+    long sent = source.outbox().stream(destination.id()).count();
     Pending known = pending;
     if (known == null
         || known.next() != next
@@ -105,7 +105,7 @@ final class OverdueSearch {
 
   /** An overdue message stays so until it arrives, so its block is searched only once. */
   private Optional<Duration> age(MessageId id) throws IOException {
-    if (source.outbox().stream(destination.id()).last() < id.index()) {
+    if (source.outbox().stream(destination.id()).count() < id.index()) {
       last = null;
       return Optional.empty();
     }

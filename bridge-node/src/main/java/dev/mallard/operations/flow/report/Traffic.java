@@ -43,9 +43,9 @@ public record Traffic(
 
   private static Traffic count(Chains chains, ChainDescriptor from, ChainDescriptor to) {
     try {
-      long sent = chains.openUnchecked(from).outbox().stream(to.id()).last();
+      long sent = chains.openUnchecked(from).outbox().stream(to.id()).count();
       InboxStream received = chains.openUnchecked(to).inbox().stream(from.id());
-      long arrived = received.accepted().last() - received.pending();
+      long arrived = received.accepted().count() - received.pending();
       Counts counts = new Counts(sent, arrived, Math.max(0, sent - arrived), received.pending());
       return new Traffic(from.id(), to.id(), Optional.of(counts), Optional.empty());
     } catch (IOException unreachable) {

@@ -167,7 +167,7 @@ public record RoutedTransfer(RoutePair pair, RouteTransfer transfer) {
   }
 
   private static boolean hasAccepted(RoutePair.End end, MessageId id) throws IOException {
-    return end.chain().inbox().stream(id.stream().source()).accepted().last() >= id.index();
+    return end.chain().inbox().stream(id.stream().source()).accepted().count() >= id.index();
   }
 
   private Optional<Payout> payout(RoutePair.End end, Progress record) throws IOException {

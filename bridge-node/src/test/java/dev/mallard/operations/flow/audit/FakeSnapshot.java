@@ -107,9 +107,7 @@ final class FakeSnapshot implements Snapshot {
         new OutboxEntry(
             entries.size() + 1L, BRIDGE, BRIDGE, 0, flags, 0, BigInteger.ZERO, payload));
     Hash32 hash = ACCUMULATOR.entryHash(outgoing, entries.getLast());
-    sent =
-        new StreamPosition(
-            BigInteger.valueOf(entries.size()), KeccakAccumulator.extend(sent.acc(), hash));
+    sent = new StreamPosition(entries.size(), KeccakAccumulator.extend(sent.acc(), hash));
     return hash;
   }
 

@@ -55,7 +55,7 @@ final class SolvencyTest {
   void recordsExposeAForgery() throws IOException {
     origin.transfer(3);
     origin.transfer(4);
-    remote.accepted = new StreamPosition(BigInteger.ONE, Hash32.ZERO);
+    remote.accepted = new StreamPosition(1, Hash32.ZERO);
     remote.amount += 3;
 
     check();
@@ -155,7 +155,7 @@ final class SolvencyTest {
   @Test
   void anInboxWithoutEntriesMustHaveTheInitialAccumulator() throws IOException {
     TokenEntry.Transfer transfer = remote.transfer(3);
-    origin.accepted = new StreamPosition(BigInteger.ZERO, transfer.hash());
+    origin.accepted = new StreamPosition(0, transfer.hash());
     check();
     assertFound(ERROR, "not match what chain 2 sent");
   }
@@ -182,7 +182,7 @@ final class SolvencyTest {
   void anAcknowledgementHidesNeitherAForgeryNorAFreeze() throws IOException {
     acknowledge("1:native:7");
     remote.amount += 7;
-    remote.accepted = new StreamPosition(BigInteger.ONE, Hash32.ZERO);
+    remote.accepted = new StreamPosition(1, Hash32.ZERO);
     origin.issuerAction = Optional.of(TokenAccounts.IssuerAction.FROZEN);
     check();
     assertFound(ERROR, "not match what chain 1 sent", "has frozen");

@@ -109,7 +109,7 @@ final class OverdueSearchTest {
     }
 
     public StreamPosition stream(RsmId destination) {
-      return new StreamPosition(BigInteger.ONE, Hash32.ZERO);
+      return new StreamPosition(1, Hash32.ZERO);
     }
 
     public EntryLog entries(StreamId stream) {
@@ -144,8 +144,7 @@ final class OverdueSearchTest {
       if (isDown) {
         throw new IOException("unreachable");
       }
-      return new InboxStream(
-          new StreamPosition(BigInteger.valueOf(accepted.get()), Hash32.ZERO), 0, BigInteger.ONE);
+      return new InboxStream(new StreamPosition(accepted.get(), Hash32.ZERO), 0, 0, BigInteger.ONE);
     }
   }
 }

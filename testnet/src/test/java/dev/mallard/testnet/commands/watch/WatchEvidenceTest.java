@@ -113,7 +113,7 @@ final class WatchEvidenceTest {
     assertTrue(b.inbox().isPaused(a.id).send(), alerts::toString);
     assertTrue(alerts.keySet().containsAll(List.of("forged_payouts", "not_paused")));
     List<StandingProof> proofs = standing(folder);
-    assertEquals(List.of(2L, 3L), proofs.stream().map(one -> one.accepted().last()).toList());
+    assertEquals(List.of(2L, 3L), proofs.stream().map(one -> one.accepted().count()).toList());
     advance(Duration.ofHours(9));
     assertFalse(poll().containsKey("not_paused"));
     assertTrue(b.bridge().isPaused(a.id).send());

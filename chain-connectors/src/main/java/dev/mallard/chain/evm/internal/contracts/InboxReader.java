@@ -8,6 +8,8 @@ import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcPool.Decoder;
+import dev.mallard.chain.model.InboxStream;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.stake.BridgeAddress;
@@ -28,9 +30,13 @@ import org.web3j.crypto.Hash;
 public record InboxReader(BridgeAddress contract) implements GuardedReader {
 
   /** Decodes the result of {@link #stream}, for a caller that has cached the response. */
-  public static final Decoder<Incoming> STREAM =
+  public static final Decoder<InboxStream> STREAM =
       fields ->
-          new Incoming(fields.number(0), fields.number(1), fields.unsigned(2, 64), fields.hash(3));
+          new InboxStream(
+              new StreamPosition(fields.number(0), fields.hash(3)),
+              fields.number(1),
+              /* pending= */ 0,
+              fields.unsigned(2, 64));
 
   public static final EventType<Delivered> DELIVERED =
       new EventType<>(Inbox.DELIVERED_EVENT, InboxReader::delivered);
@@ -45,13 +51,6 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
   /** Gives the stream's entry count at one step of a rewind. */
   public static final EventType<Long> UNWOUND =
       new EventType<>(Inbox.UNWOUND_EVENT, log -> log.data().number(0));
-
-  /**
-   * How far the Inbox has accepted a stream.
-   *
-   * @param epoch the epoch of the trusted validator set; zero if the source is not connected
-   */
-  public record Incoming(long count, long sequence, BigInteger epoch, Hash32 acc) {}
 
   /**
    * The state of a stream's rewind.
@@ -108,7 +107,7 @@ public record InboxReader(BridgeAddress contract) implements GuardedReader {
     return View.address(contract, INBOX.outbox());
   }
 
-  public View<Incoming> stream(BigInteger source) {
+  public View<InboxStream> stream(BigInteger source) {
     return new View<>(contract, INBOX.stream(source), STREAM);
   }
 

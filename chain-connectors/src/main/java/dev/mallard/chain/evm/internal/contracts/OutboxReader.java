@@ -9,7 +9,7 @@ import dev.mallard.chain.evm.internal.abi.BridgeAbi;
 import dev.mallard.chain.evm.internal.rpc.AbiReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcPool.Decoder;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
@@ -22,8 +22,8 @@ import java.math.BigInteger;
 public record OutboxReader(BridgeAddress contract) implements GuardedReader {
 
   /** Decodes the result of {@link #stream}, for a caller that has cached the response. */
-  public static final Decoder<StreamState> STREAM =
-      fields -> new StreamState(fields.number(0), fields.hash(1));
+  public static final Decoder<StreamPosition> STREAM =
+      fields -> new StreamPosition(fields.number(0), fields.hash(1));
 
   public static final EventType<PriceSet> PRICE_SET =
       new EventType<>(
@@ -105,7 +105,7 @@ public record OutboxReader(BridgeAddress contract) implements GuardedReader {
     return View.number(contract, OUTBOX.DESTINATIONS_MAX());
   }
 
-  public View<StreamState> stream(BigInteger destination) {
+  public View<StreamPosition> stream(BigInteger destination) {
     return new View<>(contract, OUTBOX.stream(destination), STREAM);
   }
 

@@ -2,10 +2,14 @@ package dev.mallard.chain.evm.internal.contracts;
 
 import static dev.mallard.chain.evm.internal.abi.BridgeAbi.BRIDGE;
 
+import dev.mallard.chain.model.RateLimit;
+import dev.mallard.chain.model.TokenId;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
+import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
+import java.util.Optional;
 
 /** The views and events of a TokenBridge. {@link PayoutReader} reads its waiting payouts. */
 public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader {
@@ -19,7 +23,7 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
           TokenBridge.BRIDGEDREGISTERED_EVENT,
           log ->
               new Wrapped(
-                  new Home(log.topic(1).unsigned(0, 64), log.topic(2).address(0)),
+                  origin(log.topic(1).number(0, 64), log.topic(2).address(0)),
                   log.data().address(0)));
 
   /** A route's event has the same signature. */
@@ -37,18 +41,14 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
   public static final EventType<Departure> TRANSFER_DEPARTED =
       Departure.of(TokenBridge.TRANSFERSENT_EVENT);
 
-  /** A token's origin. The administrator can register a wrapped token with an invalid chain id. */
-  public record Home(BigInteger chain, BridgeAddress token) {}
-
-  /** A wrapped token was created at the address {@code token}. */
-  public record Wrapped(Home home, BridgeAddress token) {}
+  /**
+   * A wrapped token was created at the address {@code token}. Its home is as in {@link #homeOf}.
+   */
+  public record Wrapped(Optional<TokenId> home, BridgeAddress token) {}
 
   /** A transfer was sent as the entry with this index. */
   public record TransferSent(
       long index, BridgeAddress sender, BridgeAddress recipient, BigInteger amount) {}
-
-  /** A rate limit, whose capacity is zero if none is set. */
-  public record Limit(BigInteger capacity, BigInteger perSecond, BigInteger room) {}
 
   public View<BigInteger> chain() {
     return View.unsigned(contract, BRIDGE.chain(), 64);
@@ -76,11 +76,14 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
     return View.bool(contract, BRIDGE.isHome(token.toHex()));
   }
 
-  public View<Home> homeOf(BridgeAddress token) {
+  /**
+   * Reads a token's origin. It is empty if the administrator has registered an invalid chain id.
+   */
+  public View<Optional<TokenId>> homeOf(BridgeAddress token) {
     return new View<>(
         contract,
         BRIDGE.homeOf(token.toHex()),
-        fields -> new Home(fields.unsigned(0, 64), fields.address(1)));
+        fields -> origin(fields.number(0, 64), fields.address(1)));
   }
 
   /** Reads the wrapped token for another chain's token; zero if none is registered. */
@@ -92,12 +95,14 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
     return View.unsigned(contract, BRIDGE.escrowed(token.toHex(), remote), 256);
   }
 
-  public View<Limit> limitOf(BridgeAddress token, BigInteger remote) {
+  /** Reads a rate limit, whose capacity is zero if none is set. */
+  public View<RateLimit> limitOf(BridgeAddress token, BigInteger remote) {
     return new View<>(
         contract,
         BRIDGE.limitOf(token.toHex(), remote),
         fields ->
-            new Limit(fields.unsigned(0, 256), fields.unsigned(1, 256), fields.unsigned(2, 256)));
+            new RateLimit(
+                fields.unsigned(0, 256), fields.unsigned(1, 256), fields.unsigned(2, 256)));
   }
 
   public View<Boolean> isSent(BigInteger remote, Hash32 refundId) {
@@ -114,5 +119,9 @@ public record TokenBridgeReader(BridgeAddress contract) implements GuardedReader
         contract,
         BRIDGE.quote(destination, BigInteger.valueOf(callGas), BigInteger.valueOf(dataBytes)),
         256);
+  }
+
+  private static Optional<TokenId> origin(long chain, BridgeAddress token) {
+    return chain > 0 ? Optional.of(new TokenId(new RsmId(chain), token)) : Optional.empty();
   }
 }

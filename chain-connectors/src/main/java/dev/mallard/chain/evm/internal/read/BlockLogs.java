@@ -2,7 +2,7 @@ package dev.mallard.chain.evm.internal.read;
 
 import dev.mallard.chain.InboxEvent;
 import dev.mallard.chain.evm.internal.contracts.SentLog;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param bytes an estimate of the memory that the logs take
  */
 record BlockLogs(
-    StreamState outbox, List<SentLog> sent, Optional<List<InboxEvent>> deliveries, long bytes) {
+    StreamPosition outbox, List<SentLog> sent, Optional<List<InboxEvent>> deliveries, long bytes) {
   /** Returns the block's entries within an index range. */
   List<SentLog> sentIn(OutboxLogs.IndexRange range) {
     long first = outbox.count() - sent.size() + 1;

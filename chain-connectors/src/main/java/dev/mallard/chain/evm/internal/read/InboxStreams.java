@@ -24,6 +24,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
+import dev.mallard.chain.model.InboxStream;
 import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
@@ -151,7 +152,7 @@ public final class InboxStreams {
 
   private InboxState state(StreamId stream, BlockRef at, RpcResponse response)
       throws EndpointFaultException {
-    InboxReader.Incoming stored = InboxReader.STREAM.from(words(response));
+    InboxStream stored = InboxReader.STREAM.from(words(response));
     long epoch = AbiReader.toLong(stored.epoch());
     if (epoch == 0) {
       throw new EndpointFaultException.NotSetUp(
@@ -162,7 +163,12 @@ public final class InboxStreams {
               + stream.source()
               + ": the chains are not connected yet, or the Inbox's address is wrong");
     }
-    return new InboxState(at, stored.count(), stored.sequence(), new Epoch(epoch), stored.acc());
+    return new InboxState(
+        at,
+        stored.accepted().count(),
+        stored.sequence(),
+        new Epoch(epoch),
+        stored.accepted().acc());
   }
 
   /**

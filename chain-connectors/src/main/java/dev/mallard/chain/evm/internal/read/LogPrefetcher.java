@@ -17,7 +17,8 @@ import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.InboxStream;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.internal.Backoff;
@@ -75,7 +76,7 @@ public final class LogPrefetcher {
   private final AtomicInteger pauseSeconds = new AtomicInteger(PAUSE_SECONDS_MIN);
 
   /** The state of both streams with a remote chain, after one block. */
-  private record Streams(InboxStateVerifier.Position inbox, StreamState outbox) {
+  private record Streams(InboxStateVerifier.Position inbox, StreamPosition outbox) {
     long entries() {
       return inbox.count() + outbox.count();
     }
@@ -177,10 +178,10 @@ public final class LogPrefetcher {
   }
 
   private Streams streams(List<RpcResponse> responses) throws EndpointFaultException {
-    InboxReader.Incoming incoming =
-        InboxReader.STREAM.from(responses.getFirst().abi("the Inbox's state"));
+    InboxStream incoming = InboxReader.STREAM.from(responses.getFirst().abi("the Inbox's state"));
     return new Streams(
-        new InboxStateVerifier.Position(incoming.count(), incoming.sequence(), incoming.acc()),
+        new InboxStateVerifier.Position(
+            incoming.accepted().count(), incoming.sequence(), incoming.accepted().acc()),
         OutboxLogs.parseState(responses.getLast(), options.outbox()));
   }
 
@@ -286,7 +287,8 @@ public final class LogPrefetcher {
   }
 
   /** Decodes entries, which must lead from one state of the Outbox to the other without a gap. */
-  private static List<SentLog> entries(List<LogRecord> logs, StreamState before, StreamState after)
+  private static List<SentLog> entries(
+      List<LogRecord> logs, StreamPosition before, StreamPosition after)
       throws EndpointFaultException {
     List<SentLog> entries = new ArrayList<>(logs.size());
     for (LogRecord log : logs) {

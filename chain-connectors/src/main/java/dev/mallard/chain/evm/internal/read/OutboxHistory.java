@@ -7,7 +7,7 @@ import dev.mallard.chain.evm.internal.rpc.BlockReader;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,9 +39,9 @@ record OutboxHistory(OutboxLogs logs) {
    * accumulator. The next entry is searched for in block {@code from} and later. Fails if the
    * Outbox at the finalized block has fewer entries, or the same number with another accumulator.
    */
-  OutboxCursor cursorAfter(StreamState position, long from, BlockRef finalized)
+  OutboxCursor cursorAfter(StreamPosition position, long from, BlockRef finalized)
       throws EndpointFaultException {
-    StreamState target = logs.parseState(logs.endpoint().send(logs.stateCall(finalized)));
+    StreamPosition target = logs.parseState(logs.endpoint().send(logs.stateCall(finalized)));
     if (target.equals(position)) {
       return new OutboxCursor(finalized, position.count(), position.acc());
     }
@@ -75,14 +75,14 @@ record OutboxHistory(OutboxLogs logs) {
     } catch (EndpointFaultException notFound) {
       return Optional.empty();
     }
-    return Optional.of(cursorBefore(new StreamState(cursor.count(), cursor.acc()), number));
+    return Optional.of(cursorBefore(new StreamPosition(cursor.count(), cursor.acc()), number));
   }
 
   /**
    * Returns a cursor that points to the parent of block {@code number}, with the entry count and
    * accumulator of {@code position}.
    */
-  private OutboxCursor cursorBefore(StreamState position, long number)
+  private OutboxCursor cursorBefore(StreamPosition position, long number)
       throws EndpointFaultException {
     BlockHead head = BlockReader.head(logs.endpoint().send(RpcCall.block(number)), number);
     return new OutboxCursor(

@@ -12,7 +12,7 @@ import dev.mallard.chain.evm.internal.rpc.LogRecord;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -36,7 +36,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
     return new OutboxReader(outbox).stream(BridgeAbi.id(stream.destination())).at(at);
   }
 
-  StreamState parseState(RpcResponse response) throws EndpointFaultException {
+  StreamPosition parseState(RpcResponse response) throws EndpointFaultException {
     return parseState(response, outbox);
   }
 
@@ -44,7 +44,7 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
    * Parses the response to a call of {@code Outbox.stream}. The address is used only in error
    * messages.
    */
-  public static StreamState parseState(RpcResponse response, BridgeAddress outbox)
+  public static StreamPosition parseState(RpcResponse response, BridgeAddress outbox)
       throws EndpointFaultException {
     AbiReader words =
         response.abi(
@@ -57,8 +57,9 @@ public record OutboxLogs(RpcEndpoint endpoint, BridgeAddress outbox, StreamId st
    * Returns the stream's state at each block, or empty for a block whose state the endpoint no
    * longer has. Pruned nodes keep the state of only a few blocks.
    */
-  List<Optional<StreamState>> retainedStates(List<BlockRef> blocks) throws EndpointFaultException {
-    List<Optional<StreamState>> states = new ArrayList<>(blocks.size());
+  List<Optional<StreamPosition>> retainedStates(List<BlockRef> blocks)
+      throws EndpointFaultException {
+    List<Optional<StreamPosition>> states = new ArrayList<>(blocks.size());
     for (RpcResponse response : endpoint.send(blocks.stream().map(this::stateCall).toList())) {
       states.add(
           response instanceof RpcResponse.Result

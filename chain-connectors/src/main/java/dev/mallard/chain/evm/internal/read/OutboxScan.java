@@ -16,7 +16,7 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,7 +81,7 @@ public final class OutboxScan {
    * @param state the stream's state at the finalized head, given only if the cursor is at that
    *     head's parent. Before it moves the cursor, the scan requests that head by number
    */
-  record Cached(Optional<StreamState> state, Map<BlockRef, BlockLogs> blocks) {
+  record Cached(Optional<StreamPosition> state, Map<BlockRef, BlockLogs> blocks) {
     static final Cached NONE = new Cached(Optional.empty(), Map.of());
   }
 
@@ -109,7 +109,8 @@ public final class OutboxScan {
 
   OutboxRead.Progress run() throws EndpointFaultException {
     boolean hasCachedEntries = cached.state().filter(it -> it.count() > cursor.count()).isPresent();
-    StreamState target = hasCachedEntries ? cached.state().orElseThrow() : checkEndsAndReadState();
+    StreamPosition target =
+        hasCachedEntries ? cached.state().orElseThrow() : checkEndsAndReadState();
     if (target.count() < cursor.count()) {
       throw new EndpointFaultException.Suspect(
           "the Outbox counts " + target.count() + " entries, " + cursor.count() + " were read");
@@ -131,7 +132,7 @@ public final class OutboxScan {
     }
   }
 
-  private OutboxRead.Progress read(StreamState target, int entriesMax)
+  private OutboxRead.Progress read(StreamPosition target, int entriesMax)
       throws EndpointFaultException {
     long last = Math.min(target.count(), cursor.count() + entriesMax);
     OutboxLogs.IndexRange range = new OutboxLogs.IndexRange(cursor.count() + 1, last);
@@ -165,7 +166,7 @@ public final class OutboxScan {
    * Checks that the cursor's block and the finalized head are on the endpoint's chain, and returns
    * the stream's state at the head.
    */
-  private StreamState checkEndsAndReadState() throws EndpointFaultException {
+  private StreamPosition checkEndsAndReadState() throws EndpointFaultException {
     List<RpcResponse> responses =
         logs.endpoint()
             .send(
@@ -389,7 +390,7 @@ public final class OutboxScan {
    * parent of the last block that was read, so that the next scan reads any remaining entries of
    * that last block.
    */
-  private OutboxRead.Progress progress(List<BlockEntries> read, StreamState target)
+  private OutboxRead.Progress progress(List<BlockEntries> read, StreamPosition target)
       throws EndpointFaultException {
     List<BlockEntries> blocks = read.subList(0, Math.min(blocksMax, read.size()));
     long count = lastIndex(blocks.getLast());
@@ -408,7 +409,7 @@ public final class OutboxScan {
         .isEmpty();
   }
 
-  private OutboxCursor atHead(StreamState state) {
+  private OutboxCursor atHead(StreamPosition state) {
     return new OutboxCursor(finalized.ref(), state.count(), state.acc());
   }
 }

@@ -10,7 +10,7 @@ import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -34,7 +34,7 @@ public record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlo
       // The quorum may have failed because only some endpoints have pruned the deployment block.
       // Start just before the stream's first entry instead, a block on which they all agree.
       BlockRef finalized = heads.read().finalized().ref();
-      StreamState none = new StreamState(0, Hash32.ZERO);
+      StreamPosition none = StreamPosition.START;
       return pool.confirmed(
           description,
           endpoint ->
@@ -56,7 +56,7 @@ public record OutboxStart(RpcPool pool, BridgeAddress outbox, long deploymentBlo
       return new OutboxCursor(BlockReader.head(header, number).ref(), 0, Hash32.ZERO);
     }
     return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
-        .cursorAfter(new StreamState(0, Hash32.ZERO), number + 1, finalized);
+        .cursorAfter(StreamPosition.START, number + 1, finalized);
   }
 
   /**

@@ -9,7 +9,7 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.LogReader;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.StreamId;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class OutboxStateVerifier implements EndpointCheck.Part {
   public void check(RpcEndpoint endpoint, BlockRef latest) throws EndpointFaultException {
     for (Map.Entry<StreamId, OutboxCursor> read : cursors.entrySet()) {
       OutboxLogs logs = new OutboxLogs(endpoint, outbox, read.getKey());
-      StreamState state = logs.parseState(endpoint.send(logs.stateCall(latest)));
+      StreamPosition state = logs.parseState(endpoint.send(logs.stateCall(latest)));
       OutboxCursor cursor = read.getValue();
       boolean isWrong =
           state.count() < cursor.count()

@@ -15,7 +15,7 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -133,7 +133,7 @@ public final class OutboxStreams {
     Map<BlockRef, BlockLogs> blocks =
         recent.logsByBlock(logs.endpoint(), logs.stream().destination());
     // A cached state may be stale, so it moves the cursor by one block at most.
-    Optional<StreamState> state =
+    Optional<StreamPosition> state =
         pool.quorum() == 1 && isNext(cursor, finalized)
             ? cached(logs.stream(), finalized.ref())
             : Optional.empty();
@@ -184,7 +184,7 @@ public final class OutboxStreams {
             throw new EndpointFaultException.Suspect("block " + block + " is not on its chain");
           }
           return new OutboxHistory(new OutboxLogs(endpoint, outbox, stream))
-              .cursorAfter(new StreamState(count, acc), block.number(), finalized.ref());
+              .cursorAfter(new StreamPosition(count, acc), block.number(), finalized.ref());
         });
   }
 
@@ -228,18 +228,18 @@ public final class OutboxStreams {
    * each later head was checked to descend from it.
    */
   private boolean isIdle(StreamId stream, OutboxCursor cursor, BlockRef finalized) {
-    Optional<StreamState> state =
+    Optional<StreamPosition> state =
         cached(stream, finalized)
             .or(() ->
                 stateCache
                     .newestSince(stream.destination(), finalized)
                     .flatMap(block -> cached(stream, block)));
     return finalized.number() - cursor.block().number() <= IDLE_LAG_BLOCKS_MAX
-        && state.equals(Optional.of(new StreamState(cursor.count(), cursor.acc())));
+        && state.equals(Optional.of(new StreamPosition(cursor.count(), cursor.acc())));
   }
 
   /** Returns a stream's cached state at a block, or empty if the cache has no usable response. */
-  public Optional<StreamState> cached(StreamId stream, BlockRef at) {
+  public Optional<StreamPosition> cached(StreamId stream, BlockRef at) {
     try {
       Optional<RpcResponse> response = stateCache.outbox(stream.destination(), at);
       return response.isEmpty()

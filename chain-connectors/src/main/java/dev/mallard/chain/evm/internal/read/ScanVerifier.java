@@ -3,7 +3,7 @@ package dev.mallard.chain.evm.internal.read;
 import dev.mallard.chain.BlockEntries;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.Hash32;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,13 +26,13 @@ record ScanVerifier(
    * scan stopped short of {@code target}, the Outbox may have more entries in the last block than
    * were read.
    */
-  void verify(List<BlockEntries> read, StreamState target) throws EndpointFaultException {
+  void verify(List<BlockEntries> read, StreamPosition target) throws EndpointFaultException {
     List<BlockRef> refs =
         read.stream()
             .map(block -> block.block().ref())
             .filter(ref -> !ref.equals(finalized))
             .toList();
-    List<Optional<StreamState>> states = statesAt(refs);
+    List<Optional<StreamPosition>> states = statesAt(refs);
     Set<Long> covered = new HashSet<>();
     if (lastIndex(read.getLast()) == target.count()) {
       requireAcc(read.getLast().accs().getLast(), target.acc(), finalized);
@@ -44,7 +44,7 @@ record ScanVerifier(
       long count = lastIndex(read.get(i));
       boolean isOpen = i == read.size() - 1 && count < target.count();
       if (states.get(i).isPresent()) {
-        StreamState state = states.get(i).get();
+        StreamPosition state = states.get(i).get();
         if (state.count() < count || (state.count() > count && !isOpen)) {
           throw countMismatch(count, state.count());
         }
@@ -89,9 +89,9 @@ record ScanVerifier(
     return known != null && !known.sentIn(new OutboxLogs.IndexRange(first, first)).isEmpty();
   }
 
-  private List<Optional<StreamState>> statesAt(List<BlockRef> blocks)
+  private List<Optional<StreamPosition>> statesAt(List<BlockRef> blocks)
       throws EndpointFaultException {
-    List<Optional<StreamState>> states = new ArrayList<>();
+    List<Optional<StreamPosition>> states = new ArrayList<>();
     for (BlockRef block : blocks) {
       @Nullable BlockLogs known = cached.get(block);
       if (known == null) {

@@ -8,7 +8,7 @@ import dev.mallard.chain.evm.internal.read.OutboxScan;
 import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcPool;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.StreamId;
@@ -32,7 +32,7 @@ public record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId st
    * @param earlier the earlier count and accumulator
    * @param entryHashes the hashes of the entries between the two, oldest first
    */
-  record Proof(StreamState earlier, List<Hash32> entryHashes) {}
+  record Proof(StreamPosition earlier, List<Hash32> entryHashes) {}
 
   /**
    * Returns the accumulator after {@code count} entries, searching backwards from the given block.
@@ -53,13 +53,13 @@ public record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId st
    * the later state {@code from}. The entries' logs are searched backwards from {@code block}.
    * Fails unless the hashes reproduce the accumulator of {@code from}.
    */
-  Proof proveEarlier(StreamState from, long count, long block) throws ChainUnavailableException {
+  Proof proveEarlier(StreamPosition from, long count, long block) throws ChainUnavailableException {
     return pool.read(
         "the entries of stream " + stream + " up to " + from.count(),
         endpoint -> proveEarlier(logs(endpoint), from, count, block));
   }
 
-  private Proof proveEarlier(OutboxLogs logs, StreamState from, long count, long block)
+  private Proof proveEarlier(OutboxLogs logs, StreamPosition from, long count, long block)
       throws EndpointFaultException {
     List<Hash32> hashes = new ArrayList<>();
     long last = from.count();
@@ -82,10 +82,10 @@ public record AccumulatorHistory(RpcPool pool, BridgeAddress outbox, StreamId st
       last = first - 1;
     }
     requireLeadsTo(from, acc, hashes);
-    return new Proof(new StreamState(count, acc), hashes);
+    return new Proof(new StreamPosition(count, acc), hashes);
   }
 
-  private static void requireLeadsTo(StreamState end, Hash32 start, List<Hash32> hashes)
+  private static void requireLeadsTo(StreamPosition end, Hash32 start, List<Hash32> hashes)
       throws EndpointFaultException {
     Hash32 acc = start;
     for (Hash32 hash : hashes) {

@@ -15,7 +15,7 @@ import dev.mallard.chain.evm.internal.rpc.EndpointFaultException;
 import dev.mallard.chain.evm.internal.rpc.RpcCall;
 import dev.mallard.chain.evm.internal.rpc.RpcEndpoint;
 import dev.mallard.chain.evm.internal.rpc.RpcResponse;
-import dev.mallard.chain.model.StreamState;
+import dev.mallard.chain.model.StreamPosition;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -64,7 +64,7 @@ final class AccumulatorRecorder {
    */
   Optional<String> nextCall(long count, long block, Optional<SubmissionStatus.Mined> lastCall)
       throws ChainUnavailableException {
-    Optional<StreamState> recorded =
+    Optional<StreamPosition> recorded =
         candidateCounts.isEmpty() && lastCall.isEmpty()
             ? Optional.empty()
             : history
@@ -74,7 +74,7 @@ final class AccumulatorRecorder {
       candidateCounts = List.of();
       return Optional.of(REGISTRY.noteAcc(id(destination)).encodeFunctionCall());
     }
-    StreamState from = recorded.get();
+    StreamPosition from = recorded.get();
     if (from.count() <= count) {
       return Optional.empty();
     }
@@ -92,7 +92,7 @@ final class AccumulatorRecorder {
             .encodeFunctionCall());
   }
 
-  private Optional<StreamState> lowestRecorded(
+  private Optional<StreamPosition> lowestRecorded(
       RpcEndpoint endpoint, Optional<SubmissionStatus.Mined> lastCall)
       throws EndpointFaultException {
     List<Long> counts =
@@ -106,7 +106,7 @@ final class AccumulatorRecorder {
     for (int i = 0; i < counts.size(); i++) {
       Hash32 acc = views.get(i).in(responses.get(i));
       if (!acc.equals(Hash32.ZERO)) {
-        return Optional.of(new StreamState(counts.get(i), acc));
+        return Optional.of(new StreamPosition(counts.get(i), acc));
       }
     }
     return Optional.empty();
@@ -119,7 +119,7 @@ final class AccumulatorRecorder {
    */
   private List<Long> countsIn(RpcEndpoint endpoint, BlockRef block) throws EndpointFaultException {
     BridgeAddress outbox = history.outbox();
-    View<StreamState> stream = new OutboxReader(outbox).stream(id(destination));
+    View<StreamPosition> stream = new OutboxReader(outbox).stream(id(destination));
     List<RpcResponse> responses =
         endpoint.send(List.of(stream.at(RpcCall.quantity(block.number() - 1)), stream.at(block)));
     return LongStream.rangeClosed(

@@ -51,7 +51,7 @@ public record ForgedDelivery(
     List<OutboxEntry> entries = new ArrayList<>();
     Hash32 acc = last.position().acc();
     for (BigInteger amount : amounts) {
-      entries.add(payout(last.position().last() + entries.size() + 1, sender, token, amount));
+      entries.add(payout(last.position().count() + entries.size() + 1, sender, token, amount));
       acc =
           KeccakAccumulator.extend(
               acc, new KeccakAccumulator().entryHash(stream, entries.getLast()));
