@@ -154,7 +154,7 @@ public final class EvmFamily implements Family {
         access == Access.COMMAND
             ? ChainClient.connect(rpc)
             : ChainClient.openForThirdParties(id, rpc)) {
-      long served = access == Access.COMMAND ? chain.chainId() : chain.node().chainId();
+      long served = access == Access.COMMAND ? chain.chainId() : chain.servedChainId();
       if (served != id) {
         throw new MismatchException.WrongChain(
             "the RPC serves chain " + served + ", not " + id, served);

@@ -38,8 +38,7 @@ public final class RegistryReader implements ValidatorList {
    * The sentinel address that the registry reports as the owner of a slashed bridge key
    * ([EPOCH-7]).
    */
-  public static final BridgeAddress NOBODY =
-      BridgeAddress.fromHex("0xffffffffffffffffffffffffffffffffffffffff");
+  public static final BridgeAddress NOBODY = StakeRegistryReader.NOBODY;
 
   /**
    * The byte offset of the expiry time in the payload of a validator set update. It follows a type

@@ -267,7 +267,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     WritableChain chain = bridge.evmChain();
     byte[] cause =
         Outbox.getClaimOpenedEventFromLog(
-                chain.events(chain.outbox(), Outbox.CLAIMOPENED_EVENT).all().getLast())
+                chain.events(chain.file().outbox(), Outbox.CLAIMOPENED_EVENT).all().getLast())
             .cause;
     SentSearch search = new SentSearch(chain, ManualTokens.REMOTE);
     SentSearch.Sent sent = search.at(transfer.index()).orElseThrow();
@@ -275,7 +275,7 @@ final class AlgorandAuditTest extends AlgorandAuditTestBase {
     Unrecorded.run(chain.plan(List.of(new EntryProof(chain, sent).step())));
     Unrecorded.run(
         chain.transaction(
-            chain.inbox(),
-            chain.inbox().claim(ManualTokens.REMOTE, cause, sent.forInbox(), before)));
+            chain.inboxCall(
+                inbox -> inbox.claim(ManualTokens.REMOTE, cause, sent.forInbox(), before))));
   }
 }

@@ -229,11 +229,11 @@ final class AnvilSide {
   }
 
   private List<Log> logs(Contract contract, Event event) throws IOException {
-    return chain.events(contract, event, remote).all();
+    return chain.events(BridgeAddress.fromHex(contract.getContractAddress()), event, remote).all();
   }
 
   private void send(Contract contract, RemoteFunctionCall<?> call) throws IOException {
-    Unrecorded.run(chain.transaction(contract, call));
+    chain.wallet().send(contract, BigInteger.ZERO, call);
   }
 
   private static void execute(Plan plan) throws IOException {

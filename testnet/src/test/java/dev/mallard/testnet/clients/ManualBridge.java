@@ -24,6 +24,7 @@ import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.http.TokenUrl;
+import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.algorand.client.AlgorandChain;
@@ -186,8 +187,8 @@ final class ManualBridge {
     run(List.of(apps.registry().awake(admin, KEY.address())));
     run(apps.registry().endEpoch(admin, 1));
     WritableChain chain = evmChain();
-    Unrecorded.run(chain.transaction(chain.registry(), chain.registry().awake()));
-    Unrecorded.run(chain.transaction(chain.registry(), chain.registry().endEpoch()));
+    Unrecorded.run(chain.transaction(chain.registryCall(StakeRegistry::awake)));
+    Unrecorded.run(chain.transaction(chain.registryCall(StakeRegistry::endEpoch)));
     anvil.localChain().makeFinal();
   }
 

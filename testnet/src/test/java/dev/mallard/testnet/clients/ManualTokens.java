@@ -142,6 +142,6 @@ final class ManualTokens {
   }
 
   void asEvmAdmin(RemoteFunctionCall<?> call) throws IOException {
-    Unrecorded.run(bridge.evmChain().transaction(contract, call));
+    bridge.evmChain().wallet().send(contract, BigInteger.ZERO, call);
   }
 }

@@ -168,7 +168,7 @@ final class ForkTest {
   private void recoverRefunds(String failedOnRoute, List<String> expired) throws IOException {
     DeployedChain geth = bridge.chain(GETH);
     List<String> kept =
-        geth.events(geth.inbox(), Inbox.ANSWERRECEIVED_EVENT).all().stream()
+        geth.events(geth.file().inbox(), Inbox.ANSWERRECEIVED_EVENT).all().stream()
             .map(Inbox::getAnswerReceivedEventFromLog)
             .filter(response -> !response.handled)
             .map(response -> GETH + "-" + ANVIL + "-" + response.index)
@@ -294,7 +294,7 @@ final class ForkTest {
 
   private Parties sendOnRoute(int tokens) throws IOException {
     Parties parties = new Parties(newAccount(), newAccount());
-    TokenRoute route = route(ANVIL).wrapper();
+    TokenRoute route = route(ANVIL).chain().load(TokenRoute::load, route(ANVIL).address());
     BigInteger to = BigInteger.valueOf(GETH);
     var call =
         route.send(
@@ -345,8 +345,8 @@ final class ForkTest {
   /** Counts the payouts and refunds that wait in geth's TokenBridge. */
   private int waitingPayouts() throws IOException {
     DeployedChain geth = bridge.chain(GETH);
-    return geth.events(geth.bridge(), TokenBridge.TRANSFERDELAYED_EVENT).all().size()
-        - geth.events(geth.bridge(), TokenBridge.DELAYEDRELEASED_EVENT).all().size();
+    return geth.events(geth.file().bridge(), TokenBridge.TRANSFERDELAYED_EVENT).all().size()
+        - geth.events(geth.file().bridge(), TokenBridge.DELAYEDRELEASED_EVENT).all().size();
   }
 
   /** Counts the validators of a chain that the other chain trusts. */

@@ -3,7 +3,7 @@ package dev.mallard.testnet.repeat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.mallard.contracts.Outbox;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.Wallet;
@@ -12,6 +12,7 @@ import dev.mallard.operations.family.model.Work;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.testnet.harness.Accounts;
 import dev.mallard.testnet.harness.DevChain;
 import java.io.IOException;
@@ -95,10 +96,10 @@ final class ExecutorTest {
 
   @Test
   void aStepAboveItsGasBoundIsSkippedAndTheNextIsTaken() throws IOException {
-    Outbox account = chain.load(Outbox::load, PAYEE);
-    Work bounded =
-        wallet.boundedTransaction(
-            account, account.admin(), new EvmCall.GasBound(1, "mallard release 7"));
+    EncodedCall call =
+        EncodedCall.toBridge(
+            BridgeAddress.fromHex(PAYEE), bridge -> bridge.release(BigInteger.valueOf(7)));
+    Work bounded = wallet.boundedTransaction(call, new EvmCall.GasBound(1, "mallard release 7"));
 
     try (Executor executor = executor(false, true)) {
       Execution end =

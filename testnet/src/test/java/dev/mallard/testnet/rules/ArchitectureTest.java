@@ -35,7 +35,8 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("lint")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest
-    implements ExecutorRules,
+    implements EvmUseCaseRules,
+        ExecutorRules,
         FindingRules,
         OneMechanismRules,
         ReaderRules,
@@ -422,7 +423,11 @@ final class ArchitectureTest
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(EVM_INTERNALS)
-                .and(not(resideInAnyPackage("dev.mallard.chain.evm.internal.contracts"))))
+                .and(
+                    not(
+                        resideInAnyPackage(
+                            "dev.mallard.chain.evm.internal.contracts",
+                            "dev.mallard.chain.evm.internal.transactions"))))
         .check(all);
   }
 

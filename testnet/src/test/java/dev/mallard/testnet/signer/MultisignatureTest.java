@@ -10,6 +10,7 @@ import dev.mallard.chain.algorand.internal.algod.DevAlgod;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.config.SecretFile;
 import dev.mallard.contracts.TestToken;
 import dev.mallard.operations.evm.admin.FirstEpoch;
@@ -84,8 +85,9 @@ final class MultisignatureTest extends OneChain {
     WritableChain evm =
         new WritableChain(ChainFile.read(folder.resolve("evm.toml")), chain, Wallet.open(chain, 0));
     Unrecorded.run(FirstEpoch.read(evm, Set.of()).plan());
-    for (var contract : evm.guarded().values()) {
-      Unrecorded.run(evm.transaction(contract, contract.setAdmin(safe.address)));
+    for (var contract : evm.guardedReaders().values()) {
+      var call = EncodedCall.toBridge(contract.contract(), one -> one.setAdmin(safe.address));
+      Unrecorded.run(evm.transaction(call));
     }
 
     // Admitting the candidates is harmless, but the first epoch is permanent.

@@ -3,15 +3,13 @@ package dev.mallard.operations.evm.admin;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.internal.contracts.GuardedReader;
-import dev.mallard.contracts.TokenBridge;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.admin.CouncilClient.Proposal;
-import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.transfer.PayoutStatus.State;
-import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.rocksdb.Status;
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.utils.Numeric;
 
 /**
  * A single call to a TokenBridge or an Outbox that only the administrator may make. An
@@ -30,7 +26,6 @@ import org.web3j.utils.Numeric;
  */
 public final class AdminChange implements Change {
   private final WritableChain deployment;
-  private final TokenBridge target;
   private final GuardedReader guarded;
   private final CouncilCall call;
   private final String data;
@@ -38,41 +33,23 @@ public final class AdminChange implements Change {
   private final Optional<Change> prerequisite;
 
   /**
-   * Creates a change that calls the TokenBridge.
+   * Creates a change from a call of the Outbox, the Inbox or the TokenBridge.
    *
    * @param description a description of the call, with all its values
    */
   public AdminChange(
-      WritableChain deployment,
-      RemoteFunctionCall<?> encoded,
-      String description,
-      Step.Check isDone) {
-    this(deployment, "TokenBridge", encoded, description, isDone);
-  }
-
-  /**
-   * Creates a change that calls the named contract.
-   *
-   * @param contract the contract's name in {@link DeployedChain#guarded}
-   */
-  public AdminChange(
-      WritableChain deployment,
-      String contract,
-      RemoteFunctionCall<?> encoded,
-      String description,
-      Step.Check isDone) {
+      WritableChain deployment, EncodedCall encoded, String description, Step.Check isDone) {
+    String contract = CouncilCall.nameOf(deployment.file(), encoded.contract().toHex());
     this.deployment = deployment;
-    this.target = Objects.requireNonNull(deployment.guarded().get(contract));
     this.guarded = Objects.requireNonNull(deployment.guardedReaders().get(contract));
-    this.data = encoded.encodeFunctionCall();
-    this.call = CouncilCall.bySelector(contract, Numeric.hexStringToByteArray(data)).orElseThrow();
-    this.step = new Step(description, isDone, deployment.transaction(target, encoded));
+    this.data = encoded.data();
+    this.call = CouncilCall.bySelector(contract, encoded.bytes().toArray()).orElseThrow();
+    this.step = new Step(description, isDone, deployment.transaction(encoded));
     this.prerequisite = Optional.empty();
   }
 
   private AdminChange(AdminChange change, Step step, Optional<Change> prerequisite) {
     this.deployment = change.deployment;
-    this.target = change.target;
     this.guarded = change.guarded;
     this.data = change.data;
     this.call = change.call;
@@ -105,10 +82,7 @@ public final class AdminChange implements Change {
   @Override
   public Change.Call call() {
     return new Change.Call(
-        deployment.file(),
-        BridgeAddress.fromHex(target.getContractAddress()),
-        data,
-        deployment.plan(List.of(step)));
+        deployment.file(), guarded.contract(), data, deployment.plan(List.of(step)));
   }
 
   private String admin() throws IOException {

@@ -109,7 +109,8 @@ public final class ChainConnection {
                 220_000,
                 () -> local.firstEpoch(remoteId).signum() > 0,
                 local.transaction(
-                    local.outbox(), local.outbox().open(remoteId, outbox.toHex(), inbox.toHex())))
+                    local.outboxCall(
+                        contract -> contract.open(remoteId, outbox.toHex(), inbox.toHex()))))
             .permanent(PermanentEffects.STREAM));
   }
 
@@ -133,7 +134,8 @@ public final class ChainConnection {
                     .epoch()
                     .equals(set.replacedEpoch()),
             local.transaction(
-                local.inbox(), local.inbox().addSource(remoteId, validators.toUpdate().toArray())))
+                local.inboxCall(
+                    inbox -> inbox.addSource(remoteId, validators.toUpdate().toArray()))))
         .permanent(PermanentEffects.REMOTE_SET);
   }
 
@@ -181,14 +183,12 @@ public final class ChainConnection {
             + " bundle limits)",
         () -> ChainCapacity.recordedLimits(local, remoteId).equals(limits),
         local.transaction(
-            local.outbox(),
-            local
-                .outbox()
-                .setBundleLimits(
+            local.outboxCall(outbox ->
+                outbox.setBundleLimits(
                     remoteId,
                     gas,
                     BigInteger.valueOf(limits.entriesMax()),
-                    BigInteger.valueOf(limits.payloadBytesMax()))));
+                    BigInteger.valueOf(limits.payloadBytesMax())))));
   }
 
   /**
@@ -199,8 +199,7 @@ public final class ChainConnection {
       throws IOException {
     long signers =
         MessageGas.signersMax(local.finalRegistry().table()) + MessageGas.signersMax(remote);
-    long extra =
-        MessageGas.needs(local.chain().node().stateGasAhead()).extraMessageGas(remoteNeeds);
+    long extra = MessageGas.needs(local.chain().stateGasAhead()).extraMessageGas(remoteNeeds);
     BigInteger messageGas =
         BigInteger.valueOf(local.read(local.outboxReader().messageGasFor(signers)))
             .add(BigInteger.valueOf(extra));
@@ -221,6 +220,6 @@ public final class ChainConnection {
             + (messageGas + " gas of overhead per message)"),
         () -> local.read(local.outboxReader().priceBounds(remoteId)).setAt().signum() > 0,
         local.transaction(
-            local.outbox(), local.outbox().setPrice(remoteId, weiPerGas, messageGas)));
+            local.outboxCall(outbox -> outbox.setPrice(remoteId, weiPerGas, messageGas))));
   }
 }

@@ -7,9 +7,9 @@ import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.internal.contracts.CouncilReader;
 import dev.mallard.chain.evm.internal.contracts.GuardedReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.Council;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
@@ -54,12 +54,10 @@ public final class CouncilClient {
 
   private final DeployedChain deployment;
   private final CouncilReader council;
-  private final Council wrapper;
 
   private CouncilClient(DeployedChain deployment, CouncilReader council) {
     this.deployment = deployment;
     this.council = council;
-    this.wrapper = deployment.load(Council::load, council.contract());
   }
 
   /**
@@ -187,8 +185,8 @@ public final class CouncilClient {
                     "let the validators administer the " + name,
                     () -> isSame(deployment.read(contract.admin()).toHex(), councilAddress),
                     deployment.transaction(
-                        deployment.load(TokenBridge::load, contract.contract()),
-                        deployment.bridge().setAdmin(councilAddress)))
+                        EncodedCall.toBridge(
+                            contract.contract(), guarded -> guarded.setAdmin(councilAddress))))
                 .permanent(effect)));
     return deployment.plan(steps);
   }
@@ -432,7 +430,9 @@ public final class CouncilClient {
     // The council accepts the same proposal twice, so a lost nonce must be final before a retry.
     Work work =
         validator.confirmedTransaction(
-            wrapper, wrapper.propose(target, bytes), Contention.AWAIT_FINALITY, isProposed);
+            EncodedCall.toCouncil(council.contract(), contract -> contract.propose(target, bytes)),
+            Contention.AWAIT_FINALITY,
+            isProposed);
     String label = "propose " + target + " " + data;
     // The check of the label lasts only an hour, and needs the transaction's receipt.
     Step.Check isProposedEarlier =
@@ -483,8 +483,8 @@ public final class CouncilClient {
     Step.Check isDone = () -> deployment.read(council.agrees(id, validator.account())) == isAgreed;
     Work work =
         validator.confirmedTransaction(
-            wrapper,
-            wrapper.approve(BigInteger.valueOf(id), isAgreed),
+            EncodedCall.toCouncil(
+                council.contract(), contract -> contract.approve(BigInteger.valueOf(id), isAgreed)),
             Contention.REPEATABLE,
             isDone);
     return validator.plan(List.of(new Step(description, 400_000, isDone, work, effects)));
@@ -528,7 +528,10 @@ public final class CouncilClient {
             1_500_000,
             isMade,
             payer.confirmedTransaction(
-                wrapper, wrapper.make(BigInteger.valueOf(id)), Contention.REPEATABLE, isMade),
+                EncodedCall.toCouncil(
+                    council.contract(), contract -> contract.make(BigInteger.valueOf(id))),
+                Contention.REPEATABLE,
+                isMade),
             permanentEffects(id));
     Step block = ChainTime.planBlockAt(payer, deployment.read(council.proposal(id)).readyAt());
     return payer.plan(List.of(block, execute));

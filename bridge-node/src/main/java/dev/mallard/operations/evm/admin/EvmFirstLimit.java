@@ -30,7 +30,8 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
         existing.isPresent() ? existing.get() : predictAddress(registration.call());
     return new AdminChange(
             sender,
-            to.bridge().setLimit(token.toHex(), from, rate.capacity(), rate.perSecond()),
+            to.bridgeCall(
+                bridge -> bridge.setLimit(token.toHex(), from, rate.capacity(), rate.perSecond())),
             description,
             () ->
                 to.limit(token, from).isPresent()
@@ -49,8 +50,8 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
     BigInteger original = Numeric.toBigInt(id.address().toHex());
     EventQuery registrations =
         isReturn()
-            ? to.events(to.bridge(), TokenBridge.HOMEREGISTERED_EVENT, original)
-            : to.events(to.bridge(), TokenBridge.BRIDGEDREGISTERED_EVENT, from, original);
+            ? to.events(to.file().bridge(), TokenBridge.HOMEREGISTERED_EVENT, original)
+            : to.events(to.file().bridge(), TokenBridge.BRIDGEDREGISTERED_EVENT, from, original);
     BigInteger block =
         registrations
             .newest()
@@ -63,7 +64,7 @@ public record EvmFirstLimit(DeployedChain to, TokenId id, BigInteger from) {
   private EventQuery calls(BridgeAddress token) {
 
     return to.events(
-        to.bridge(), TokenBridge.LIMITSET_EVENT, Numeric.toBigInt(token.toHex()), from);
+        to.file().bridge(), TokenBridge.LIMITSET_EVENT, Numeric.toBigInt(token.toHex()), from);
   }
 
   private Optional<BridgeAddress> address() throws IOException {

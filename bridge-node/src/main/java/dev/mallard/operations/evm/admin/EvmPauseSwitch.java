@@ -8,6 +8,7 @@ import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.internal.contracts.GuardedReader;
 import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
@@ -29,7 +30,6 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /** The guardian's pause switch in one contract, for the traffic with one remote chain. */
@@ -54,23 +54,19 @@ public final class EvmPauseSwitch {
   private final BigInteger remote;
 
   /**
-   * The contract to pause. The TokenBridge wrapper serves all three contracts, because they inherit
-   * the same pause functions.
+   * The TokenBridge's reader serves all three contracts, which inherit the same pause functions.
    */
-  private final TokenBridge guarded;
-
   private final GuardedReader reader;
+
   private final ContractViews newest;
 
   public EvmPauseSwitch(DeployedChain deployment, Part part, BigInteger remote) {
     this.deployment = deployment;
     this.part = part;
     this.remote = remote;
-    this.guarded =
-        deployment
-            .chain()
-            .load(TokenBridge::load, CouncilCall.address(deployment.file(), part.toString()));
-    this.reader = new TokenBridgeReader(BridgeAddress.fromHex(guarded.getContractAddress()));
+    this.reader =
+        new TokenBridgeReader(
+            BridgeAddress.fromHex(CouncilCall.address(deployment.file(), part.toString())));
     this.newest = ContractViews.latest(deployment.chain());
   }
 
@@ -109,7 +105,7 @@ public final class EvmPauseSwitch {
                 new Step(
                     "resume the " + part + " for " + chainLabel(remote),
                     () -> !isPaused(),
-                    wallet.transaction(guarded, setPausedCall(false)))));
+                    wallet.transaction(setPausedCall(false)))));
   }
 
   private void requireGuardian(Wallet wallet, boolean pauses) throws IOException {
@@ -126,9 +122,9 @@ public final class EvmPauseSwitch {
             + guardian
             + (deployment.chain().isContract(guardian)
                 ? ", a contract: have it call "
-                    + guarded.getContractAddress()
+                    + reader.contract().toHex()
                     + " with data "
-                    + setPausedCall(pauses).encodeFunctionCall()
+                    + setPausedCall(pauses).data()
                     + "; for a Safe, use --export"
                 : ": give its keystore with --key"));
   }
@@ -141,8 +137,7 @@ public final class EvmPauseSwitch {
   private List<Step> planPause(Wallet wallet) throws IOException {
     ChainClient chain = deployment.chain();
     Work call =
-        wallet.confirmedTransaction(
-            guarded, setPausedCall(true), Contention.REPEATABLE, this::isPaused);
+        wallet.confirmedTransaction(setPausedCall(true), Contention.REPEATABLE, this::isPaused);
     Step pause =
         new Step(
             "pause the " + part + " for " + chainLabel(remote) + ": " + part.effect(),
@@ -175,10 +170,7 @@ public final class EvmPauseSwitch {
   private Optional<RefusedException> simulatePause(String guardian) throws IOException {
     try {
       String _ =
-          deployment
-              .chain()
-              .call(
-                  guardian, guarded.getContractAddress(), setPausedCall(true).encodeFunctionCall());
+          deployment.chain().call(guardian, reader.contract().toHex(), setPausedCall(true).data());
       return Optional.empty();
     } catch (RefusedException refused) {
       return Optional.of(refused);
@@ -215,7 +207,8 @@ public final class EvmPauseSwitch {
     }
     // Version 1 does not expose when a pause ends. Both starting and prolonging a pause emit
     // Paused, so it ends PAUSE_SECONDS_MAX after the newest such event.
-    Optional<Log> begun = deployment.events(guarded, TokenBridge.PAUSED_EVENT, remote).newest();
+    Optional<Log> begun =
+        deployment.events(reader.contract(), TokenBridge.PAUSED_EVENT, remote).newest();
     if (begun.isEmpty()) {
       return Optional.empty();
     }
@@ -238,7 +231,7 @@ public final class EvmPauseSwitch {
     return new RecoverySide.Switch(end, canPause, cooldown.filter(_ -> !canPause));
   }
 
-  private RemoteFunctionCall<?> setPausedCall(boolean pauses) {
-    return guarded.setPaused(remote, pauses);
+  private EncodedCall setPausedCall(boolean pauses) {
+    return EncodedCall.toBridge(reader.contract(), guarded -> guarded.setPaused(remote, pauses));
   }
 }

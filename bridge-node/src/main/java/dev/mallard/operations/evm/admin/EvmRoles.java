@@ -5,7 +5,7 @@ import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import dev.mallard.chain.evm.internal.contracts.GatewayReader;
 import dev.mallard.chain.evm.internal.contracts.GuardedReader;
 import dev.mallard.chain.evm.internal.contracts.View;
-import dev.mallard.contracts.TokenBridge;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
@@ -122,8 +122,6 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
     selected.keySet().retainAll(parts);
     for (Map.Entry<Part, GuardedReader> each : selected.entrySet()) {
       String name = each.getKey().toString();
-      // All three contracts inherit these functions, so the TokenBridge's wrapper serves for each.
-      TokenBridge contract = chain.load(TokenBridge::load, each.getValue().contract());
       View<BridgeAddress> holder = holder(role, each.getValue());
       String to = account.address().toHex();
       Step.Check isDone = () -> chain.read(holder).equals(account.address());
@@ -133,8 +131,9 @@ public record EvmRoles(DeployedChain deployment) implements RolePort {
       AdminChange change =
           new AdminChange(
               chain,
-              name,
-              role == Role.ADMIN ? contract.setAdmin(to) : contract.setGuardian(to),
+              EncodedCall.toBridge(
+                  each.getValue().contract(),
+                  guarded -> role == Role.ADMIN ? guarded.setAdmin(to) : guarded.setGuardian(to)),
               "make " + account.text() + " the " + role.title() + " of the " + name,
               isDone);
       changes.add(role == Role.ADMIN ? change.permanent(Role.HAND_OVER) : change);

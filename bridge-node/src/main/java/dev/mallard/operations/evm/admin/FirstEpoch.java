@@ -3,8 +3,8 @@ package dev.mallard.operations.evm.admin;
 import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.chain.model.ValidatorSet;
-import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -31,8 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
  * Plans the start of a chain's first epoch, with all registered validators that the administrator
@@ -46,14 +44,12 @@ public final class FirstEpoch {
   private static final BigInteger CLOSED_SECONDS_MIN = BigInteger.valueOf(600);
 
   private final WritableChain deployment;
-  private final StakeRegistry registry;
   private final StakeRegistryReader reader;
   private final Candidates candidates;
 
   /** Prepares the first epoch with candidates that the administrator has reviewed. */
   public FirstEpoch(WritableChain deployment, Candidates candidates) {
     this.deployment = deployment;
-    this.registry = deployment.registry();
     this.reader = deployment.registryReader();
     this.candidates = candidates;
   }
@@ -146,7 +142,8 @@ public final class FirstEpoch {
    * block first: on an idle chain, the newest block does not show whether the hour has passed.
    */
   private Step planClosing() throws IOException {
-    Work close = deployment.transaction(registry, registry.closeRegistration());
+    Work close =
+        deployment.transaction(deployment.registryCall(registry -> registry.closeRegistration()));
     if (deployment.read(reader.canClose())) {
       return new Step(
           "close registration for an hour", () -> !deployment.read(reader.canClose()), close);
@@ -175,7 +172,8 @@ public final class FirstEpoch {
     Work activate =
         deployment
             .transaction(
-                registry, registry.activate(BigInteger.valueOf(count), candidates.totalStake()))
+                deployment.registryCall(registry ->
+                    registry.activate(BigInteger.valueOf(count), candidates.totalStake())))
             .costing(Step.Cost.UNKNOWN)
             .then(_ -> requireBegunAsReviewed())
             .after(() -> {
@@ -256,13 +254,13 @@ public final class FirstEpoch {
    * @param refresh earlier steps that update the module, and so may reveal a decrease
    */
   private Step planNoteLosses(BigInteger offset, List<Step> refresh) {
-    RemoteFunctionCall<TransactionReceipt> call = registry.noteLosses(offset);
-    Step.Check isNothingLost = () -> deployment.wallet().revertReason(registry, call).isPresent();
+    EncodedCall call = deployment.registryCall(registry -> registry.noteLosses(offset));
+    Step.Check isNothingLost = () -> deployment.wallet().revertReason(call).isPresent();
     return new Step(
         "record stake decreases in the staking module",
         3_000_000,
         () -> refresh.isEmpty() && isNothingLost.holds(),
-        deployment.transaction(registry, call).unlessPreempted(isNothingLost));
+        deployment.transaction(call).unlessPreempted(isNothingLost));
   }
 
   private Step planExclusion(String key) {
@@ -270,6 +268,6 @@ public final class FirstEpoch {
         "exclude " + key,
         200_000,
         deployment::hasEpoch,
-        deployment.transaction(registry, registry.leaveOut(key)));
+        deployment.transaction(deployment.registryCall(registry -> registry.leaveOut(key))));
   }
 }

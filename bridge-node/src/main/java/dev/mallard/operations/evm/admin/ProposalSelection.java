@@ -86,7 +86,7 @@ final class ProposalSelection {
             .subtract(chain.read(council.delaySeconds()))
             .subtract(chain.read(council.openSeconds()));
     chain
-        .events(chain.load(Council::load, council.contract()), Council.AGREED_EVENT)
+        .events(council.contract(), Council.AGREED_EVENT)
         .since(new BlockTimes(newest).lastBlockBefore(ChainTime.instant(proposedAt)) + 1)
         .forEach(
             newest.block(),

@@ -144,7 +144,7 @@ final class BridgeHistory {
    * tokens through old logs, so without them it would check no token and still pass.
    */
   static void requireOldestLogs(PinnedChain pinned) throws IOException {
-    if (pinned.events(pinned.outbox(), Outbox.WRITERSSET_EVENT).oldest().isEmpty()) {
+    if (pinned.events(pinned.file().outbox(), Outbox.WRITERSSET_EVENT).oldest().isEmpty()) {
       throw new IOException(
           pinned.rpcLabel()
               + " did not return the logs of the deployment: use one that keeps all logs, and check"

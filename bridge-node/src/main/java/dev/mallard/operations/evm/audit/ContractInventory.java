@@ -79,7 +79,7 @@ public final class ContractInventory {
     BridgeHistory.requireOldestLogs(start);
     List<BridgeAddress> wrapped =
         chain
-            .events(chain.bridge(), TokenBridge.BRIDGEDREGISTERED_EVENT)
+            .events(chain.file().bridge(), TokenBridge.BRIDGEDREGISTERED_EVENT)
             .upTo(start.block())
             .stream()
             .map(log -> TokenBridgeReader.BRIDGED_REGISTERED.decode(log).token())

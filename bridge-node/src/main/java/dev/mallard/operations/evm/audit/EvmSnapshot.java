@@ -221,7 +221,7 @@ public final class EvmSnapshot implements Snapshot {
 
   private Log lastDelivery() throws IOException {
     return pinned
-        .events(pinned.inbox(), Inbox.DELIVERED_EVENT, remote)
+        .events(pinned.file().inbox(), Inbox.DELIVERED_EVENT, remote)
         .newest(log -> log.getBlockNumber().longValueExact() <= pinned.block())
         .orElseThrow(() -> CertifiedBlock.missing(pinned, "the log of the last delivery"));
   }

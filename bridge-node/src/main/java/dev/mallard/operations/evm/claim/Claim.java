@@ -6,6 +6,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.EntryProof;
 import dev.mallard.operations.evm.client.EvmCall;
@@ -100,9 +101,11 @@ final class Claim {
   }
 
   private EvmCall call(RefundGas gas) throws IOException {
-    var claim =
-        deployment.inbox().claim(remote, cause.toBytes(), sent.forInbox(), accBefore().toBytes());
-    return gas.transaction(deployment.wallet(), deployment.inbox(), claim, sent.id());
+    byte[] accBefore = accBefore().toBytes();
+    EncodedCall claim =
+        deployment.inboxCall(
+            inbox -> inbox.claim(remote, cause.toBytes(), sent.forInbox(), accBefore));
+    return gas.transaction(deployment.wallet(), claim, sent.id());
   }
 
   private Hash32 accBefore() throws IOException {

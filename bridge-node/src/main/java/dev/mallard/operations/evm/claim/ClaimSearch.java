@@ -79,7 +79,7 @@ public final class ClaimSearch {
   private Map<Hash32, List<Hash32>> openCausesBySubject() throws IOException {
     Map<Hash32, List<Hash32>> causes = new LinkedHashMap<>();
     Set<Hash32> seen = new HashSet<>();
-    for (Log log : deployment.events(deployment.outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
+    for (Log log : deployment.events(deployment.file().outbox(), Outbox.CLAIMOPENED_EVENT).all()) {
       var opened = OutboxReader.CLAIM_OPENED.decode(log);
       if (opened.chain().equals(remote) && seen.add(opened.cause())) {
         Hash32 subject = deployment.read(deployment.outboxReader().claims(remote, opened.cause()));

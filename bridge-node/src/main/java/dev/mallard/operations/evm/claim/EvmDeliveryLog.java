@@ -37,7 +37,7 @@ public record EvmDeliveryLog(DeployedChain destination, RsmId source) implements
 
   EventQuery query() throws IOException {
     return destination.events(
-        destination.inbox(), Inbox.DELIVERED_EVENT, BigInteger.valueOf(source.value()));
+        destination.file().inbox(), Inbox.DELIVERED_EVENT, BigInteger.valueOf(source.value()));
   }
 
   static Logged decode(Log log) {

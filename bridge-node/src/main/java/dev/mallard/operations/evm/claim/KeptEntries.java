@@ -6,6 +6,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.internal.contracts.InboxReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.admin.EvmPauseSwitch;
 import dev.mallard.operations.evm.client.ChainTime;
@@ -37,7 +38,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 
 /**
@@ -158,7 +158,7 @@ public record KeptEntries(WritableChain deployment) {
     }
     long sent = new SentSearch(deployment, number(remote)).count();
     EventQuery answers =
-        deployment.events(deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, number(remote));
+        deployment.events(deployment.file().inbox(), Inbox.ANSWERRECEIVED_EVENT, number(remote));
     return new TreeSet<>(failedResponses(answers).values()).subSet(1L, sent + 1);
   }
 
@@ -213,7 +213,10 @@ public record KeptEntries(WritableChain deployment) {
     BigInteger remote = number(id.stream().destination());
     EventQuery answers =
         deployment.events(
-            deployment.inbox(), Inbox.ANSWERRECEIVED_EVENT, remote, BigInteger.valueOf(id.index()));
+            deployment.file().inbox(),
+            Inbox.ANSWERRECEIVED_EVENT,
+            remote,
+            BigInteger.valueOf(id.index()));
     // The Inbox keeps no response that precedes its message, so older logs are not needed.
     Optional<SentSearch.Sent> sent = findSent(id);
     long sentIn = sent.map(SentSearch.Sent::block).orElse(answers.fromBlock());
@@ -275,14 +278,15 @@ public record KeptEntries(WritableChain deployment) {
       throws IOException {
     Wallet wallet = deployment.wallet();
     var call =
-        deployment.inbox().retry(number(kept.stream().source()), InboxCalls.entry(kept.entry()));
+        deployment.inboxCall(
+            inbox -> inbox.retry(number(kept.stream().source()), InboxCalls.entry(kept.entry())));
     Optional<String> obstacle = obstacle(kept, wallet, call);
-    Work send = gas.transaction(wallet, deployment.inbox(), call, named).then(onRetried);
+    Work send = gas.transaction(wallet, call, named).then(onRetried);
     Step step = new Step("retry " + name, () -> !isKept(kept), send);
     return new Retry(name, obstacle, wallet.plan(List.of(step)));
   }
 
-  private Optional<String> obstacle(LoggedEntry kept, Wallet wallet, RemoteFunctionCall<?> call)
+  private Optional<String> obstacle(LoggedEntry kept, Wallet wallet, EncodedCall call)
       throws IOException {
     if (wallet.isReadOnly()) {
       return Optional.of(ClaimText.missingAccount(deployment.file().label()));
@@ -295,7 +299,7 @@ public record KeptEntries(WritableChain deployment) {
       return Optional.of(
           "the Inbox accepts no retry from an account with code (a Safe, or EIP-7702): use another --key");
     }
-    return wallet.revertReason(deployment.inbox(), call);
+    return wallet.revertReason(call);
   }
 
   private boolean isOwn(BridgeAddress owner) {

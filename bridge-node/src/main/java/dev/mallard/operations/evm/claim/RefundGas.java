@@ -1,13 +1,12 @@
 package dev.mallard.operations.evm.claim;
 
 import dev.mallard.chain.MessageId;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.EvmCall.GasBound;
 import dev.mallard.operations.evm.client.Wallet;
 import java.io.IOException;
 import java.util.OptionalLong;
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.tx.Contract;
 
 /**
  * Whether the gas of a claim or a retry is limited. A refund calls the token or the refund address,
@@ -32,12 +31,11 @@ enum RefundGas {
   /**
    * Returns the Inbox's call for a message. Its step is skipped if it needs more gas than allowed.
    */
-  EvmCall transaction(Wallet payer, Contract inbox, RemoteFunctionCall<?> call, MessageId id)
-      throws IOException {
+  EvmCall transaction(Wallet payer, EncodedCall call, MessageId id) throws IOException {
     EvmCall planned =
         this == UNLIMITED
-            ? payer.transaction(inbox, call)
-            : payer.boundedTransaction(inbox, call, bound(payer, id));
+            ? payer.transaction(call)
+            : payer.boundedTransaction(call, bound(payer, id));
     return planned.costing(() -> {
       OptionalLong simulated = planned.cost().estimate();
       return simulated.isPresent()

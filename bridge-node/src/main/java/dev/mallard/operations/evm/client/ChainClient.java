@@ -4,6 +4,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.ChainProfile;
+import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.chain.evm.EvmReader;
 import dev.mallard.chain.evm.EvmReceipt;
@@ -231,6 +232,16 @@ public final class ChainClient implements AutoCloseable {
     return chainId;
   }
 
+  /** Asks which chain the endpoint serves at present. */
+  public long servedChainId() throws IOException {
+    return node.chainId();
+  }
+
+  /** Reads the version of the contracts that an Outbox belongs to. */
+  public ContractsVersion versionOf(BridgeAddress outbox) throws IOException {
+    return ContractsVersion.read(web3j, outbox.toHex());
+  }
+
   /** Returns an account's next nonce, counting its pending transactions. */
   public BigInteger nonce(String address) throws IOException {
     return requireSuccess(
@@ -330,6 +341,11 @@ public final class ChainClient implements AutoCloseable {
   /** Returns the present gas for new state. A client for third parties caches it briefly. */
   public StateGas stateGas() throws IOException {
     return costs.get(chainId, node::stateGas);
+  }
+
+  /** Returns the gas for new state after the chain's scheduled forks. */
+  public StateGas stateGasAhead() throws IOException {
+    return node.stateGasAhead();
   }
 
   /** Converts a call's gas at Prague's costs to this chain's. See {@link StateGas#reprice}. */

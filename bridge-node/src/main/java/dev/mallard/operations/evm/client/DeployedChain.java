@@ -18,6 +18,7 @@ import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.model.InboxStream;
 import dev.mallard.chain.model.RateLimit;
@@ -122,6 +123,10 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
     return file.number();
   }
 
+  /**
+   * Returns a wrapper for test networks. Use cases have the readers and {@link EncodedCall}
+   * instead.
+   */
   public Outbox outbox() {
     return outbox;
   }
@@ -154,6 +159,22 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
     return new TokenBridgeReader(file.bridge());
   }
 
+  public EncodedCall outboxCall(EncodedCall.Selection<Outbox> function) {
+    return EncodedCall.toOutbox(file.outbox(), function);
+  }
+
+  public EncodedCall inboxCall(EncodedCall.Selection<Inbox> function) {
+    return EncodedCall.toInbox(file.inbox(), function);
+  }
+
+  public EncodedCall registryCall(EncodedCall.Selection<StakeRegistry> function) {
+    return EncodedCall.toRegistry(file.registry(), function);
+  }
+
+  public EncodedCall bridgeCall(EncodedCall.Selection<TokenBridge> function) {
+    return EncodedCall.toBridge(file.bridge(), function);
+  }
+
   /** Returns the reader of the TokenBridge's payouts. */
   public PayoutReader payouts() {
     return PayoutReader.ofBridge(id(), file.bridge());
@@ -183,17 +204,6 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
     if (!file.bridge().equals(BridgeAddress.ZERO)) {
       guarded.put("TokenBridge", bridgeReader());
     }
-    return guarded;
-  }
-
-  /**
-   * Returns wrappers of the {@link #guardedReaders} contracts. All three inherit the
-   * administrator's and guardian's functions, so the TokenBridge wrapper serves for each.
-   */
-  public SequencedMap<String, TokenBridge> guarded() {
-    SequencedMap<String, TokenBridge> guarded = new LinkedHashMap<>();
-    guardedReaders()
-        .forEach((name, reader) -> guarded.put(name, load(TokenBridge::load, reader.contract())));
     return guarded;
   }
 
@@ -302,9 +312,7 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
   /** Returns the version of the deployed contracts. */
   public ContractsVersion version() throws IOException {
     CheckedVersion checked = chain.checkedVersion();
-    return checked.holdsFor(file.outbox())
-        ? checked.version()
-        : ContractsVersion.read(chain.web3j(), file.outbox().toHex());
+    return checked.holdsFor(file.outbox()) ? checked.version() : chain.versionOf(file.outbox());
   }
 
   /**
@@ -426,13 +434,11 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
    * Returns a query for a contract's logs of one event since the deployment, filtered by their
    * leading indexed arguments.
    */
-  public EventQuery events(Contract contract, Event event, BigInteger... topics) {
-    return chain
-        .events(contract.getContractAddress(), event, List.of(topics))
-        .since(file.deploymentBlock());
+  public EventQuery events(BridgeAddress contract, Event event, BigInteger... topics) {
+    return chain.events(contract.toHex(), event, List.of(topics)).since(file.deploymentBlock());
   }
 
-  /** Like {@link #events(Contract, Event, BigInteger...)}, for some kinds of payout events. */
+  /** Like {@link #events(BridgeAddress, Event, BigInteger...)}, for some kinds of payout events. */
   public EventQuery events(PayoutReader payouts, List<PayoutEvent.Kind> kinds, long... topics) {
     List<List<Hash32>> filter = new ArrayList<>();
     filter.add(kinds.stream().map(PayoutEvent.Kind::topic).toList());
@@ -442,8 +448,8 @@ public sealed class DeployedChain implements ContractViews, AutoCloseable
   }
 
   /** Returns whether the contract has been deployed. */
-  public boolean isDeployed(Contract contract) throws IOException {
-    return chain.hasCode(contract.getContractAddress());
+  public boolean isDeployed(BridgeAddress contract) throws IOException {
+    return chain.hasCode(contract.toHex());
   }
 
   /** Returns an epoch's validator set, in the encoding with which other chains register it. */

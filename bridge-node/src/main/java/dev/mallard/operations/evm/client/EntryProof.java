@@ -1,7 +1,6 @@
 package dev.mallard.operations.evm.client;
 
 import dev.mallard.contracts.Outbox;
-import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.Work;
@@ -25,13 +24,11 @@ public final class EntryProof {
   private static final long ENTRY_GAS = 1_600;
 
   private final WritableChain deployment;
-  private final StakeRegistry registry;
   private final Sent sent;
   private final BigInteger destination;
 
   public EntryProof(WritableChain deployment, Sent sent) {
     this.deployment = deployment;
-    this.registry = deployment.registry();
     this.sent = sent;
     this.destination = BigInteger.valueOf(sent.stream().destination().value());
   }
@@ -61,10 +58,12 @@ public final class EntryProof {
       List<byte[]> hashes =
           entries.subList(from + 1, to + 1).stream().map(later -> later.hash().toBytes()).toList();
       noted = index + from;
-      var note =
-          registry.noteFormerAcc(
-              destination, BigInteger.valueOf(noted), entries.get(from).acc().toBytes(), hashes);
-      batches.add(deployment.transaction(registry, note));
+      BigInteger count = BigInteger.valueOf(noted);
+      byte[] acc = entries.get(from).acc().toBytes();
+      batches.add(
+          deployment.transaction(
+              deployment.registryCall(
+                  registry -> registry.noteFormerAcc(destination, count, acc, hashes))));
     }
     return new Work.Sequence(batches);
   }
@@ -85,7 +84,9 @@ public final class EntryProof {
       return recordBack(before, index);
     }
     return Work.inOrder(
-        deployment.transaction(registry, registry.noteAcc(destination)).endingBatch(),
+        deployment
+            .transaction(deployment.registryCall(registry -> registry.noteAcc(destination)))
+            .endingBatch(),
         Work.later(() -> recordBack(recordedSince(before), index)));
   }
 
@@ -107,7 +108,7 @@ public final class EntryProof {
    */
   private List<Sent> readEntries(long first, long last) throws IOException {
     List<Log> logs =
-        deployment.events(deployment.outbox(), Outbox.SENT_EVENT).since(sent.block()).all();
+        deployment.events(deployment.file().outbox(), Outbox.SENT_EVENT).since(sent.block()).all();
     List<Sent> entries =
         SentSearch.in(logs, deployment.file(), destination).stream()
             .filter(candidate ->

@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.client;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.StateGas;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
 import java.io.IOException;
@@ -11,9 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
 import org.web3j.abi.datatypes.Type;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.request.Transaction;
-import org.web3j.tx.Contract;
 import org.web3j.utils.Numeric;
 
 /**
@@ -63,11 +62,6 @@ public final class GasEstimates {
         : chain.reprice(step.cost() == 0 ? SETTING_GAS : step.cost());
   }
 
-  /** Returns the cost of a contract call without value. */
-  public Step.Cost call(Contract to, RemoteFunctionCall<?> call) {
-    return call(to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
-  }
-
   /** Returns the cost of a contract call. It is unknown while the call would fail. */
   public Step.Cost call(String to, BigInteger wei, String data) {
     // A call to a contract that an earlier step deploys would succeed, with hardly any gas.
@@ -77,10 +71,9 @@ public final class GasEstimates {
   /**
    * Returns the cost of a call that is skipped if it exceeds a bound. It is unknown in that case.
    */
-  public Step.Cost bounded(Contract to, RemoteFunctionCall<?> call, EvmCall.GasBound bound) {
+  public Step.Cost bounded(EncodedCall call, EvmCall.GasBound bound) {
     return () -> {
-      OptionalLong gas =
-          simulate(to.getContractAddress(), BigInteger.ZERO, call.encodeFunctionCall());
+      OptionalLong gas = simulate(call.contract().toHex(), BigInteger.ZERO, call.data());
       return gas.isEmpty() || gas.getAsLong() > bound.gasMax()
           ? OptionalLong.empty()
           : OptionalLong.of(withMargin(chain, gas.getAsLong()));

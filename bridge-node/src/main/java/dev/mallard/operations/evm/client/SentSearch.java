@@ -78,7 +78,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
   /** Finds the entry with the given index. */
   public Optional<Sent> at(long index) throws IOException {
     return source
-        .events(source.outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(index))
+        .events(source.file().outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(index))
         .newest()
         .map(this::read);
   }
@@ -86,7 +86,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
   /** Finds the newest entry that satisfies the predicate. */
   public Optional<Sent> newest(Predicate<Sent> filter) throws IOException {
     return source
-        .events(source.outbox(), Outbox.SENT_EVENT, destination)
+        .events(source.file().outbox(), Outbox.SENT_EVENT, destination)
         .newest(log -> filter.test(read(log)))
         .map(this::read);
   }
@@ -101,7 +101,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
       return start;
     }
     return source
-        .events(source.outbox(), Outbox.SENT_EVENT, destination)
+        .events(source.file().outbox(), Outbox.SENT_EVENT, destination)
         .newestNear(start.get().block(), log -> filter.test(read(log)))
         .map(this::read);
   }
@@ -118,7 +118,7 @@ public record SentSearch(DeployedChain source, BigInteger destination) {
     Map<Hash32, Log> matches = new HashMap<>();
     Optional<Log> end =
         source
-            .events(source.outbox(), Outbox.SENT_EVENT, destination)
+            .events(source.file().outbox(), Outbox.SENT_EVENT, destination)
             .newestNear(
                 Math.min(require(last).block(), lastBlock),
                 log -> {

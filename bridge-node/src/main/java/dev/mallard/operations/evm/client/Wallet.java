@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.client;
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.UnconfirmedException;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.ExportAccount;
@@ -171,17 +172,17 @@ public final class Wallet implements TransactionPort.Payer {
    */
   public TransactionReceipt send(Contract to, BigInteger wei, RemoteFunctionCall<?> call)
       throws IOException {
-    return Unrecorded.send(transaction(to, wei, call));
+    return Unrecorded.send(call(to.getContractAddress(), wei, call.encodeFunctionCall()));
   }
 
   /** Returns a contract call without value. */
-  public EvmCall transaction(Contract to, RemoteFunctionCall<?> call) {
-    return transaction(to, BigInteger.ZERO, call);
+  public EvmCall transaction(EncodedCall call) {
+    return transaction(call, BigInteger.ZERO);
   }
 
   /** Returns a contract call with the given value in wei. */
-  public EvmCall transaction(Contract to, BigInteger wei, RemoteFunctionCall<?> call) {
-    return call(to.getContractAddress(), wei, call.encodeFunctionCall());
+  public EvmCall transaction(EncodedCall call, BigInteger wei) {
+    return call(call.contract().toHex(), wei, call.data());
   }
 
   /** Returns a contract call with the given data in hex. */
@@ -236,18 +237,16 @@ public final class Wallet implements TransactionPort.Payer {
   }
 
   /** Returns a contract call without value, whose step is skipped if it exceeds the bound. */
-  public EvmCall boundedTransaction(
-      Contract to, RemoteFunctionCall<?> call, EvmCall.GasBound bound) {
-    return transaction(to, call).with(bound).costing(gas().bounded(to, call, bound));
+  public EvmCall boundedTransaction(EncodedCall call, EvmCall.GasBound bound) {
+    return transaction(call).with(bound).costing(gas().bounded(call, bound));
   }
 
   /**
    * Returns a contract call without value that succeeds only when the chain's state shows its
    * effect, whichever transaction has caused that.
    */
-  public Work confirmedTransaction(
-      Contract to, RemoteFunctionCall<?> call, Contention contention, Step.Check isDone) {
-    EvmCall plain = transaction(to, call);
+  public Work confirmedTransaction(EncodedCall call, Contention contention, Step.Check isDone) {
+    EvmCall plain = transaction(call);
     return isSafe()
         ? plain
         : plain
@@ -370,8 +369,8 @@ public final class Wallet implements TransactionPort.Payer {
   /**
    * Simulates a call from this account, and returns why it would revert; empty if it would succeed.
    */
-  public Optional<String> revertReason(Contract to, RemoteFunctionCall<?> call) throws IOException {
-    return chain.revertReason(address(), to.getContractAddress(), call.encodeFunctionCall());
+  public Optional<String> revertReason(EncodedCall call) throws IOException {
+    return chain.revertReason(address(), call.contract().toHex(), call.data());
   }
 
   /**
@@ -389,7 +388,7 @@ public final class Wallet implements TransactionPort.Payer {
 
   @Override
   public long reserve(long usualCost) throws IOException {
-    return usualCost == 0 ? 0 : chain.node().stateGasAhead().reprice(usualCost);
+    return usualCost == 0 ? 0 : chain.stateGasAhead().reprice(usualCost);
   }
 
   /**

@@ -1,14 +1,13 @@
 package dev.mallard.operations.evm.client;
 
 import dev.mallard.chain.evm.ContractsVersion;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.tx.Contract;
 
 /** A deployment together with the wallet that sends transactions to it. */
 public final class WritableChain extends DeployedChain {
@@ -66,7 +65,7 @@ public final class WritableChain extends DeployedChain {
   }
 
   /** Returns a call from the wallet. */
-  public EvmCall transaction(Contract to, RemoteFunctionCall<?> call) {
-    return wallet.transaction(to, call);
+  public EvmCall transaction(EncodedCall call) {
+    return wallet.transaction(call);
   }
 }

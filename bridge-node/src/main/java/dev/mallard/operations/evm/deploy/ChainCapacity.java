@@ -3,7 +3,6 @@ package dev.mallard.operations.evm.deploy;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.BundleLimits;
-import dev.mallard.chain.evm.BundleLimitsReader;
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.DeliveryBudget;
 import dev.mallard.chain.evm.StateGas;
@@ -166,7 +165,7 @@ public final class ChainCapacity {
    * stream.
    */
   public static boolean hasVersion1Limits(DeployedChain deployment) throws IOException {
-    return BundleLimitsReader.isVersion1(
+    return OutboxReader.lacksLimits(
         String.valueOf(deployment.chain().code(deployment.file().outbox().toHex())));
   }
 
@@ -208,7 +207,7 @@ public final class ChainCapacity {
   /** Bundle limits are permanent, so they must also fit after the scheduled forks. */
   private static DeliveryBudget budget(int validatorsMax, ChainClient destination)
       throws IOException {
-    return new DeliveryBudget(validatorsMax, destination.node().stateGasAhead());
+    return new DeliveryBudget(validatorsMax, destination.stateGasAhead());
   }
 
   /** The fork that reprices state also lifts Osaka's cap on a transaction's gas. */

@@ -1,5 +1,6 @@
 package dev.mallard.operations.evm.deploy;
 
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.Inbox;
 import dev.mallard.contracts.Outbox;
 import dev.mallard.contracts.StakeRegistry;
@@ -31,8 +32,6 @@ import org.web3j.abi.datatypes.Type;
 import org.web3j.abi.datatypes.generated.Uint64;
 import org.web3j.abi.datatypes.generated.Uint96;
 import org.web3j.crypto.Keys;
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.tx.Contract;
 
 /**
  * Deploys Mallard's contracts on a chain. Their addresses follow from the account's next nonces, so
@@ -96,16 +95,17 @@ public record ContractDeployment(
    * holds a bond, because the old chain file is needed to find it.
    */
   public static boolean isAbandoned(WritableChain deployment) throws IOException {
-    return deployment.isDeployed(deployment.outbox())
+    return deployment.isDeployed(deployment.file().outbox())
         && deployment.version().isOutdated()
-        && !deployment.isDeployed(deployment.bridge())
+        && !deployment.isDeployed(deployment.file().bridge())
         && deployment.read(deployment.outboxReader().inbox()).equals(BridgeAddress.ZERO)
         && deployment.isAdmin()
         && deployment.chain().balance(deployment.file().registry().toHex()).signum() == 0;
   }
 
   private static boolean isVersion1(WritableChain deployment) throws IOException {
-    return deployment.isDeployed(deployment.outbox()) && !deployment.version().protectsHolders();
+    return deployment.isDeployed(deployment.file().outbox())
+        && !deployment.version().protectsHolders();
   }
 
   /**
@@ -115,14 +115,14 @@ public record ContractDeployment(
    */
   public List<String> describePermanent() throws IOException {
     List<String> lines = new ArrayList<>();
-    if (!deployment.isDeployed(deployment.bridge())) {
+    if (!deployment.isDeployed(deployment.file().bridge())) {
       lines.addAll(
           RuleText.roles(
               Keys.toChecksumAddress(deployment.wallet().address()),
               Keys.toChecksumAddress(guardian)));
       lines.add("the contracts' code cannot be upgraded");
     }
-    if (!deployment.isDeployed(deployment.registry())) {
+    if (!deployment.isDeployed(deployment.file().registry())) {
       lines.addAll(rules.describe(this::formatStake));
     }
     return lines;
@@ -134,7 +134,7 @@ public record ContractDeployment(
    * values.
    */
   public List<String> describeSafeguards() throws IOException {
-    return deployment.isDeployed(deployment.outbox())
+    return deployment.isDeployed(deployment.file().outbox())
         ? List.of()
         : List.of(
             safeguards.describeNotice(),
@@ -148,8 +148,8 @@ public record ContractDeployment(
 
   /** Returns all steps of the deployment, including those that an earlier run has completed. */
   public Plan transactionPlan() throws IOException {
-    if (deployment.isDeployed(deployment.outbox())
-        && !deployment.isDeployed(deployment.bridge())
+    if (deployment.isDeployed(deployment.file().outbox())
+        && !deployment.isDeployed(deployment.file().bridge())
         && deployment.version().isOutdated()) {
       throw new IOException(
           "an earlier release left version "
@@ -197,13 +197,13 @@ public record ContractDeployment(
         new Step(
             "register the Inbox and the StakeRegistry with the Outbox",
             () ->
-                deployment.isDeployed(deployment.outbox())
+                deployment.isDeployed(deployment.file().outbox())
                     && !deployment
                         .read(deployment.outboxReader().inbox())
                         .equals(BridgeAddress.ZERO),
             deployment.transaction(
-                deployment.outbox(),
-                deployment.outbox().setWriters(file.inbox().toHex(), file.registry().toHex()))));
+                deployment.outboxCall(contract ->
+                    contract.setWriters(file.inbox().toHex(), file.registry().toHex())))));
     return deployment.plan(steps);
   }
 
@@ -214,16 +214,13 @@ public record ContractDeployment(
    * events freeze these settings.
    */
   private List<Step> settings() {
-    Outbox outbox = deployment.outbox();
-    StakeRegistry registry = deployment.registry();
     List<Step> steps = new ArrayList<>();
     if (!safeguards.notice().equals(Safeguards.DEFAULT.notice())) {
       BigInteger notice = BigInteger.valueOf(safeguards.notice().toSeconds());
       steps.add(
           setting(
               "set the notice: " + safeguards.describeNotice(),
-              outbox,
-              outbox.setNoticeSeconds(notice),
+              deployment.outboxCall(outbox -> outbox.setNoticeSeconds(notice)),
               () -> deployment.read(deployment.outboxReader().noticeSeconds()).equals(notice)));
     }
     if (!safeguards.hasDefaultStakeRules()) {
@@ -232,8 +229,8 @@ public record ContractDeployment(
           setting(
               "set the stake rules: "
                   + safeguards.describeStakeRules(rules.stakeLocation(), this::formatStake),
-              registry,
-              registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission()),
+              deployment.registryCall(registry ->
+                  registry.setRules(safeguards.stakeFloor(), growth, safeguards.needsAdmission())),
               () ->
                   deployment.read(deployment.registryReader().growthSeconds()).equals(growth)
                       && deployment.read(deployment.registryReader().needsAdmission())
@@ -243,8 +240,7 @@ public record ContractDeployment(
     steps.add(
         setting(
             "tell the Outbox which TokenBridge may hold and cancel payouts",
-            outbox,
-            outbox.setBridge(deployment.file().bridge().toHex()),
+            deployment.outboxCall(outbox -> outbox.setBridge(deployment.file().bridge().toHex())),
             () -> !deployment.read(deployment.outboxReader().bridge()).equals(BridgeAddress.ZERO)));
     return steps;
   }
@@ -263,12 +259,11 @@ public record ContractDeployment(
         || (order > 0 && deployment.read(deployment.registryReader().epoch()).signum() > 0);
   }
 
-  private Step setting(
-      String description, Contract to, RemoteFunctionCall<?> call, Step.Check isSet) {
+  private Step setting(String description, EncodedCall call, Step.Check isSet) {
     return new Step(
         description,
-        () -> deployment.isDeployed(to) && isSet.holds(),
-        deployment.transaction(to, call));
+        () -> deployment.isDeployed(call.contract()) && isSet.holds(),
+        deployment.transaction(call));
   }
 
   /**

@@ -20,7 +20,7 @@ public record DeployedSettings(DeployedChain deployment) {
 
   /** Checks that the Outbox has the given guardian. */
   public void requireGuardian(BridgeAddress guardian) throws IOException {
-    if (deployment.isDeployed(deployment.outbox())) {
+    if (deployment.isDeployed(deployment.file().outbox())) {
       BridgeAddress present = deployment.read(deployment.outboxReader().guardian());
       if (!present.equals(guardian)) {
         throw new IOException(
@@ -31,7 +31,7 @@ public record DeployedSettings(DeployedChain deployment) {
 
   /** Checks that the StakeRegistry has the given minimum bond, in wei. */
   public void requireBondMin(BigInteger bondMin) throws IOException {
-    if (deployment.isDeployed(deployment.registry())) {
+    if (deployment.isDeployed(deployment.file().registry())) {
       BigInteger present = deployment.read(deployment.registryReader().bondMin());
       if (!present.equals(bondMin)) {
         throw new IOException(
@@ -44,7 +44,7 @@ public record DeployedSettings(DeployedChain deployment) {
 
   /** Checks that the StakeRegistry reads stake from the given source; empty stands for bonds. */
   public void requireSource(Optional<Source> source) throws IOException {
-    if (deployment.isDeployed(deployment.registry())) {
+    if (deployment.isDeployed(deployment.file().registry())) {
       Optional<StakeModule> module = StakeModule.of(deployment, deployment.registryReader());
       if (module.isPresent() != source.isPresent()
           || (module.isPresent() && !reads(module.get(), source.orElseThrow()))) {
@@ -56,7 +56,7 @@ public record DeployedSettings(DeployedChain deployment) {
 
   /** Checks that the StakeRegistry has the trusting period that follows from the named option. */
   public void requireTrustingPeriod(Duration period, String option) throws IOException {
-    if (deployment.isDeployed(deployment.registry())
+    if (deployment.isDeployed(deployment.file().registry())
         && deployment.read(deployment.registryReader().tableSeconds()).longValueExact()
             != period.toSeconds()) {
       throw new IOException("the StakeRegistry was deployed with another " + option + REMEDY);
@@ -74,7 +74,7 @@ public record DeployedSettings(DeployedChain deployment) {
 
   /** Checks that the StakeRegistry has the given minimum epoch length. */
   public void requireEpochMin(Duration length) throws IOException {
-    if (deployment.isDeployed(deployment.registry())) {
+    if (deployment.isDeployed(deployment.file().registry())) {
       BigInteger present = deployment.read(deployment.registryReader().epochSecondsMin());
       if (!present.equals(BigInteger.valueOf(length.toSeconds()))) {
         throw new IOException(
@@ -88,7 +88,7 @@ public record DeployedSettings(DeployedChain deployment) {
    * not told the source would otherwise complete a deployment that no validator can ever join.
    */
   public void requireNoMissingAdapter() throws IOException {
-    if (deployment.isDeployed(deployment.registry())) {
+    if (deployment.isDeployed(deployment.file().registry())) {
       BridgeAddress module = deployment.read(deployment.registryReader().stakeModule());
       if (!module.equals(BridgeAddress.ZERO) && !deployment.chain().hasCode(module.toHex())) {
         throw new IOException(

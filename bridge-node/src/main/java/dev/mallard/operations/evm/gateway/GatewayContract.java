@@ -5,6 +5,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.internal.contracts.GatewayReader;
 import dev.mallard.chain.evm.internal.contracts.View;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.contracts.GatewayInstaller;
@@ -31,7 +32,6 @@ import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.datatypes.Address;
 import org.web3j.abi.datatypes.DynamicBytes;
 import org.web3j.crypto.ContractUtils;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.utils.Numeric;
 
 /**
@@ -50,7 +50,6 @@ public final class GatewayContract {
 
   private final DeployedChain side;
   private final GatewayReader reader;
-  private final Gateway contract;
   private final BridgeAddress admin;
   private final CompiledContract build;
 
@@ -65,7 +64,6 @@ public final class GatewayContract {
       DeployedChain side, GatewayReader reader, BridgeAddress admin, CompiledContract build) {
     this.side = side;
     this.reader = reader;
-    this.contract = side.chain().load(Gateway::load, reader.contract().toHex());
     this.admin = admin;
     this.build = build;
   }
@@ -241,7 +239,8 @@ public final class GatewayContract {
                 + " as its credit for the messages of "
                 + Eip55.checksummed(app),
             wei,
-            contract.deposit(app.toHex(), BigInteger.ZERO));
+            EncodedCall.toGateway(
+                address(), gateway -> gateway.deposit(app.toHex(), BigInteger.ZERO)));
     return plan.with(List.of(plan.steps().getFirst().paying("deposit " + wei + " " + app.toHex())));
   }
 
@@ -262,7 +261,7 @@ public final class GatewayContract {
         payer,
         "withdraw its credit of " + side.currency().exact(wei) + of,
         BigInteger.ZERO,
-        contract.withdraw(app.toHex()));
+        EncodedCall.toGateway(address(), gateway -> gateway.withdraw(app.toHex())));
   }
 
   /** Returns a plan that seals the gateway, which permanently ends the administrator's role. */
@@ -271,7 +270,7 @@ public final class GatewayContract {
             payer,
             "seal the gateway permanently: no further chain can be linked",
             BigInteger.ZERO,
-            contract.seal())
+            EncodedCall.toGateway(address(), gateway -> gateway.seal()))
         .permanent("the gateway will have no administrator");
   }
 
@@ -287,13 +286,13 @@ public final class GatewayContract {
                 + " on "
                 + chainLabel(other.chain()),
             BigInteger.ZERO,
-            contract.link(other.side.number(), other.address().toHex()))
+            EncodedCall.toGateway(
+                address(), gateway -> gateway.link(other.side.number(), other.address().toHex())))
         .permanent("the gateway's link with " + chainLabel(other.chain()) + " cannot be changed");
   }
 
-  private Plan planCall(
-      Wallet payer, String description, BigInteger wei, RemoteFunctionCall<?> call) {
-    Work act = payer.transaction(contract, wei, call);
+  private Plan planCall(Wallet payer, String description, BigInteger wei, EncodedCall call) {
+    Work act = payer.transaction(call, wei);
     return new Plan(payer, wei, List.of(new Step(description, act)));
   }
 
@@ -304,9 +303,5 @@ public final class GatewayContract {
   /** Calls a view at the newest block, even if the chain is pinned at another. */
   <T> T readNewest(View<T> view) throws IOException {
     return ContractViews.latest(side.chain()).read(view);
-  }
-
-  Gateway wrapper() {
-    return contract;
   }
 }

@@ -5,6 +5,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.internal.contracts.GatewayReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.Gateway;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -45,7 +46,6 @@ public final class GatewayMessages {
 
   private final GatewayContract gateway;
   private final GatewayReader reader;
-  private final Gateway contract;
   private final DeployedChain deployment;
 
   /** The sending and the receiving application of a message. */
@@ -80,7 +80,6 @@ public final class GatewayMessages {
   public GatewayMessages(GatewayContract gateway) {
     this.gateway = gateway;
     this.reader = new GatewayReader(gateway.address());
-    this.contract = gateway.wrapper();
     this.deployment = gateway.side();
   }
 
@@ -151,11 +150,17 @@ public final class GatewayMessages {
       int bytes = due.envelope().size() - ADDRESSES_BYTES;
       BigInteger fee = gateway.readNewest(reader.quote(due.destination(), due.gas(), bytes));
       var call =
-          contract.pay(
-              due.sendId().toBytes(), due.destination(), due.gas(), due.envelope().toArray(), fee);
+          EncodedCall.toGateway(
+              gateway.address(),
+              contract ->
+                  contract.pay(
+                      due.sendId().toBytes(),
+                      due.destination(),
+                      due.gas(),
+                      due.envelope().toArray(),
+                      fee));
       total = total.add(fee);
-      Work payment =
-          payer.transaction(contract, fee, call).then(receipt -> sent.accept(idIn(receipt)));
+      Work payment = payer.transaction(call, fee).then(receipt -> sent.accept(idIn(receipt)));
       steps.add(
           new Step(
               "pay "
@@ -188,18 +193,21 @@ public final class GatewayMessages {
     }
     var failure = stored.getFirst();
     var call =
-        contract.retry(
-            failure.source(),
-            failure.index(),
-            failure.entryHash().toBytes(),
-            failure.envelope().toArray());
-    Optional<String> refusal = payer.revertReason(contract, call);
+        EncodedCall.toGateway(
+            gateway.address(),
+            contract ->
+                contract.retry(
+                    failure.source(),
+                    failure.index(),
+                    failure.entryHash().toBytes(),
+                    failure.envelope().toArray()));
+    Optional<String> refusal = payer.revertReason(call);
     if (refusal.isPresent()) {
       throw new IOException(
           "message " + id + " stays stored, because it would fail again: " + refusal.get());
     }
     String description = "retry message " + id + ", " + Parties.of(failure.envelope());
-    return payer.plan(List.of(new Step(description, payer.transaction(contract, call))));
+    return payer.plan(List.of(new Step(description, payer.transaction(call))));
   }
 
   /**
@@ -212,7 +220,7 @@ public final class GatewayMessages {
     BigInteger index = BigInteger.valueOf(id.index());
     return newest(
         deployment
-            .events(contract, Gateway.MESSAGEFAILED_EVENT, source, index)
+            .events(gateway.address(), Gateway.MESSAGEFAILED_EVENT, source, index)
             .since(deployment.file().deploymentBlock()),
         1,
         log -> {
@@ -225,7 +233,7 @@ public final class GatewayMessages {
     if (gateway.readNewest(reader.isUnpaid(id))) {
       return List.of(
           deployment
-              .events(contract, Gateway.PAYMENTDUE_EVENT, new BigInteger(1, id.toBytes()))
+              .events(gateway.address(), Gateway.PAYMENTDUE_EVENT, new BigInteger(1, id.toBytes()))
               .newest()
               .orElseThrow(() ->
                   new IOException(
@@ -285,7 +293,7 @@ public final class GatewayMessages {
   private EventQuery recent(Event event, long blocks) throws IOException {
     long first = deployment.chain().latestBlock() - blocks + 1;
     return deployment
-        .events(contract, event)
+        .events(gateway.address(), event)
         .since(Math.max(deployment.file().deploymentBlock(), first));
   }
 

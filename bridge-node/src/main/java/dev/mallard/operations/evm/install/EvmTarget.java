@@ -64,7 +64,7 @@ public record EvmTarget(
     chain.setCurrency(plan.currency());
     WritableChain here = new WritableChain(plan, chain, admin);
     Optional<Source> source = stake.source(admin);
-    boolean hasRegistry = here.isDeployed(here.registry());
+    boolean hasRegistry = here.isDeployed(here.file().registry());
     boolean isUnbound = !hasRegistry || isAdapterMissing(here, source);
     if (isUnbound) {
       stake.test(source, here, stakeMin);

@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.issuer;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.operations.evm.client.ChainTime;
@@ -95,7 +96,7 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
 
   /** Describes every link. Unlike {@link #peers}, it covers chains that are not connected yet. */
   List<String> describeLinks() throws IOException {
-    return chain.events(wrapper(), GasPool.PEERSET_EVENT).all().stream()
+    return chain.events(address, GasPool.PEERSET_EVENT).all().stream()
         .map(GasPoolReader.PEER_SET::decode)
         .map(link -> Eip55.checksummed(link.pool()) + " on " + chainLabel(link.chain()))
         .toList();
@@ -157,7 +158,8 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
             "link the pool with " + chainLabel(other.id()),
             () -> peer(other.id()).isPresent(),
             wallet.transaction(
-                wrapper(), wrapper().link(number(other.id()), other.address.toHex())))
+                EncodedCall.toGasPool(
+                    address, pool -> pool.link(number(other.id()), other.address.toHex()))))
         .permanent("the pool trusts " + other.label());
   }
 
@@ -166,7 +168,9 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
         "set the caps for " + chainLabel(remote) + " to " + describe(wanted),
         () -> caps(remote).equals(wanted),
         wallet.transaction(
-            wrapper(), wrapper().setCaps(number(remote), wanted.purchaseMax(), wanted.dailyMax())));
+            EncodedCall.toGasPool(
+                address,
+                pool -> pool.setCaps(number(remote), wanted.purchaseMax(), wanted.dailyMax()))));
   }
 
   Step setArrivalGas(Wallet wallet, RsmId destination, long gas) {
@@ -174,7 +178,9 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
         "give each purchase " + gas + " gas on " + chainLabel(destination),
         () -> arrivalGas(destination) == gas,
         wallet.transaction(
-            wrapper(), wrapper().setArrivalGas(number(destination), BigInteger.valueOf(gas))));
+            EncodedCall.toGasPool(
+                address,
+                pool -> pool.setArrivalGas(number(destination), BigInteger.valueOf(gas)))));
   }
 
   public String describe(Caps caps) {
@@ -212,11 +218,15 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
               .isPresent();
         };
     var call =
-        wrapper().setOffer(number(destination), rate, BigInteger.valueOf(expiry.getEpochSecond()));
+        EncodedCall.toGasPool(
+            address,
+            pool ->
+                pool.setOffer(
+                    number(destination), rate, BigInteger.valueOf(expiry.getEpochSecond())));
     return new Step(
             "sell " + describe(destination, new Offer(rate, expiry)),
             isDone,
-            wallet.transaction(wrapper(), call))
+            wallet.transaction(call))
         .labelled(label + expiry.getEpochSecond());
   }
 
@@ -234,14 +244,15 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
     return new Step(
         (isPaused ? "pause" : "resume") + " the pool's sales, payouts and refunds",
         () -> isPaused() == isPaused,
-        wallet.transaction(wrapper(), wrapper().setPaused(isPaused)));
+        wallet.transaction(EncodedCall.toGasPool(address, pool -> pool.setPaused(isPaused))));
   }
 
   public Step setSponsor(Wallet wallet, BridgeAddress successor) {
     return new Step(
             "make " + Eip55.checksummed(successor) + " the pool's sponsor",
             () -> chain.read(reader().sponsor()).equals(successor),
-            wallet.transaction(wrapper(), wrapper().setSponsor(successor.toHex())))
+            wallet.transaction(
+                EncodedCall.toGasPool(address, pool -> pool.setSponsor(successor.toHex()))))
         .permanent("the present sponsor gives up the pool and its funds");
   }
 
@@ -265,17 +276,14 @@ public record PoolEnd(DeployedChain chain, BridgeAddress address, BridgeAddress 
                 + chain.currency().exact(wei)
                 + " from the gas pool to "
                 + Eip55.checksummed(to),
-            wallet.transaction(wrapper(), wrapper().withdraw(to.toHex(), wei)));
+            wallet.transaction(
+                EncodedCall.toGasPool(address, pool -> pool.withdraw(to.toHex(), wei))));
     return wallet.plan(
         List.of(step.paying("withdraw " + wei + " " + address.toHex() + " " + to.toHex())));
   }
 
   private GasPoolReader reader() {
     return new GasPoolReader(address);
-  }
-
-  GasPool wrapper() {
-    return chain.load(GasPool::load, address);
   }
 
   static BigInteger number(RsmId chain) {

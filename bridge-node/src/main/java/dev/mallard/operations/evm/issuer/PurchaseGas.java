@@ -30,8 +30,7 @@ public record PurchaseGas(
         pool,
         destination.id(),
         pool.arrivalGas(destination.id()),
-        MessageGas.needs(destination.chain().node().stateGasAhead())
-            .arrivalGas(Carrier.Kind.GAS_POOL),
+        MessageGas.needs(destination.chain().stateGasAhead()).arrivalGas(Carrier.Kind.GAS_POOL),
         pool.hasFixedArrivalGas());
   }
 

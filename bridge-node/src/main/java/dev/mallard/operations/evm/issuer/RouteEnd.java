@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.issuer;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.chain.model.RateLimit;
 import dev.mallard.config.input.Eip55;
@@ -128,7 +129,7 @@ public record RouteEnd(
         && link.isPermanent()
         && (!isOf050
             || chain()
-                .events(wrapper(), TokenRoute.TRANSFERSENT_EVENT, number(other.id()))
+                .events(address(), TokenRoute.TRANSFERSENT_EVENT, number(other.id()))
                 .newest()
                 .isPresent());
   }
@@ -197,21 +198,23 @@ public record RouteEnd(
   Step link(Wallet issuer, RouteEnd peer, Rate rate) {
     boolean isLocking = peer.custody.mode() == RouteMode.LOCK;
     var call =
-        wrapper()
-            .link(
-                number(peer.id()),
-                peer.address().toHex(),
-                BigInteger.valueOf(peer.custody.decimals()),
-                isLocking,
-                rate.capacity(),
-                rate.perSecond());
+        EncodedCall.toRoute(
+            address(),
+            route ->
+                route.link(
+                    number(peer.id()),
+                    peer.address().toHex(),
+                    BigInteger.valueOf(peer.custody.decimals()),
+                    isLocking,
+                    rate.capacity(),
+                    rate.perSecond()));
     Step step =
         new Step(
             (links.containsKey(peer.id()) ? "correct the link with " : "link ")
                 + (chainLabel(peer.id()) + ", with the limit " + describe(rate)),
             LINK_GAS,
             () -> contract.link(peer.id()).filter(peer::isDescribedBy).isPresent(),
-            issuer.transaction(wrapper(), call));
+            issuer.transaction(call));
     return isOf050 ? step.permanent(peer.describeTrust()) : step;
   }
 
@@ -227,7 +230,8 @@ public record RouteEnd(
     return new Step(
         (isOpen ? "open" : "close") + " the link with " + chainLabel(remote),
         () -> contract.link(remote).filter(RouteLink::isOpen).isPresent() == isOpen,
-        issuer.transaction(wrapper(), wrapper().setOpen(number(remote), isOpen)));
+        issuer.transaction(
+            EncodedCall.toRoute(address(), route -> route.setOpen(number(remote), isOpen))));
   }
 
   /**
@@ -238,7 +242,9 @@ public record RouteEnd(
         "set the limit for " + chainLabel(remote) + " to " + describe(rate),
         () -> rate(remote).equals(rate),
         issuer.transaction(
-            wrapper(), wrapper().setLimit(number(remote), rate.capacity(), rate.perSecond())));
+            EncodedCall.toRoute(
+                address(),
+                route -> route.setLimit(number(remote), rate.capacity(), rate.perSecond()))));
   }
 
   public Step setPaused(Wallet guardian, RsmId remote, boolean isPaused) {
@@ -247,14 +253,18 @@ public record RouteEnd(
             + " the route's transfers to and from "
             + chainLabel(remote),
         () -> chain().read(new TokenRouteReader(address()).isPaused(number(remote))) == isPaused,
-        guardian.transaction(wrapper(), wrapper().setPaused(number(remote), isPaused)));
+        guardian.transaction(
+            EncodedCall.toRoute(address(), route -> route.setPaused(number(remote), isPaused))));
   }
 
   /**
    * Returns a step that sets the gas of each transfer to a chain. It may follow that chain's link.
    */
   public Step setArrivalGas(Wallet issuer, RsmId remote, ArrivalTarget target) {
-    var call = wrapper().setArrivalGas(number(remote), BigInteger.valueOf(target.gas()));
+    var call =
+        EncodedCall.toRoute(
+            address(),
+            route -> route.setArrivalGas(number(remote), BigInteger.valueOf(target.gas())));
     Step step =
         new Step(
             target.describe(remote),
@@ -264,15 +274,14 @@ public record RouteEnd(
                         .link(remote)
                         .map(RouteLink::arrivalGas)
                         .orElse(Carrier.Kind.ROUTE.gasMin())),
-            issuer.transaction(wrapper(), call));
+            issuer.transaction(call));
     return issuer.following(() -> contract.link(remote).isPresent(), step);
   }
 
   /** Returns the arrival gas that a chain needs, now and after its scheduled forks. */
   public static ArrivalTarget neededOn(DeployedChain destination) throws IOException {
     return ArrivalTarget.atLeast(
-        MessageGas.needs(destination.chain().node().stateGasAhead())
-            .arrivalGas(Carrier.Kind.ROUTE));
+        MessageGas.needs(destination.chain().stateGasAhead()).arrivalGas(Carrier.Kind.ROUTE));
   }
 
   /** Describes the step that follows a new link, unless the default arrival gas suffices. */
@@ -284,14 +293,16 @@ public record RouteEnd(
 
   public Step setRoles(Wallet issuer, RouteRoles wanted) {
     var call =
-        wrapper()
-            .setRoles(
-                wanted.issuer().toHex(), orZero(wanted.guardian()), orZero(wanted.verifier()));
+        EncodedCall.toRoute(
+            address(),
+            route ->
+                route.setRoles(
+                    wanted.issuer().toHex(), orZero(wanted.guardian()), orZero(wanted.verifier())));
     Step step =
         new Step(
             "set the route's roles to " + describe(wanted),
             () -> contract.roles().equals(wanted),
-            issuer.transaction(wrapper(), call));
+            issuer.transaction(call));
     return wanted.issuer().equals(roles.issuer())
         ? step
         : step.permanent("the present issuer gives up its role, and cannot take it back");
@@ -301,7 +312,7 @@ public record RouteEnd(
   public Optional<String> cancellationObstacle(Wallet caller, Payout payout) throws IOException {
     return isGuardian(BridgeAddress.fromHex(caller.address()))
         ? Optional.empty()
-        : caller.revertReason(wrapper(), wrapper().cancel(payout.key()));
+        : caller.revertReason(EncodedCall.toRoute(address(), route -> route.cancel(payout.key())));
   }
 
   public Step cancel(Wallet caller, Payout payout) {
@@ -313,7 +324,7 @@ public record RouteEnd(
             + " to "
             + payout.owner(),
         () -> contract.causeOf(payout).isEmpty(),
-        caller.transaction(wrapper(), wrapper().cancel(payout.key())));
+        caller.transaction(EncodedCall.toRoute(address(), route -> route.cancel(payout.key()))));
   }
 
   /** Returns a step that makes a chain's waiting payouts void, also those that arrive before it. */
@@ -331,7 +342,8 @@ public record RouteEnd(
           }
           return true;
         },
-        guardian.transaction(wrapper(), wrapper().cancelAll(number(remote))));
+        guardian.transaction(
+            EncodedCall.toRoute(address(), route -> route.cancelAll(number(remote)))));
   }
 
   /** Names the holders, as in "issuer 0x…, no guardian, verifier 0x…". */
@@ -349,10 +361,6 @@ public record RouteEnd(
 
   static String orZero(Optional<BridgeAddress> account) {
     return account.orElse(BridgeAddress.ZERO).toHex();
-  }
-
-  private TokenRoute wrapper() {
-    return contract.wrapper();
   }
 
   private static BigInteger number(RsmId chain) {

@@ -2,6 +2,7 @@ package dev.mallard.operations.evm.issuer;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.family.model.Plan;
@@ -213,12 +214,13 @@ public record RouteSuccession(
         steps.add(heir.setPaused(issuer, peer.id(), true));
       }
     }
-    var contract = old.contract().wrapper();
     Step handOver =
         new Step(
                 "hand the token to the successor " + heir.label(),
                 () -> old.contract().successor().isPresent(),
-                issuer.transaction(contract, contract.handOver(heir.address().toHex())))
+                issuer.transaction(
+                    EncodedCall.toRoute(
+                        old.address(), contract -> contract.handOver(heir.address().toHex()))))
             .permanent(old.label() + " never sends, pays or refunds again");
     for (RsmId gone : route.unread().keySet()) {
       handOver =

@@ -32,7 +32,7 @@ public record CancelledMessage(Sent sent, Optional<Hash32> cause, boolean isOpen
     Hash32 hash = sent.hash();
     Optional<Hash32> cause =
         source
-            .events(source.outbox(), Outbox.CLAIMOPENED_EVENT, remote)
+            .events(source.file().outbox(), Outbox.CLAIMOPENED_EVENT, remote)
             .since(sent.block())
             .newest(log -> OutboxReader.CLAIM_OPENED.decode(log).subject().equals(hash))
             .map(log -> OutboxReader.CLAIM_OPENED.decode(log).cause());

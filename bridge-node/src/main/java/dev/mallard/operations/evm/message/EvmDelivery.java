@@ -9,7 +9,6 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.evm.InboxCalls;
 import dev.mallard.chain.evm.StateGas;
 import dev.mallard.chain.evm.WorstCaseGas;
-import dev.mallard.contracts.Inbox;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.TrustReader;
@@ -36,7 +35,7 @@ import org.web3j.protocol.core.methods.response.TransactionReceipt;
 public final class EvmDelivery {
   private final WritableChain destination;
   private final ChainClient chain;
-  private final Inbox inbox;
+  private final String inbox;
   private final MessageId target;
   private final BigInteger source;
   private final SelfDelivery order;
@@ -50,7 +49,7 @@ public final class EvmDelivery {
   public EvmDelivery(WritableChain destination, SelfDelivery order) {
     this.destination = destination;
     this.chain = destination.chain();
-    this.inbox = destination.inbox();
+    this.inbox = destination.file().inbox().toHex();
     this.order = order;
     this.target = order.target();
     this.source = BigInteger.valueOf(target.stream().source().value());
@@ -105,10 +104,7 @@ public final class EvmDelivery {
 
   private Work deliver(Position from) throws IOException {
     String call = InboxCalls.deliver(fetchAndSimulate(from));
-    return destination
-        .wallet()
-        .call(inbox.getContractAddress(), BigInteger.ZERO, call)
-        .then(this::noteReplies);
+    return destination.wallet().call(inbox, BigInteger.ZERO, call).then(this::noteReplies);
   }
 
   private void noteReplies(TransactionReceipt receipt) throws IOException {
@@ -126,8 +122,7 @@ public final class EvmDelivery {
   private void simulate(Delivery delivery, Position at) throws IOException {
     SelfDelivery.requireEpoch(delivery, at.epoch());
     String call = InboxCalls.deliver(delivery);
-    Optional<String> refusal =
-        chain.revertReason(destination.wallet().address(), inbox.getContractAddress(), call);
+    Optional<String> refusal = chain.revertReason(destination.wallet().address(), inbox, call);
     if (refusal.isPresent()) {
       throw new IOException("serves bundles that the Inbox refuses: " + refusal.get());
     }
@@ -155,7 +150,7 @@ public final class EvmDelivery {
   }
 
   private WorstCaseGas worstCase() throws IOException {
-    return new WorstCaseGas(chain.node().stateGas());
+    return new WorstCaseGas(chain.stateGas());
   }
 
   private void requireOpenInbox(Position at) throws IOException {

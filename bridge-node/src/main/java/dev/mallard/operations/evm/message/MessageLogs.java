@@ -32,7 +32,7 @@ public record MessageLogs(DeployedChain deployment) {
     Optional<Log> sent =
         deployment
             .events(
-                deployment.outbox(),
+                deployment.file().outbox(),
                 Outbox.SENT_EVENT,
                 number(destination),
                 BigInteger.valueOf(id.index()))
@@ -48,7 +48,7 @@ public record MessageLogs(DeployedChain deployment) {
     }
     Optional<Log> delivered =
         deployment
-            .events(deployment.inbox(), Inbox.DELIVERED_EVENT, number(source))
+            .events(deployment.file().inbox(), Inbox.DELIVERED_EVENT, number(source))
             .newest(log -> firstIndex(log) <= id.index())
             .filter(log -> InboxReader.DELIVERED.decode(log).count() >= id.index());
     return delivered.isEmpty() ? missingLog() : new Lookup.Found<>(outcomeIn(id, delivered.get()));
@@ -94,7 +94,10 @@ public record MessageLogs(DeployedChain deployment) {
       throws IOException {
     return deployment
         .events(
-            deployment.inbox(), event, number(id.stream().source()), BigInteger.valueOf(id.index()))
+            deployment.file().inbox(),
+            event,
+            number(id.stream().source()),
+            BigInteger.valueOf(id.index()))
         .since(delivered.getBlockNumber().longValueExact())
         .newest();
   }

@@ -110,7 +110,7 @@ public final class PolledChain {
   }
 
   private void requireChainId() throws IOException {
-    long served = chain.chain().node().chainId();
+    long served = chain.chain().servedChainId();
     if (served != chain.id().value()) {
       throw new IOException("the RPC serves chain " + served + ", not " + chain.id());
     }

@@ -214,7 +214,7 @@ public final class EvmDeployment implements OpenedChain {
     wallets.clear();
     ChainClient client = chain.chain();
     client.refresh();
-    if (client.node().chainId() != client.chainId()) {
+    if (client.servedChainId() != client.chainId()) {
       throw new Refusal("the RPC of " + label() + " now serves another chain: correct it");
     }
   }

@@ -92,7 +92,7 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
   public Optional<RawDelivery> delivery(RsmId source, StreamPosition end) throws IOException {
     var log =
         chain
-            .events(chain.inbox(), Inbox.DELIVERED_EVENT, number(source))
+            .events(chain.file().inbox(), Inbox.DELIVERED_EVENT, number(source))
             .newest(one -> InboxReader.DELIVERED.decode(one).acc().equals(end.acc()));
     if (log.isEmpty()) {
       return Optional.empty();
@@ -107,12 +107,12 @@ record EvmHistory(DeployedChain chain, PolledChain polled) implements History {
 
   @Override
   public long replacementsAtLastRewind(RsmId source) throws IOException {
-    var rewind = chain.events(chain.inbox(), Inbox.UNWOUND_EVENT, number(source)).newest();
+    var rewind = chain.events(chain.file().inbox(), Inbox.UNWOUND_EVENT, number(source)).newest();
     if (rewind.isEmpty()) {
       return 0;
     }
     return chain
-        .events(chain.inbox(), Inbox.TABLEREPLACED_EVENT, number(source))
+        .events(chain.file().inbox(), Inbox.TABLEREPLACED_EVENT, number(source))
         .upTo(rewind.get().getBlockNumber().longValueExact())
         .size();
   }

@@ -79,7 +79,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
 
   @Override
   public GasNeeds gasNeedsAhead() throws IOException {
-    return MessageGas.needs(chain.chain().node().stateGasAhead());
+    return MessageGas.needs(chain.chain().stateGasAhead());
   }
 
   @Override
@@ -101,7 +101,7 @@ record EvmInbox(DeployedChain chain) implements InboxPort {
         chain.rpcLabel() + " lacks the log of a validator set's arrival: use one that keeps logs";
     Log arrival =
         chain
-            .events(chain.inbox(), Inbox.TABLETAKENUP_EVENT, number(source))
+            .events(chain.file().inbox(), Inbox.TABLETAKENUP_EVENT, number(source))
             .newest()
             .orElseThrow(() -> new IOException(missing));
     BigInteger longest = chain.read(chain.inboxReader().tableSecondsMax(number(source)));

@@ -135,9 +135,7 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
         || step.notBefore().isAfter(ChainTime.instant(ChainTime.newest(chain.chain())))) {
       return false;
     }
-    String data =
-        OutboxTerms.setPrice(chain.outbox(), number(destination), step.price())
-            .encodeFunctionCall();
+    String data = OutboxTerms.setPrice(chain, number(destination), step.price()).data();
     String admin = chain.read(chain.outboxReader().admin()).toHex();
     return chain.chain().revertReason(admin, chain.file().outbox().toHex(), data).isPresent();
   }
@@ -156,7 +154,8 @@ record EvmOutbox(DeployedChain chain, PolledChain polled) implements OutboxPort 
     }
     BigInteger remote = BigInteger.valueOf(source.value());
     Set<Hash32> causes = new HashSet<>();
-    for (Log log : chain.events(chain.outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, remote).all()) {
+    for (Log log :
+        chain.events(chain.file().outbox(), Outbox.CANCELLATIONDEFERRED_EVENT, remote).all()) {
       Hash32 cause = OutboxReader.CANCELLATION_DEFERRED.decode(log);
       if (chain.read(chain.outboxReader().isCancellationDeferred(remote, cause))) {
         causes.add(cause);

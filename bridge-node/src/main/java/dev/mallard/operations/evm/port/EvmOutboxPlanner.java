@@ -77,7 +77,7 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
       throws IOException {
     EventQuery later =
         chain
-            .events(chain.outbox(), Outbox.PRICESET_EVENT, number(destination.id()))
+            .events(chain.file().outbox(), Outbox.PRICESET_EVENT, number(destination.id()))
             .since(terms.block() + 1);
     String description =
         ("set the price of messages to " + destination.label() + " to " + step.price().text())
@@ -87,8 +87,7 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
     AdminChange change =
         new AdminChange(
             chain,
-            "Outbox",
-            OutboxTerms.setPrice(chain.outbox(), number(destination.id()), step.price()),
+            OutboxTerms.setPrice(chain, number(destination.id()), step.price()),
             description,
             () -> later.newest().map(PriceHistory::priceIn).equals(Optional.of(step.price())));
     // A change is simulated at the newest block, which on an idle chain may be too old to allow it.
@@ -104,7 +103,6 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
 
   @Override
   public Optional<Claimable> sendCancellation(TransferEntry transfer) throws IOException {
-    Outbox outbox = chain.outbox();
     RsmId source = transfer.id().stream().source();
     BigInteger remote = BigInteger.valueOf(source.value());
     Hash32 cause = transfer.hash();
@@ -119,7 +117,9 @@ record EvmOutboxPlanner(WritableChain chain) implements OutboxPlanner {
       return Optional.of(Claimable.Blocked.byKey(transfer.id(), chain.file().label()));
     }
 
-    Work send = chain.transaction(outbox, outbox.sendCancellation(remote, cause.toBytes()));
+    Work send =
+        chain.transaction(
+            chain.outboxCall(outbox -> outbox.sendCancellation(remote, cause.toBytes())));
     Step step = new Step(description, isSent, send.unlessPreempted(isSent));
     return Optional.of(
         new Claimable.Due(chain.plan(List.of(step)), () -> List.of(ClaimText.thenClaim(source))));

@@ -1,7 +1,7 @@
 package dev.mallard.operations.evm.port;
 
 import dev.mallard.chain.evm.internal.contracts.CouncilReader;
-import dev.mallard.contracts.Council;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.admin.CouncilClient;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
@@ -16,10 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** Reads and encodes a council's business about the price of one stream. */
-record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
+record EvmPriceCouncil(DeployedChain chain, BridgeAddress council, RsmId destination)
     implements PriceCouncil.Calls {
   /** Returns empty unless a council of the chain's validators administers the Outbox. */
   static Optional<PriceCouncil> read(DeployedChain chain, RsmId destination, BridgeAddress key)
@@ -49,29 +48,27 @@ record EvmPriceCouncil(DeployedChain chain, Council council, RsmId destination)
     }
     return Optional.of(
         new PriceCouncil(
-            reader.contract(),
-            open,
-            new EvmPriceCouncil(chain, chain.load(Council::load, reader.contract()), destination)));
+            reader.contract(), open, new EvmPriceCouncil(chain, reader.contract(), destination)));
   }
 
   @Override
   public Bytes propose(Price price) {
-    Bytes call =
-        encode(OutboxTerms.setPrice(chain.outbox(), EvmDeployment.number(destination), price));
-    return encode(council.propose(chain.file().outbox().toHex(), call.toArray()));
+    Bytes call = OutboxTerms.setPrice(chain, EvmDeployment.number(destination), price).bytes();
+    return EncodedCall.toCouncil(
+            council, contract -> contract.propose(chain.file().outbox().toHex(), call.toArray()))
+        .bytes();
   }
 
   @Override
   public Bytes approve(long proposal, boolean agrees) {
-    return encode(council.approve(BigInteger.valueOf(proposal), agrees));
+    return EncodedCall.toCouncil(
+            council, contract -> contract.approve(BigInteger.valueOf(proposal), agrees))
+        .bytes();
   }
 
   @Override
   public Bytes execute(long proposal) {
-    return encode(council.make(BigInteger.valueOf(proposal)));
-  }
-
-  private static Bytes encode(RemoteFunctionCall<?> call) {
-    return Bytes.fromHexString(call.encodeFunctionCall());
+    return EncodedCall.toCouncil(council, contract -> contract.make(BigInteger.valueOf(proposal)))
+        .bytes();
   }
 }

@@ -68,7 +68,7 @@ record EvmTokenBridge(DeployedChain chain, EvmTransferTerms terms, TokenList tok
   public List<BridgeAddress> originals() throws IOException {
     Set<BridgeAddress> tokens = new LinkedHashSet<>(List.of(BridgeAddress.ZERO));
     tokens.addAll(chain.file().tokens());
-    for (Log log : chain.events(chain.bridge(), TokenBridge.HOMEREGISTERED_EVENT).all()) {
+    for (Log log : chain.events(chain.file().bridge(), TokenBridge.HOMEREGISTERED_EVENT).all()) {
       tokens.add(TokenBridgeReader.HOME_REGISTERED.decode(log));
     }
     return List.copyOf(tokens);

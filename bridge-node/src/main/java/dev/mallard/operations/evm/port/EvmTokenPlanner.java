@@ -44,14 +44,14 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
 
   @Override
   public Plan bindPeer(RsmId remote, BridgeAddress bridge, long arrivalGas, String description) {
-    var call = chain.bridge().bindPeer(number(remote), bridge.toHex());
+    var call = chain.bridgeCall(contract -> contract.bindPeer(number(remote), bridge.toHex()));
     Plan binding =
         chain.plan(
             List.of(
                 new Step(
                         description,
                         () -> !chain.peer(EvmDeployment.number(remote)).equals(BridgeAddress.ZERO),
-                        chain.transaction(chain.bridge(), call))
+                        chain.transaction(call))
                     .permanent(PermanentEffects.PEER)));
     return arrivalGas <= Carrier.Kind.TOKEN_BRIDGE.gasMin()
         ? binding
@@ -63,7 +63,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
     BigInteger remote = number(destination);
     return new AdminChange(
         chain,
-        chain.bridge().setArrivalGas(remote, BigInteger.valueOf(target.gas())),
+        chain.bridgeCall(bridge -> bridge.setArrivalGas(remote, BigInteger.valueOf(target.gas()))),
         target.describe(destination),
         () -> target.isMetBy(chain.read(chain.bridgeReader().arrivalGas(remote))));
   }
@@ -75,10 +75,9 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
     BigInteger decimals = BigInteger.valueOf(metadata.decimals().orElseThrow());
     return new AdminChange(
             chain,
-            chain
-                .bridge()
-                .registerWrapped(
-                    origin, token.address().toHex(), metadata.name(), metadata.symbol(), decimals),
+            chain.bridgeCall(bridge ->
+                bridge.registerWrapped(
+                    origin, token.address().toHex(), metadata.name(), metadata.symbol(), decimals)),
             description,
             () -> chain.wrapped(origin, token.address()).isPresent())
         .usually(WRAP_GAS)
@@ -89,7 +88,7 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
   public Change allowDeposits(BridgeAddress token, RsmId remote, String description) {
     return new AdminChange(
             chain,
-            chain.bridge().registerHome(token.toHex()),
+            chain.bridgeCall(bridge -> bridge.registerHome(token.toHex())),
             description,
             () -> chain.read(chain.bridgeReader().isHome(token)))
         .permanent(PermanentEffects.DEPOSITS);
@@ -100,9 +99,9 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
     AdminChange change =
         new AdminChange(
             chain,
-            chain
-                .bridge()
-                .setLimit(token.address().toHex(), number(from), rate.capacity(), rate.perSecond()),
+            chain.bridgeCall(bridge ->
+                bridge.setLimit(
+                    token.address().toHex(), number(from), rate.capacity(), rate.perSecond())),
             description,
             () -> rate.matches(chain.limit(token.address(), EvmDeployment.number(from))));
     return rate.isNone() ? change.permanent(PermanentEffects.LIMIT_REMOVAL) : change;

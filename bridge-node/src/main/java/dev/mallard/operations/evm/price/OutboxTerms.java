@@ -5,8 +5,9 @@ import static dev.mallard.chain.evm.ContractsFeature.NOTICE;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.contracts.Outbox;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.ChainTime;
+import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.PinnedChain;
 import dev.mallard.operations.family.model.price.FeeShare;
 import dev.mallard.operations.family.model.price.Price;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** The price bounds and the fee share of an EVM Outbox. */
 public final class OutboxTerms {
@@ -107,7 +107,8 @@ public final class OutboxTerms {
   }
 
   /** Encodes the call that sets a stream's price. */
-  public static RemoteFunctionCall<?> setPrice(Outbox outbox, BigInteger destination, Price price) {
-    return outbox.setPrice(destination, price.weiPerGas(), BigInteger.valueOf(price.messageGas()));
+  public static EncodedCall setPrice(DeployedChain chain, BigInteger destination, Price price) {
+    return chain.outboxCall(outbox ->
+        outbox.setPrice(destination, price.weiPerGas(), BigInteger.valueOf(price.messageGas())));
   }
 }

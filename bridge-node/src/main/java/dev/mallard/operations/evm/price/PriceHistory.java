@@ -63,7 +63,7 @@ public final class PriceHistory {
       long first = times.lastBlockBefore(time) + 1;
       long last = times.lastBlockBefore(time.plusSeconds(1));
       return source
-          .events(source.outbox(), Outbox.PRICESET_EVENT, destination)
+          .events(source.file().outbox(), Outbox.PRICESET_EVENT, destination)
           .since(first)
           .upTo(last)
           .stream()

@@ -121,7 +121,7 @@ public final class PriceNotices {
     try {
       Optional<Long> gas = history.currentPrice(bounds).map(Price::messageGas);
       Optional<Long> usual = MessageGas.usual(source, destination);
-      GasNeeds needs = MessageGas.needs(source.chain().node().stateGas());
+      GasNeeds needs = MessageGas.needs(source.chain().stateGas());
       if (gas.isPresent()
           && usual.isPresent()
           && MessageGas.isUnusual(gas.get(), usual.get(), needs)) {

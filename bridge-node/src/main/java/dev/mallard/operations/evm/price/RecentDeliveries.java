@@ -61,7 +61,7 @@ public final class RecentDeliveries {
     List<Log> logs = new ArrayList<>();
     var _ =
         destination
-            .events(destination.inbox(), Inbox.DELIVERED_EVENT, source)
+            .events(destination.file().inbox(), Inbox.DELIVERED_EVENT, source)
             .since(Math.max(oldest, nextBlock))
             .newest(log ->
                 blockOf(log) <= last

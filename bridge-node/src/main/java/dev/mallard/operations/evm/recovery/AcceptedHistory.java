@@ -60,7 +60,7 @@ public final class AcceptedHistory {
     ChainFile file = destination.file();
     AcceptedHistory history = new AcceptedHistory(source, destination);
     destination
-        .events(destination.inbox(), Inbox.DELIVERED_EVENT, source.number())
+        .events(destination.file().inbox(), Inbox.DELIVERED_EVENT, source.number())
         .forEach(destination.chain().latestBlock(), history::add);
     history.dropFrom(history.state.count() + 1);
     long next = 1;

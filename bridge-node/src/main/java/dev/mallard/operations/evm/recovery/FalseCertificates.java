@@ -4,7 +4,6 @@ import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.model.ValidatorSet;
 import dev.mallard.contracts.StakeRegistry;
@@ -185,7 +184,7 @@ public final class FalseCertificates {
     StakeRegistryReader registry = chain.registryReader();
     return version.has(STAKE_LIMITS)
         ? chain.read(registry.isSlashed(key))
-        : chain.read(registry.ownerOf(key)).equals(RegistryReader.NOBODY);
+        : chain.read(registry.ownerOf(key)).equals(StakeRegistryReader.NOBODY);
   }
 
   /**
@@ -244,8 +243,8 @@ public final class FalseCertificates {
             SIGNER_GAS * (keys.size() + 1),
             () -> slashable(forgery).stream().noneMatch(keys::contains),
             reporter.transaction(
-                source.registry(),
-                source.registry().report(forgery.attestation(), signatures.toArray())))
+                source.registryCall(
+                    contract -> contract.report(forgery.attestation(), signatures.toArray()))))
         .permanent("the signers are slashed");
   }
 

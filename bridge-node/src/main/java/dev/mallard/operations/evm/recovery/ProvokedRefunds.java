@@ -114,7 +114,8 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
     DeployedChain source = divergence.source();
     Set<Long> indices = answers.stream().map(OutboxEntry::index).collect(Collectors.toSet());
     return source
-        .events(source.inbox(), Inbox.ANSWERRECEIVED_EVENT, divergence.destination().number())
+        .events(
+            source.file().inbox(), Inbox.ANSWERRECEIVED_EVENT, divergence.destination().number())
         .all()
         .stream()
         .filter(log -> {
@@ -139,7 +140,7 @@ public record ProvokedRefunds(List<Long> inFlight, List<Payout> waiting, List<Ke
     DeployedChain source = divergence.source();
     List<Log> logs =
         destination
-            .events(destination.outbox(), Outbox.SENT_EVENT, source.number())
+            .events(destination.file().outbox(), Outbox.SENT_EVENT, source.number())
             .since(delivery.block())
             .upTo(delivery.block());
     List<Sent> refunds =

@@ -4,8 +4,6 @@ import static dev.mallard.chain.evm.ContractsFeature.REWIND;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.model.Payout;
-import dev.mallard.contracts.Inbox;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
@@ -67,30 +65,30 @@ public final class Rewind {
     if (target.isPresent()) {
       List<AcceptedEntry> held = divergence.accepted().entriesAfter(target.getAsLong());
       ChainClient chain = payer.chain();
-      int batch =
-          Math.clamp(chain.gasMax() / 2 / chain.node().stateGas().slot(), 1, ENTRIES_PER_STEP);
+      int batch = Math.clamp(chain.gasMax() / 2 / chain.stateGas().slot(), 1, ENTRIES_PER_STEP);
       for (int end = held.size(); end > 0; end -= batch) {
         steps.add(unwindStep(divergence, payer, held.subList(Math.max(0, end - batch), end)));
       }
     }
-    TokenBridge bridge = destination.bridge();
     for (Payout payout : ForgedPayouts.find(divergence, divergence.forged())) {
       steps.add(
           new Step(
               "cancel the void payout " + payout.key() + " to " + payout.owner(),
               () -> new DelayedPayouts(destination).isReleasedOrCancelled(payout),
-              payer.transaction(bridge, bridge.cancel(payout.key()))));
+              payer.transaction(destination.bridgeCall(bridge -> bridge.cancel(payout.key())))));
     }
     return payer.plan(steps);
   }
 
   private static Step unwindStep(Divergence divergence, Wallet payer, List<AcceptedEntry> entries) {
-    Inbox inbox = divergence.destination().inbox();
     var call =
-        inbox.unwind(
-            divergence.source().number(),
-            entries.getFirst().accBefore().toBytes(),
-            entries.stream().map(held -> held.entry().hash().toBytes()).toList());
+        divergence
+            .destination()
+            .inboxCall(inbox ->
+                inbox.unwind(
+                    divergence.source().number(),
+                    entries.getFirst().accBefore().toBytes(),
+                    entries.stream().map(held -> held.entry().hash().toBytes()).toList()));
     return new Step(
         "unwind entries "
             + entries.getFirst().entry().index()
@@ -99,6 +97,6 @@ public final class Rewind {
             + " from "
             + chainLabel(divergence.source().id()),
         UNWIND_GAS + ENTRY_GAS * entries.size(),
-        payer.transaction(inbox, call));
+        payer.transaction(call));
   }
 }

@@ -53,7 +53,7 @@ public final class SentHistory {
     BigInteger to = BigInteger.valueOf(stream.destination().value());
     var state = source.read(source.outboxReader().stream(to));
     lastBlock = source.chain().latestBlock();
-    source.events(source.outbox(), Outbox.SENT_EVENT, to).forEach(lastBlock, this::add);
+    source.events(source.file().outbox(), Outbox.SENT_EVENT, to).forEach(lastBlock, this::add);
     cut();
     if (!hasAccumulator(state.count(), state.acc())) {
       throw new IOException(

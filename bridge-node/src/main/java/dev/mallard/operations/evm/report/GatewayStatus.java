@@ -103,7 +103,7 @@ public record GatewayStatus(
       RsmId destination = other.file().id();
       if (gateway.isOutdated()
           && gateway.linked(destination).isPresent()
-          && other.chain().chain().node().stateGasAhead().isRepriced()) {
+          && other.chain().chain().stateGasAhead().isRepriced()) {
         warnings.add(
             String.format(
                 Locale.ROOT,

@@ -1,7 +1,7 @@
 package dev.mallard.operations.evm.route;
 
 import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
-import dev.mallard.contracts.GasPool;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.RefusedException;
@@ -192,15 +192,16 @@ public final class GasPoolContract implements GasPoolPort {
             + (" on " + destination.label() + " from the gas pool " + address.toHex()),
         address,
         offer.value(),
-        chain
-            .load(GasPool::load, address)
-            .buy(
-                number(destination.id()),
-                recipient.address().toHex(),
-                offer.amount(),
-                offer.price(),
-                BigInteger.ZERO)
-            .encodeFunctionCall(),
+        EncodedCall.toGasPool(
+                address,
+                pool ->
+                    pool.buy(
+                        number(destination.id()),
+                        recipient.address().toHex(),
+                        offer.amount(),
+                        offer.price(),
+                        BigInteger.ZERO))
+            .data(),
         BUY_GAS);
   }
 

@@ -73,7 +73,7 @@ record PayoutDeliveries(DeployedChain chain, PayoutReader route, RsmId remote) {
           new Payout.Delivery(new MessageId(incoming, index), index, index, block, time));
     }
     return chain
-        .events(chain.inbox(), Inbox.DELIVERED_EVENT, BigInteger.valueOf(remote.value()))
+        .events(chain.file().inbox(), Inbox.DELIVERED_EVENT, BigInteger.valueOf(remote.value()))
         .since(block)
         .upTo(block)
         .stream()

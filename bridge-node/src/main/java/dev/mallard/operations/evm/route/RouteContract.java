@@ -50,7 +50,6 @@ public final class RouteContract implements RoutePort {
 
   private final DeployedChain chain;
   private final BridgeAddress address;
-  private final TokenRoute contract;
   private final TokenRouteReader reader;
   private final CachedReads reads;
   private final CachedReads names;
@@ -65,7 +64,6 @@ public final class RouteContract implements RoutePort {
   private RouteContract(DeployedChain chain, BridgeAddress address, Access access) {
     this.chain = chain;
     this.address = address;
-    this.contract = chain.load(TokenRoute::load, address);
     this.reader = new TokenRouteReader(address);
     this.reads = new CachedReads(chain, access);
     this.intake = new RouteIntake(chain, address);
@@ -92,10 +90,6 @@ public final class RouteContract implements RoutePort {
 
   public DeployedChain chain() {
     return chain;
-  }
-
-  public TokenRoute wrapper() {
-    return contract;
   }
 
   public TokenRouteReader reader() {
@@ -312,7 +306,7 @@ public final class RouteContract implements RoutePort {
   public List<RouteTransfer> sentBy(BridgeAddress account, RsmId destination) throws IOException {
     List<RouteTransfer> transfers = new ArrayList<>();
     BigInteger to = BigInteger.valueOf(destination.value());
-    for (Log log : chain.events(contract, TokenRoute.TRANSFERSENT_EVENT, to).all()) {
+    for (Log log : chain.events(address, TokenRoute.TRANSFERSENT_EVENT, to).all()) {
       var sent = TokenBridgeReader.TRANSFER_SENT.decode(log);
       if (sent.sender().equals(account)) {
         MessageId id = new MessageId(new StreamId(chain.id(), destination), sent.index());
@@ -330,7 +324,7 @@ public final class RouteContract implements RoutePort {
     StreamId stream = transfer.id().stream();
     return chain
         .events(
-            contract,
+            address,
             TokenRoute.TRANSFERREJECTED_EVENT,
             BigInteger.valueOf(stream.source().value()),
             BigInteger.valueOf(transfer.id().index()),

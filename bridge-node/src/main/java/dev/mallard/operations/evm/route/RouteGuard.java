@@ -4,8 +4,8 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.Contention;
 import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.chain.model.Payout;
-import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
@@ -16,30 +16,29 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** Plans the transactions of a route's guardian and verifier, for its link with one chain. */
 public final class RouteGuard {
 
   private final WritableChain chain;
-  private final TokenRoute route;
-  private final TokenRouteReader reader;
+  private final BridgeAddress route;
+
   private final RsmId remote;
 
   public RouteGuard(WritableChain chain, BridgeAddress route, RsmId remote) {
     this.chain = chain;
-    this.route = chain.load(TokenRoute::load, route);
-    this.reader = new TokenRouteReader(route);
+    this.route = route;
+
     this.remote = remote;
   }
 
   /** Plans a pause of the link; no step if it is paused. */
   public Plan planPause() throws IOException {
     BigInteger other = BigInteger.valueOf(remote.value());
-    Step.Check isPaused = () -> chain.read(reader.isPaused(other));
+    Step.Check isPaused = () -> chain.read(new TokenRouteReader(route).isPaused(other));
     return plan(
-        "pause route " + route.getContractAddress() + " for " + chainLabel(remote),
-        route.setPaused(other, true),
+        "pause route " + route.toHex() + " for " + chainLabel(remote),
+        EncodedCall.toRoute(route, contract -> contract.setPaused(other, true)),
         isPaused);
   }
 
@@ -48,16 +47,18 @@ public final class RouteGuard {
     List<Payout> open = unconfirmed(genuine);
     return plan(
         ("confirm payouts " + open.stream().map(Payout::id).toList())
-            + (" of route " + route.getContractAddress()),
-        route.confirm(
-            open.stream().map(Payout::key).toList(),
-            open.stream().map(payout -> payout.cause().toBytes()).toList()),
+            + (" of route " + route.toHex()),
+        EncodedCall.toRoute(
+            route,
+            contract ->
+                contract.confirm(
+                    open.stream().map(Payout::key).toList(),
+                    open.stream().map(payout -> payout.cause().toBytes()).toList())),
         () -> unconfirmed(open).isEmpty());
   }
 
   private List<Payout> unconfirmed(List<Payout> payouts) throws IOException {
-    RouteContract contract =
-        new RouteContract(chain, BridgeAddress.fromHex(route.getContractAddress()));
+    RouteContract contract = new RouteContract(chain, route);
     List<Payout> open = new ArrayList<>();
     for (Payout payout : payouts) {
       if (contract
@@ -70,9 +71,8 @@ public final class RouteGuard {
     return open;
   }
 
-  private Plan plan(String description, RemoteFunctionCall<?> call, Step.Check isDone)
-      throws IOException {
-    Work work = chain.wallet().confirmedTransaction(route, call, Contention.REPEATABLE, isDone);
+  private Plan plan(String description, EncodedCall call, Step.Check isDone) throws IOException {
+    Work work = chain.wallet().confirmedTransaction(call, Contention.REPEATABLE, isDone);
     return chain.plan(List.of(new Step(description, isDone, work))).remaining();
   }
 }

@@ -4,6 +4,7 @@ import static dev.mallard.operations.evm.client.ContractViews.isSame;
 
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.ChainTime;
@@ -48,15 +49,16 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
     BigInteger fee = chain.read(new TokenRouteReader(route).quoteRejection(source));
     BigInteger value = fee.multiply(FEE_MULTIPLIER);
     var call =
-        contract
-            .wrapper()
-            .reject(
-                source,
-                BigInteger.valueOf(transfer.id().index()),
-                transfer.amount(),
-                transfer.refundTo().toHex(),
-                transfer.recipient().toHex(),
-                BigInteger.ZERO);
+        EncodedCall.toRoute(
+            route,
+            wrapper ->
+                wrapper.reject(
+                    source,
+                    BigInteger.valueOf(transfer.id().index()),
+                    transfer.amount(),
+                    transfer.refundTo().toHex(),
+                    transfer.recipient().toHex(),
+                    BigInteger.ZERO));
     Step step =
         new Step(
             ("reject "
@@ -67,30 +69,27 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
 
             // The payout may have been released since its stage was read.
             () -> contract.progress(transfer).state() == RouteTransfer.State.PAID,
-            payer.transaction(contract.wrapper(), value, call));
+            payer.transaction(call, value));
     return new Plan(payer, value, List.of(step));
   }
 
   /** Returns empty unless a payout is due and refused, and the wallet's account may end it. */
   public Optional<RefusedPayout> cancelRefused(Payout payout) throws IOException {
     RouteContract contract = new RouteContract(chain, route);
-    TokenRoute wrapper = contract.wrapper();
     Wallet payer = chain.wallet();
     if (payer.isReadOnly()) {
       return Optional.empty();
     }
     boolean isRecipient = isSame(payer.address(), payout.owner());
-    var call = wrapper.releaseOrCancel(payout.key());
+    var call = EncodedCall.toRoute(route, wrapper -> wrapper.releaseOrCancel(payout.key()));
     // The call of this account reverts only if the payout is not due, or is a refund.
     String probe = contract.isOf050() ? payer.address() : payout.owner();
     if ((!isRecipient && chain.chain().hasCode(payer.address()))
-        || chain
-            .chain()
-            .revertReason(probe, route.toHex(), call.encodeFunctionCall())
-            .isPresent()) {
+        || chain.chain().revertReason(probe, route.toHex(), call.data()).isPresent()) {
       return Optional.empty();
     }
-    Optional<String> reason = payer.revertReason(wrapper, wrapper.release(payout.key()));
+    Optional<String> reason =
+        payer.revertReason(EncodedCall.toRoute(route, wrapper -> wrapper.release(payout.key())));
     if (reason.isEmpty()) {
       return Optional.empty();
     }
@@ -103,7 +102,7 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
             new Step(
                 "record the refusal of " + refused + ", to start the wait of seven days",
                 () -> cancellableAt(contract, payout).signum() != 0,
-                payer.transaction(wrapper, call));
+                payer.transaction(call));
         return Optional.of(new RefusedPayout.Unrecorded(payer.plan(List.of(record))));
       }
       if (ChainTime.now(chain.chain()).compareTo(earliest) < 0) {
@@ -112,7 +111,7 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
       steps.add(ChainTime.planBlockAt(payer, earliest));
     }
     steps.add(
-        new Step("cancel " + refused, payer.transaction(wrapper, call))
+        new Step("cancel " + refused, payer.transaction(call))
             .permanent("the recipient will not get this transfer"));
     return Optional.of(new RefusedPayout.Cancellable(payer.plan(steps)));
   }
@@ -122,7 +121,6 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
    * wait counts from when the payout last became due.
    */
   private BigInteger cancellableAt(RouteContract contract, Payout payout) throws IOException {
-    TokenRoute wrapper = contract.wrapper();
     if (!contract.isOf050()) {
       return chain.read(contract.payouts().cancellableAt(payout.id()));
     }
@@ -130,7 +128,7 @@ public record RouteRefunds(WritableChain chain, BridgeAddress route) {
     for (EventQuery events :
         List.of(
             chain.events(contract.payouts(), List.of(Kind.CONFIRMED), payout.id()),
-            chain.events(wrapper, TokenRoute.PAUSED_EVENT, BigInteger.valueOf(payout.remote())))) {
+            chain.events(route, TokenRoute.PAUSED_EVENT, BigInteger.valueOf(payout.remote())))) {
       Optional<Log> last = events.newest();
       if (last.isPresent()) {
         due = Math.max(due, chain.chain().timeOf(last.get().getBlockNumber().longValueExact()));

@@ -1,6 +1,7 @@
 package dev.mallard.operations.evm.route;
 
 import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.transfer.ArrivalSimulation;
@@ -69,7 +70,10 @@ record TokenChecks(RouteContract route, RouteCustody custody) {
     BridgeAddress to = account.orElse(ArrivalSimulation.NEW_ACCOUNT);
     // The route may call this function on itself, and it pays as an arrival does.
     String data =
-        route.wrapper().payRefund(Hash32.ZERO.toBytes(), to.toHex(), amount).encodeFunctionCall();
+        EncodedCall.toRoute(
+                route.address(),
+                contract -> contract.payRefund(Hash32.ZERO.toBytes(), to.toHex(), amount))
+            .data();
     Optional<Refused> refusal = simulate(route.address(), route.address(), data);
     if (refusal.isEmpty()) {
       return Optional.empty();

@@ -172,7 +172,8 @@ public record FactsReader(
         || received.epoch().compareTo(sender.read(sender.registryReader().epoch())) >= 0) {
       return OptionalLong.empty();
     }
-    Optional<Log> begun = sender.events(sender.registry(), StakeRegistry.ACTIVATED_EVENT).newest();
+    Optional<Log> begun =
+        sender.events(sender.file().registry(), StakeRegistry.ACTIVATED_EVENT).newest();
     if (begun.isEmpty()) {
       throw new IOException(
           sender.rpcLabel()
@@ -180,7 +181,7 @@ public record FactsReader(
     }
     long block = begun.get().getBlockNumber().longValueExact();
     return sender
-        .events(sender.outbox(), Outbox.SENT_EVENT, from.chain().number())
+        .events(sender.file().outbox(), Outbox.SENT_EVENT, from.chain().number())
         .since(block)
         .upTo(block)
         .stream()

@@ -4,6 +4,7 @@ import static dev.mallard.operations.evm.client.ContractViews.tryRead;
 
 import dev.mallard.chain.evm.QbftHeader;
 import dev.mallard.chain.evm.internal.contracts.StakingReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.QbftHeaderStake;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Creation;
@@ -70,16 +71,14 @@ record QbftHeaderSource(ChainClient chain) implements Source {
 
   @Override
   public List<Step> planRefresh(BridgeAddress module, Wallet payer) throws IOException {
-    QbftHeaderStake adapter = chain.load(QbftHeaderStake::load, module.toHex());
     Step.Check isCurrent = () -> discrepancy(module).isEmpty();
     Work.Planning submit =
         () -> {
           payer.requireSigner(
               "the proof of the validator list needs recent blocks: repeat this command once a bridge node has recorded the list");
-          return payer.transaction(adapter, adapter.submit(proof(recorded(module).size())));
+          return payer.transaction(submission(module));
         };
-    Step.Cost cost =
-        () -> payer.gas().call(adapter, adapter.submit(proof(recorded(module).size()))).estimate();
+    Step.Cost cost = () -> payer.transaction(submission(module)).cost().estimate();
     // A list that cannot be proved yet must not block the command, which may not depend on it.
     return isCurrent.holds() || chain.node().qbftProof(recorded(module).size()).isEmpty()
         ? List.of()
@@ -96,6 +95,11 @@ record QbftHeaderSource(ChainClient chain) implements Source {
 
   private Set<BridgeAddress> recorded(BridgeAddress module) throws IOException {
     return Set.copyOf(tryRead(chain, new StakingReader(module).qbftValidators()).orElse(List.of()));
+  }
+
+  private EncodedCall submission(BridgeAddress module) throws IOException {
+    List<byte[]> headers = proof(recorded(module).size());
+    return EncodedCall.toAdapter(module, adapter -> adapter.submit(headers));
   }
 
   private List<byte[]> proof(int recordedCount) throws IOException {

@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.stake;
 import dev.mallard.chain.evm.QbftHeader;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.family.model.guide.StakeSource;
+import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -95,6 +96,16 @@ public final class Sources {
       return new Detection(
           Optional.empty(), Optional.empty(), Optional.of(String.valueOf(failed.getMessage())));
     }
+  }
+
+  /** Returns whether the newest block has a QBFT header that does not list a validator. */
+  public static boolean isMissingFromHeader(ChainClient chain, BridgeAddress validator)
+      throws IOException {
+    return chain
+        .node()
+        .qbftHeader()
+        .filter(header -> !header.validators().contains(validator))
+        .isPresent();
   }
 
   private static Detection search(ChainClient chain) throws IOException {

@@ -1,6 +1,7 @@
 package dev.mallard.operations.evm.transfer;
 
 import dev.mallard.chain.evm.ContractErrors;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Reverts;
@@ -187,14 +188,13 @@ public record ArrivalSimulation(
   }
 
   private Bytes calldata(Bytes payload) {
-    // Every recipient has this function, so the TokenBridge's wrapper encodes it for all.
-    String call =
-        destination
-            .bridge()
-            .onMessageDelivered(
-                BigInteger.valueOf(source.value()), INDEX, sender.toHex(), payload.toArray())
-            .encodeFunctionCall();
-    return Bytes.concatenate(Bytes.fromHexString(call), ENTRY_HASH);
+    EncodedCall call =
+        EncodedCall.toBridge(
+            contract,
+            recipient ->
+                recipient.onMessageDelivered(
+                    BigInteger.valueOf(source.value()), INDEX, sender.toHex(), payload.toArray()));
+    return Bytes.concatenate(call.bytes(), ENTRY_HASH);
   }
 
   private Optional<Refused> call(Bytes data, long gasLimit) throws IOException {

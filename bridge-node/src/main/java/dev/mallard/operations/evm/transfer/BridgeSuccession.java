@@ -77,7 +77,7 @@ public record BridgeSuccession(
       throw new IOException(
           "--successor names the old bridge on " + next.label() + ": give the new one's files");
     }
-    ContractsVersion version = ContractsVersion.read(old.chain().web3j(), next.outbox().toHex());
+    ContractsVersion version = old.chain().versionOf(next.outbox());
     if (!version.protectsHolders()) {
       throw new IOException(
           "the successor has no version 2 contracts on " + next.label() + ": check its file");

@@ -7,8 +7,8 @@ import dev.mallard.chain.evm.internal.contracts.PayoutEvent;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Delayed;
 import dev.mallard.chain.evm.internal.contracts.PayoutEvent.Kind;
 import dev.mallard.chain.evm.internal.contracts.PayoutReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.chain.model.Payout;
-import dev.mallard.contracts.TokenBridge;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 
 /**
@@ -59,9 +58,6 @@ public final class DelayedPayouts {
   private final DeployedChain deployment;
   private final PayoutReader reader;
 
-  /** A route has the same functions for payouts, so this wrapper encodes the calls of both. */
-  private final TokenBridge bridge;
-
   /** A predicate that selects payouts by the event of their delay. */
   public interface Filter extends IoFunction<Delayed, Boolean> {}
 
@@ -76,7 +72,6 @@ public final class DelayedPayouts {
         route
             .map(address -> PayoutReader.ofRoute(deployment.id(), address))
             .orElse(deployment.payouts());
-    this.bridge = deployment.load(TokenBridge::load, reader.contract());
   }
 
   /** Returns the pending payouts of a selection, oldest first. */
@@ -173,11 +168,11 @@ public final class DelayedPayouts {
     if (awaitsBlock(payout)) {
       return Optional.empty();
     }
-    String data = call(payout, Optional.empty()).encodeFunctionCall();
+    String data = call(payout, Optional.empty()).data();
     GasBound bound = boundOf(payout);
     return deployment
         .chain()
-        .revertReason(payer, bridge.getContractAddress(), data, BigInteger.valueOf(bound.gasMax()))
+        .revertReason(payer, reader.contract().toHex(), data, BigInteger.valueOf(bound.gasMax()))
         .map(_ -> bound.exceeded());
   }
 
@@ -208,7 +203,7 @@ public final class DelayedPayouts {
     }
     return deployment
         .chain()
-        .revertReason(payer, bridge.getContractAddress(), call(payout, to).encodeFunctionCall());
+        .revertReason(payer, reader.contract().toHex(), call(payout, to).data());
   }
 
   /**
@@ -241,8 +236,8 @@ public final class DelayedPayouts {
     for (Payout payout : payouts) {
       Work release =
           isSelected
-              ? payer.transaction(bridge, call(payout, to))
-              : payer.boundedTransaction(bridge, call(payout, to), boundOf(payout));
+              ? payer.transaction(call(payout, to))
+              : payer.boundedTransaction(call(payout, to), boundOf(payout));
       steps.add(
           new Step(
               "release payout "
@@ -274,9 +269,12 @@ public final class DelayedPayouts {
     return deployment.read(reader.waiting(payout.id())).isEmpty();
   }
 
-  private RemoteFunctionCall<?> call(Payout payout, Optional<BridgeAddress> to) {
-    return to.isPresent()
-        ? bridge.releaseTo(payout.key(), to.get().toHex())
-        : bridge.release(payout.key());
+  private EncodedCall call(Payout payout, Optional<BridgeAddress> to) {
+    return EncodedCall.toBridge(
+        reader.contract(),
+        bridge ->
+            to.isPresent()
+                ? bridge.releaseTo(payout.key(), to.get().toHex())
+                : bridge.release(payout.key()));
   }
 }

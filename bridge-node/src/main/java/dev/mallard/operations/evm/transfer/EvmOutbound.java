@@ -152,18 +152,18 @@ public record EvmOutbound(
     BigInteger zero = BigInteger.ZERO;
     String data =
         source
-            .bridge()
-            .send(
-                token.toHex(),
-                destination,
-                zeroAddress,
-                zero,
-                zero,
-                BigInteger.ONE,
-                new byte[0],
-                zeroAddress,
-                zero)
-            .encodeFunctionCall();
+            .bridgeCall(bridge ->
+                bridge.send(
+                    token.toHex(),
+                    destination,
+                    zeroAddress,
+                    zero,
+                    zero,
+                    BigInteger.ONE,
+                    new byte[0],
+                    zeroAddress,
+                    zero))
+            .data();
     try {
       String _ = source.chain().call(source.file().bridge().toHex(), data);
       return false;

@@ -95,8 +95,7 @@ public final class Migration {
     }
     this.newToken = minted.get();
     Bytes data = Bytes.fromHexString(TypeEncoder.encode(new Address(recipient.toHex())));
-    long callGas =
-        Math.min(successor.chain().node().stateGasAhead().reprice(CALL_GAS), CALL_GAS_MAX);
+    long callGas = Math.min(successor.chain().stateGasAhead().reprice(CALL_GAS), CALL_GAS_MAX);
     this.request =
         TransferRequest.of(bridges.holder().id(), bridges.origin().id(), wrapped, amount)
             .withCall(callGas, data);

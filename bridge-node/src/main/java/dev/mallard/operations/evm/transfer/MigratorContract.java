@@ -3,6 +3,7 @@ package dev.mallard.operations.evm.transfer;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.internal.contracts.MigratorReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.Migrator;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
@@ -32,7 +33,7 @@ public final class MigratorContract {
 
   private final WritableChain origin;
   private final BridgeAddress newBridge;
-  private final Migrator contract;
+  private final BridgeAddress address;
   private final boolean isNew;
 
   /**
@@ -57,8 +58,8 @@ public final class MigratorContract {
                 .executed(DEPLOYMENT)
                 .map(earlier -> payer.contractAt(BigInteger.valueOf(earlier.signed().slot())));
     this.isNew = existing.isEmpty();
-    BridgeAddress migratorAddress = existing.orElseGet(() -> payer.contractAt(payer.nonce()));
-    this.contract = origin.chain().load(Migrator::load, migratorAddress.toHex());
+    this.address = existing.orElseGet(() -> payer.contractAt(payer.nonce()));
+
     if (!isNew) {
       requireGenuine();
     }
@@ -66,7 +67,7 @@ public final class MigratorContract {
 
   /** Returns the address that the Migrator has, or will have once it is deployed. */
   public BridgeAddress address() {
-    return BridgeAddress.fromHex(contract.getContractAddress());
+    return address;
   }
 
   /** Returns a plan that withdraws the user's unused prepaid fees from the Migrator contract. */
@@ -75,7 +76,7 @@ public final class MigratorContract {
         new Step(
             "withdraw " + origin.currency().exact(prepaid()) + " of prepaid fees from the Migrator",
             () -> prepaid().signum() == 0,
-            origin.transaction(contract, contract.withdraw()));
+            origin.transaction(EncodedCall.toMigrator(address, migrator -> migrator.withdraw())));
     return origin.plan(List.of(step));
   }
 
@@ -106,7 +107,10 @@ public final class MigratorContract {
                   "prepay the successor's fee to the Migrator",
                   payer
                       .transaction(
-                          contract, wei, contract.deposit(payer.address(), BigInteger.ZERO))
+                          EncodedCall.toMigrator(
+                              address,
+                              migrator -> migrator.deposit(payer.address(), BigInteger.ZERO)),
+                          wei)
                       .costing(Step.Cost.UNKNOWN)
                       .endingBatch())
               .paying("prepayment"));
@@ -119,7 +123,7 @@ public final class MigratorContract {
   /** Checks the deployed code, which includes both bridges' addresses. */
   private void requireGenuine() throws IOException {
     ChainClient chain = origin.chain();
-    String code = chain.code(contract.getContractAddress());
+    String code = chain.code(address.toHex());
     for (DeployedCode build : ContractBuild.identify(code, "Migrator")) {
       if (build
           .encode("OLD_BRIDGE", "NEW_BRIDGE")

@@ -106,7 +106,10 @@ public final class OverdueCheck {
         Optional<Log> sent =
             source
                 .events(
-                    source.outbox(), Outbox.SENT_EVENT, destination, BigInteger.valueOf(id.index()))
+                    source.file().outbox(),
+                    Outbox.SENT_EVENT,
+                    destination,
+                    BigInteger.valueOf(id.index()))
                 .since(first)
                 .newest();
         if (sent.isPresent()) {
@@ -132,8 +135,8 @@ public final class OverdueCheck {
     BlockHead finalized =
         chain
             .chain()
-            .node()
-            .block("finalized")
+            .blocks()
+            .header("finalized")
             .orElseThrow(() -> new IOException(chain.file().label() + " has no finalized block"));
     return Math.max(0, newestSeconds - finalized.timestampSeconds());
   }

@@ -6,10 +6,9 @@ import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
 import dev.mallard.chain.evm.internal.contracts.GasPoolReader;
 import dev.mallard.chain.evm.internal.contracts.TokenBridgeReader;
 import dev.mallard.chain.evm.internal.contracts.TokenRouteReader;
-import dev.mallard.contracts.BridgedToken;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.GasPool;
 import dev.mallard.contracts.TokenBridge;
-import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.evm.client.EventLogs;
@@ -37,7 +36,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 import org.web3j.abi.datatypes.Event;
-import org.web3j.protocol.core.RemoteFunctionCall;
 import org.web3j.protocol.core.methods.response.Log;
 import org.web3j.protocol.core.methods.response.TransactionReceipt;
 import org.web3j.utils.Numeric;
@@ -79,10 +77,6 @@ public record TokenSender(DeployedChain source) {
         ? fee(request.to(), callGas, dataBytes)
         : source.read(
             new TokenRouteReader(carrier(request)).quote(BigInteger.valueOf(request.to().value())));
-  }
-
-  private TokenRoute route(TransferRequest request) {
-    return source.load(TokenRoute::load, request.route().orElseThrow());
   }
 
   /** Returns the contract that takes a transfer's tokens. */
@@ -210,7 +204,6 @@ public record TokenSender(DeployedChain source) {
 
   private List<ContractCall> approvals(TransferRequest request, String amount) throws IOException {
     BridgeAddress sender = request.sender().orElseThrow().address();
-    BridgedToken token = source.token(request.token());
     String spender = carrier(request).toHex();
     String name = request.route().isEmpty() ? "TokenBridge" : "route";
     BigInteger allowance =
@@ -220,22 +213,22 @@ public record TokenSender(DeployedChain source) {
     }
     ContractCall exact =
         approval(
-            request.token(),
             "approve exactly " + amount + " for the " + name + " " + spender,
-            token.approve(spender, request.amount()).encodeFunctionCall());
+            EncodedCall.toToken(
+                request.token(), token -> token.approve(spender, request.amount())));
     if (allowance.signum() == 0 || isAccepted(sender, exact)) {
       return List.of(exact);
     }
     return List.of(
         approval(
-            request.token(),
             "reset the " + name + "'s allowance to 0, as this token requires",
-            token.approve(spender, BigInteger.ZERO).encodeFunctionCall()),
+            EncodedCall.toToken(request.token(), token -> token.approve(spender, BigInteger.ZERO))),
         exact);
   }
 
-  private static ContractCall approval(BridgeAddress token, String description, String data) {
-    return new ContractCall(description, token, BigInteger.ZERO, data, APPROVE_GAS);
+  private static ContractCall approval(String description, EncodedCall call) {
+    return new ContractCall(
+        description, call.contract(), BigInteger.ZERO, call.data(), APPROVE_GAS);
   }
 
   /**
@@ -263,13 +256,20 @@ public record TokenSender(DeployedChain source) {
     String recipient = request.recipient().orElseThrow().address().toHex();
     BigInteger deadline = BigInteger.valueOf(request.deadlineSeconds());
     String refundTo = request.sender().orElseThrow().address().toHex();
-    RemoteFunctionCall<?> call =
+    EncodedCall call =
         request.route().isPresent()
-            ? route(request)
-                .send(destination, recipient, request.amount(), deadline, refundTo, BigInteger.ZERO)
-            : source
-                .bridge()
-                .send(
+            ? EncodedCall.toRoute(
+                carrier(request),
+                route ->
+                    route.send(
+                        destination,
+                        recipient,
+                        request.amount(),
+                        deadline,
+                        refundTo,
+                        BigInteger.ZERO))
+            : source.bridgeCall(bridge ->
+                bridge.send(
                     request.token().toHex(),
                     destination,
                     recipient,
@@ -278,12 +278,12 @@ public record TokenSender(DeployedChain source) {
                     BigInteger.valueOf(request.callGas()),
                     request.data().toArray(),
                     refundTo,
-                    BigInteger.ZERO);
+                    BigInteger.ZERO));
     return new ContractCall(
         description,
         carrier(request),
         value(fee(request, request.callGas(), request.data().size()), request.nativeAmount()),
-        call.encodeFunctionCall(),
+        call.data(),
         SEND_GAS);
   }
 }

@@ -87,7 +87,8 @@ public final class TransferPayout {
     int undone = 0;
     long before = 0;
     // A rewind first logs the count from which it starts.
-    for (Log log : deployment.events(deployment.inbox(), Inbox.UNWOUND_EVENT, source).all()) {
+    for (Log log :
+        deployment.events(deployment.file().inbox(), Inbox.UNWOUND_EVENT, source).all()) {
       long count = InboxReader.UNWOUND.decode(log);
       undone += count < id.index() && id.index() <= before ? 1 : 0;
       before = count;

@@ -3,11 +3,9 @@ package dev.mallard.operations.evm.validator;
 import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.internal.contracts.StakeAdapterReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
-import dev.mallard.contracts.SonicStake;
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ChainTime;
 import dev.mallard.operations.evm.client.ContractViews;
@@ -22,8 +20,6 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
-import org.web3j.utils.Numeric;
 
 /**
  * A chain validator's account in a stake adapter, controlled by an owner that the validator has
@@ -79,7 +75,7 @@ public record AuthorizedOperator(
       setup = planAuthorization(adapter, wallet, authorization.get());
     } else {
       BridgeAddress registrant = views.read(registry.ownerOf(key));
-      if (registrant.equals(RegistryReader.NOBODY)) {
+      if (registrant.equals(StakeRegistryReader.NOBODY)) {
         return new Direct(wallet); // Registration explains that the key is tombstoned.
       }
       validator =
@@ -194,7 +190,6 @@ public record AuthorizedOperator(
       BridgeAddress validator,
       BigInteger issuedAt,
       byte[] signature) {
-    SonicStake contract = wallet.chain().load(SonicStake::load, adapter.contract().toHex());
     Step.Check isInForce =
         () -> {
           var inForce =
@@ -208,8 +203,11 @@ public record AuthorizedOperator(
         isInForce,
         wallet
             .transaction(
-                contract,
-                contract.authorize(validator.toHex(), wallet.address(), issuedAt, signature))
+                EncodedCall.toAdapter(
+                    adapter.contract(),
+                    contract ->
+                        contract.authorize(
+                            validator.toHex(), wallet.address(), issuedAt, signature)))
             .unlessPreempted(isInForce));
   }
 
@@ -220,11 +218,13 @@ public record AuthorizedOperator(
   }
 
   @Override
-  public EvmCall transaction(StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
-    SonicStake contract = wallet.chain().load(SonicStake::load, adapter.contract().toHex());
-    byte[] data = Numeric.hexStringToByteArray(call.encodeFunctionCall());
+  public EvmCall transaction(EncodedCall call, BigInteger value) {
+    byte[] data = call.bytes().toArray();
     return wallet
-        .transaction(contract, value, contract.execute(validator.toHex(), data))
+        .transaction(
+            EncodedCall.toAdapter(
+                adapter.contract(), contract -> contract.execute(validator.toHex(), data)),
+            value)
         .costing(Step.Cost.UNKNOWN)
         .endingBatch();
   }

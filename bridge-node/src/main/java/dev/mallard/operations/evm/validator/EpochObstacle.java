@@ -2,12 +2,14 @@ package dev.mallard.operations.evm.validator;
 
 import dev.mallard.chain.evm.ContractErrors;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.family.model.validator.EpochOutlook.Member;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.text.Percent;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -50,7 +52,9 @@ record EpochObstacle(
     try {
       String _ =
           chain.call(
-              address, chain.load(StakeRegistry::load, address).endEpoch().encodeFunctionCall());
+              address,
+              EncodedCall.toRegistry(BridgeAddress.fromHex(address), StakeRegistry::endEpoch)
+                  .data());
       return Optional.empty();
     } catch (RefusedException refused) {
       byte[] data = refused.revertData();

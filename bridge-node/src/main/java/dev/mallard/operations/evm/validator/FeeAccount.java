@@ -186,13 +186,11 @@ public final class FeeAccount {
       Step.Check isPaid = () -> read(fees.epoch()).filter(now -> now.due().signum() > 0).isEmpty();
       Work pay =
           payer.transaction(
-              remote.outbox(),
-              remote
-                  .outbox()
-                  .payFees(
+              remote.outboxCall(contract ->
+                  contract.payFees(
                       localChain,
                       BigInteger.valueOf(fees.epoch()),
-                      BigInteger.valueOf(fees.index())));
+                      BigInteger.valueOf(fees.index()))));
       // Another account may have claimed the fees since the plan was shown.
       steps.add(
           new Step(

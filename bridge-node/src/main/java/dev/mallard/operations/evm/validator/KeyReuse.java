@@ -3,7 +3,6 @@ package dev.mallard.operations.evm.validator;
 import static dev.mallard.chain.evm.ContractsFeature.OPENING;
 
 import dev.mallard.chain.TimedWait;
-import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.contracts.StakeRegistry;
@@ -171,7 +170,7 @@ public final class KeyReuse {
   }
 
   private Digests digests(BridgeAddress address) throws IOException {
-    if (!ContractsVersion.read(chain.web3j(), address.toHex()).has(OPENING)) {
+    if (!chain.versionOf(address).has(OPENING)) {
       return Digests.UNNAMED;
     }
     OutboxReader outbox = new OutboxReader(address);

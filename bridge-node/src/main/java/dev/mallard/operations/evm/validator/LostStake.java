@@ -1,6 +1,5 @@
 package dev.mallard.operations.evm.validator;
 
-import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.ContractViews;
@@ -29,7 +28,7 @@ public final class LostStake {
       return false;
     }
     BridgeAddress operator = views.read(registry.ownerOf(key));
-    if (operator.equals(BridgeAddress.ZERO) || operator.equals(RegistryReader.NOBODY)) {
+    if (operator.equals(BridgeAddress.ZERO) || operator.equals(StakeRegistryReader.NOBODY)) {
       return false;
     }
     BigInteger minimum = views.read(registry.bondMin()).max(BigInteger.ONE);

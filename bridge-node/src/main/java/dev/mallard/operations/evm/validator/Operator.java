@@ -1,6 +1,6 @@
 package dev.mallard.operations.evm.validator;
 
-import dev.mallard.contracts.StakeRegistry;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.stake.StakeModule;
@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /** The account that the StakeRegistry sees as a bridge key's owner, and the way to act as it. */
 public interface Operator {
@@ -27,7 +26,7 @@ public interface Operator {
   Optional<BigInteger> stakeIn(StakeModule module) throws IOException;
 
   /** Returns a call of the registry with the given value in wei. */
-  EvmCall transaction(StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call);
+  EvmCall transaction(EncodedCall call, BigInteger value);
 
   /** A wallet that calls the registry itself. */
   record Direct(Wallet wallet) implements Operator {
@@ -47,9 +46,8 @@ public interface Operator {
     }
 
     @Override
-    public EvmCall transaction(
-        StakeRegistry registry, BigInteger value, RemoteFunctionCall<?> call) {
-      return wallet.transaction(registry, value, call);
+    public EvmCall transaction(EncodedCall call, BigInteger value) {
+      return wallet.transaction(call, value);
     }
   }
 }

@@ -4,7 +4,6 @@ import static dev.mallard.chain.evm.ContractsFeature.STAKE_LIMITS;
 
 import dev.mallard.chain.evm.ContractsFeature;
 import dev.mallard.chain.evm.ContractsVersion;
-import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.internal.contracts.OutboxReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
 import dev.mallard.chain.model.ValidatorSet;
@@ -105,8 +104,7 @@ public final class OutlookReader {
         formerKeys.add(member);
       }
     }
-    ContractsVersion version =
-        ContractsVersion.read(chain.web3j(), rules.outbox().contract().toHex());
+    ContractsVersion version = chain.versionOf(rules.outbox().contract());
     BigInteger total = present.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
     Instant startedAt = time(BigInteger.valueOf(views.read(registry.startOf(epoch)))).orElseThrow();
     Optional<StakeSource> source =
@@ -157,7 +155,7 @@ public final class OutlookReader {
         hasInherited ? node.inherited() : stake,
         link.stake(),
         isListed,
-        views.read(registry.ownerOf(key)).equals(RegistryReader.NOBODY),
+        views.read(registry.ownerOf(key)).equals(StakeRegistryReader.NOBODY),
         node.inherited().signum() > 0 && hasInherited,
         time(rules.epochMin().add(BigInteger.valueOf(node.bondedAt()))).orElseThrow(),
         !rules

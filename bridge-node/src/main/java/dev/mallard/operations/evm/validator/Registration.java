@@ -3,8 +3,8 @@ package dev.mallard.operations.evm.validator;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.evm.KeyProof;
-import dev.mallard.chain.evm.RegistryReader;
 import dev.mallard.chain.evm.internal.contracts.StakeRegistryReader;
+import dev.mallard.chain.evm.internal.transactions.EncodedCall;
 import dev.mallard.contracts.StakeRegistry;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.client.ChainClient;
@@ -13,6 +13,7 @@ import dev.mallard.operations.evm.client.ContractViews;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
 import dev.mallard.operations.evm.stake.Source;
+import dev.mallard.operations.evm.stake.Sources;
 import dev.mallard.operations.evm.stake.StakeModule;
 import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.model.Plan;
@@ -32,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.web3j.protocol.core.RemoteFunctionCall;
 
 /**
  * Plans the transactions of a validator's life cycle: the owner bonds stake for a bridge key,
@@ -40,7 +40,7 @@ import org.web3j.protocol.core.RemoteFunctionCall;
  * is the validator's operator in that module, and no native tokens are bonded.
  */
 public final class Registration implements RegistryPlanner {
-  private final StakeRegistry registry;
+
   private final StakeRegistryReader reader;
   private final ContractViews views;
   private final ChainClient chain;
@@ -64,7 +64,6 @@ public final class Registration implements RegistryPlanner {
     this.operator = operator;
     this.owner = operator.wallet();
     this.chain = owner.chain();
-    this.registry = chain.load(StakeRegistry::load, registry.toHex());
     this.reader = new StakeRegistryReader(registry);
     this.views = ContractViews.latest(chain);
     this.key = key;
@@ -94,7 +93,8 @@ public final class Registration implements RegistryPlanner {
               this::isRegistered,
               bonding(
                       paid,
-                      registry.register(key.toHex(), endpoint.toString(), proof, paid),
+                      call(registry ->
+                          registry.register(key.toHex(), endpoint.toString(), proof, paid)),
                       this::isRegistered)
                   .unlessPreempted(() ->
                       isRegistered() && bonded().compareTo(paid) >= 0 && hasEndpoint(endpoint)));
@@ -109,7 +109,8 @@ public final class Registration implements RegistryPlanner {
             "set the node's endpoint in the registry to " + endpoint,
             () -> hasEndpoint(endpoint),
             transaction(
-                BigInteger.ZERO, registry.updateEndpoint(key.toHex(), endpoint.toString())));
+                BigInteger.ZERO,
+                call(registry -> registry.updateEndpoint(key.toHex(), endpoint.toString()))));
     Optional<BigInteger> tooLittle =
         hasStakingModule() ? tooLittleStake(refresh) : Optional.empty();
     if (tooLittle.isPresent()) {
@@ -137,7 +138,7 @@ public final class Registration implements RegistryPlanner {
             () -> refresh.isEmpty() && hasStake.holds(),
             bonding(
                     missing,
-                    registry.addStake(key.toHex(), missing),
+                    call(registry -> registry.addStake(key.toHex(), missing)),
                     () -> bonded().compareTo(before) > 0)
                 .unlessPreempted(hasStake));
     return plan(missing, after(refresh, add, updateEndpoint));
@@ -177,7 +178,7 @@ public final class Registration implements RegistryPlanner {
    */
   private void requireJoinable() throws IOException {
     BridgeAddress bound = views.read(reader.keyOf(operator.address()));
-    if (bound.equals(RegistryReader.NOBODY)) {
+    if (bound.equals(StakeRegistryReader.NOBODY)) {
       throw new IOException(
           "this validator is tombstoned (permanently excluded), because one of its bridge keys"
               + " attested to a message that its chain never sent");
@@ -220,11 +221,7 @@ public final class Registration implements RegistryPlanner {
   /** Returns whether the newest block has a QBFT header that omits the operator's validator. */
   private boolean isMissingFromHeader() throws IOException {
     return operator instanceof AuthorizedOperator account
-        && chain
-            .node()
-            .qbftHeader()
-            .filter(header -> !header.validators().contains(account.validator()))
-            .isPresent();
+        && Sources.isMissingFromHeader(chain, account.validator());
   }
 
   private IOException tooLittleStakeError(BigInteger stake) throws IOException {
@@ -308,7 +305,7 @@ public final class Registration implements RegistryPlanner {
         new Step(
             "remove " + key.toHex() + " from the next epoch",
             () -> !isListed(),
-            transaction(BigInteger.ZERO, registry.resign(key.toHex())));
+            transaction(BigInteger.ZERO, call(registry -> registry.resign(key.toHex()))));
     return plan(BigInteger.ZERO, List.of(leave));
   }
 
@@ -339,7 +336,7 @@ public final class Registration implements RegistryPlanner {
                 () ->
                     after.isRegistered()
                         || (nextWallet.history().executed(label).isPresent() && after.isAwake()),
-                nextWallet.transaction(registry, registry.awake()))
+                nextWallet.transaction(call(registry -> registry.awake())))
             .labelled(label);
     byte[] proof = proof(next.bridgeSigner());
     Step replace =
@@ -347,7 +344,9 @@ public final class Registration implements RegistryPlanner {
             "replace " + key.toHex() + " with " + successor,
             350_000,
             after::isRegistered,
-            transaction(BigInteger.ZERO, registry.replaceKey(key.toHex(), successor, proof)));
+            transaction(
+                BigInteger.ZERO,
+                call(registry -> registry.replaceKey(key.toHex(), successor, proof))));
     if (hasStakingModule() && !isListed() && !isReplaced()) {
       // The registry replaces only a listed key, and a former owner may have made this one leave.
       requireModuleStake(List.of());
@@ -356,7 +355,9 @@ public final class Registration implements RegistryPlanner {
               "rejoin with " + key.toHex(),
               200_000,
               this::isListed,
-              transaction(BigInteger.ZERO, registry.addStake(key.toHex(), BigInteger.ZERO)));
+              transaction(
+                  BigInteger.ZERO,
+                  call(registry -> registry.addStake(key.toHex(), BigInteger.ZERO))));
       return plan(BigInteger.ZERO, List.of(heartbeat, rejoin, replace));
     }
     return plan(BigInteger.ZERO, List.of(heartbeat, replace));
@@ -381,7 +382,7 @@ public final class Registration implements RegistryPlanner {
           replaced + ": give the current key with --old-key; `mallard validator status` lists it");
     }
     BridgeAddress current = views.read(reader.keyOf(operator.address()));
-    if (current.equals(RegistryReader.NOBODY)) {
+    if (current.equals(StakeRegistryReader.NOBODY)) {
       throw new IOException(replaced + ", and this validator is tombstoned (permanently excluded)");
     }
     throw new IOException(
@@ -401,7 +402,7 @@ public final class Registration implements RegistryPlanner {
                 ? "deregister " + key.toHex() + ", so that its operator may register another key"
                 : "withdraw the bond of " + key.toHex(),
             () -> !isRegistered(),
-            transaction(BigInteger.ZERO, registry.withdraw(key.toHex())));
+            transaction(BigInteger.ZERO, call(registry -> registry.withdraw(key.toHex()))));
     Step block = ChainTime.planBlockAt(owner, views.read(reader.bondFreeAt(key)));
     return plan(BigInteger.ZERO, List.of(block, withdraw));
   }
@@ -427,14 +428,18 @@ public final class Registration implements RegistryPlanner {
    * @param hasRisen whether another command has bonded since planning; the call then fails without
    *     paying
    */
-  private Work bonding(BigInteger wei, RemoteFunctionCall<?> call, Step.Check hasRisen) {
+  private Work bonding(BigInteger wei, EncodedCall call, Step.Check hasRisen) {
     return wei.signum() == 0
         ? transaction(wei, call)
-        : owner.raising("the bond", hasRisen, owner.transaction(registry, wei, call));
+        : owner.raising("the bond", hasRisen, owner.transaction(call, wei));
   }
 
-  private Work transaction(BigInteger value, RemoteFunctionCall<?> call) {
-    return operator.transaction(registry, value, call);
+  private Work transaction(BigInteger value, EncodedCall call) {
+    return operator.transaction(call, value);
+  }
+
+  private EncodedCall call(EncodedCall.Selection<StakeRegistry> function) {
+    return EncodedCall.toRegistry(reader.contract(), function);
   }
 
   /** Returns the registry's minimum bond. */
@@ -500,7 +505,7 @@ public final class Registration implements RegistryPlanner {
     if (registrant.equals(BridgeAddress.ZERO)) {
       return false;
     }
-    if (registrant.equals(RegistryReader.NOBODY)) {
+    if (registrant.equals(StakeRegistryReader.NOBODY)) {
       throw new IOException(
           key.toHex()
               + " is tombstoned (permanently excluded) because it attested to a message that its"

@@ -118,7 +118,7 @@ final class FirstEpochTest {
 
   private void leave(BridgeKey key) throws IOException {
     var registry = chain.registry();
-    Unrecorded.run(owner.transaction(registry, registry.resign(key.address().toHex())));
-    Unrecorded.run(owner.transaction(registry, registry.withdraw(key.address().toHex())));
+    owner.send(registry, BigInteger.ZERO, registry.resign(key.address().toHex()));
+    owner.send(registry, BigInteger.ZERO, registry.withdraw(key.address().toHex()));
   }
 }

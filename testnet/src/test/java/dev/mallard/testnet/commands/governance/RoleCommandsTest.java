@@ -151,7 +151,8 @@ final class RoleCommandsTest {
         .has("/isComplete=false", "/steps/2/proposal=3");
     chain.advanceTime(Duration.ofHours(26));
     mallard(set("guardian " + FUNDED), "--json").succeeds().has("/isComplete=true");
-    for (TokenBridge contract : chain.deployed().guarded().values()) {
+    for (var guarded : chain.deployed().guardedReaders().values()) {
+      TokenBridge contract = chain.deployed().load(TokenBridge::load, guarded.contract());
       assertEquals(FUNDED, contract.guardian().send());
     }
   }

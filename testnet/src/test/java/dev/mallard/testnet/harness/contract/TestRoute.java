@@ -117,7 +117,7 @@ public record TestRoute(WritableChain chain, RouteContract contract) implements 
   }
 
   public TokenRoute wrapper() {
-    return contract.wrapper();
+    return contract.chain().load(TokenRoute::load, contract.address());
   }
 
   public RouteCustody custody() throws IOException {

@@ -25,6 +25,10 @@ import org.apache.tuweni.bytes.Bytes;
 /** The views of a StakeRegistry. Times are in seconds, and a {@code key} is a bridge key. */
 public record StakeRegistryReader(BridgeAddress contract) {
 
+  /** The owner that the registry reports for a slashed key ([EPOCH-7]). */
+  public static final BridgeAddress NOBODY =
+      BridgeAddress.fromHex("0xffffffffffffffffffffffffffffffffffffffff");
+
   /**
    * A key's place in the list of candidates, and its bond.
    *

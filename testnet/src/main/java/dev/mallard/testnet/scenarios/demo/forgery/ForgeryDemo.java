@@ -157,7 +157,7 @@ public final class ForgeryDemo {
     long pausedIn =
         origin
             .chain()
-            .events(bridge, TokenBridge.PAUSED_EVENT)
+            .events(BridgeAddress.fromHex(bridge.getContractAddress()), TokenBridge.PAUSED_EVENT)
             .all()
             .getFirst()
             .getBlockNumber()

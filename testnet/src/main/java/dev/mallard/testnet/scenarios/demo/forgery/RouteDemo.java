@@ -5,6 +5,7 @@ import static dev.mallard.testnet.harness.Wrappers.callView;
 import dev.mallard.chain.model.Payout;
 import dev.mallard.chain.model.TokenId;
 import dev.mallard.config.input.Eip55;
+import dev.mallard.contracts.TokenRoute;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.Wallet;
@@ -254,7 +255,11 @@ public final class RouteDemo {
         client.revertReason(
             ForgedDelivery.THIEF.toHex(),
             lock.route().address().toHex(),
-            lock.route().wrapper().release(payout.key()).encodeFunctionCall());
+            lock.route()
+                .chain()
+                .load(TokenRoute::load, lock.route().address())
+                .release(payout.key())
+                .encodeFunctionCall());
     boolean isPaused = lock.route().link(ends.get(1).chain().id()).orElseThrow().isPaused();
     report.check(
         "the payout cannot be released",
