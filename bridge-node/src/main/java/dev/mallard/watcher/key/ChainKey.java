@@ -281,7 +281,9 @@ public final class ChainKey {
   }
 
   private static void execute(Executor executor, Plan plan) throws IOException {
-    Execution _ = executor.executeUnattended(List.of(plan));
+    if (executor.executeUnattended(List.of(plan)) instanceof Execution.Skipped(String reason)) {
+      throw new IOException(reason);
+    }
     executor.markComplete();
   }
 

@@ -115,6 +115,41 @@ interface ExecutorRules {
                 .filter(use -> use.getTargetOwner().isTopLevelClass())));
   }
 
+  /**
+   * An account that is opened without its earlier runs does not know what they have paid. These
+   * callers only read, or serve test networks.
+   */
+  @Test
+  default void onlyReadersOpenAnAccountWithoutItsEarlierRuns() {
+    Stream<JavaAccess<?>> opening =
+        uses("EarlierRuns[.]NONE|(Chains|\\w+Deployment)[.]<init>|(Wallet|AlgorandWallet|\\w*Family)[.]open")
+            .filter(use ->
+                use.getName().equals("NONE")
+                    || !use.getTarget().getFullName().contains("EarlierRuns"))
+            .filter(
+                use -> !use.getTargetOwner().getName().matches(".*[.](App|Contract)Deployment"));
+    assertEquals(
+        List.of(
+            "AlgorandDeployment.<init>",
+            "ChainGuide.open",
+            "ChainKey.asAdministrator",
+            "ChainKey.guardsTokenBridge",
+            "ChainKey.requireReady",
+            "Chains.<init>",
+            "CommandChains.of",
+            "EarlierRuns.<clinit>",
+            "EvmDeployment.<init>",
+            "EvmDeployment.pin",
+            "EvmDeployment.pinFinalized",
+            "EvmPlanner.of",
+            "Family.open",
+            "LinkedRoute.listingOnly",
+            "Wallet.open",
+            "WatchService.<init>",
+            "WatchedChain.of"),
+        callers(opening));
+  }
+
   /** Returns the product's uses of the members whose class and name match. */
   private Stream<JavaAccess<?>> uses(String members) {
     return all().stream()
