@@ -4,6 +4,7 @@ import static java.math.BigInteger.ONE;
 import static java.math.BigInteger.TEN;
 import static java.math.BigInteger.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.mallard.chain.evm.internal.contracts.CouncilReader;
 import dev.mallard.chain.evm.internal.contracts.Erc20Reader;
@@ -48,6 +49,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
@@ -187,7 +189,8 @@ final class ContractReadersTest {
                 0,
                 stream.component3()));
     byte[] forgedEpoch =
-        Numeric.hexStringToByteArray("%064x%064x%064x%064x".formatted(0, 0, -1L, 0));
+        Numeric.hexStringToByteArray(
+            String.format(Locale.ROOT, "%064x%064x%064x%064x", 0, 0, -1L, 0));
     assertEquals(
         ONE.shiftLeft(64).subtract(ONE), reader.stream(REMOTE).decode(forgedEpoch).epoch());
     same(reader.recoveryOf(REMOTE), wrapper.recoveryOf(REMOTE));
@@ -279,7 +282,8 @@ final class ContractReadersTest {
     same(reader.isHome(NATIVE), wrapper.isHome(NATIVE.toHex()));
     sameOnChain(reader.homeOf(wrapped), wrapper.homeOf(wrapped.toHex()), home -> home);
     for (long invalidChain : new long[] {0, Long.MIN_VALUE}) {
-      byte[] home = Numeric.hexStringToByteArray("%064x%064x".formatted(invalidChain, 1));
+      byte[] home =
+          Numeric.hexStringToByteArray(String.format(Locale.ROOT, "%064x%064x", invalidChain, 1));
       assertEquals(Optional.empty(), reader.homeOf(wrapped).decode(home));
     }
     same(reader.bridged(REMOTE, NATIVE), wrapper.bridged(REMOTE, NATIVE.toHex()));
@@ -404,6 +408,9 @@ final class ContractReadersTest {
     same(reader.allowance(key, wrapped), wrapper.allowance(key.toHex(), wrapped.toHex()));
     sameOnChain(reader.name(), wrapper.name(), name -> name);
     sameOnChain(reader.symbol(), wrapper.symbol(), symbol -> symbol);
+    sameOnChain(reader.requiredName(), wrapper.name(), name -> name);
+    sameOnChain(reader.requiredSymbol(), wrapper.symbol(), symbol -> symbol);
+    assertThrows(IOException.class, () -> reader.requiredName().decode(new byte[0]));
     same(reader.decimals(), wrapper.decimals());
     same(reader.number("totalSupply"), wrapper.totalSupply());
     assertCovered(Erc20Reader.class);
@@ -472,7 +479,7 @@ final class ContractReadersTest {
 
   /** Compares the call data, and the decoding of a result whose two words differ. */
   private void sameWithoutChain(View<?> view, RemoteFunctionCall<?> call) throws Exception {
-    String data = "0x%064x%064x".formatted(Long.MAX_VALUE, -2L);
+    String data = String.format(Locale.ROOT, "0x%064x%064x", Long.MAX_VALUE, -2L);
     substitute = Optional.of(data);
     assertEquals(call.encodeFunctionCall(), view.data());
     assertEquals(texts(call.send()), texts(view.decode(Numeric.hexStringToByteArray(data))));

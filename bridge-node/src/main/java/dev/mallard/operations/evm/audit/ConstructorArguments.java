@@ -97,8 +97,8 @@ public final class ConstructorArguments {
   private static String ofToken(DeployedChain chain, Erc20Reader token) throws IOException {
     return FunctionEncoder.encodeConstructor(
         List.of(
-            new Utf8String(chain.read(token.name())),
-            new Utf8String(chain.read(token.symbol())),
+            new Utf8String(chain.read(token.requiredName())),
+            new Utf8String(chain.read(token.requiredSymbol())),
             new Uint8(chain.decimals(token.contract()))));
   }
 

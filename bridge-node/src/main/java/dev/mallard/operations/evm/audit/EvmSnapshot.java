@@ -282,7 +282,7 @@ public final class EvmSnapshot implements Snapshot {
         new Supply(
             address.get(),
             Optional.empty(),
-            TokenMetadata.sanitize(pinned.read(wrapped.symbol())),
+            TokenMetadata.sanitize(pinned.read(wrapped.requiredSymbol())),
             pinned.decimals(address.get()),
             pinned.read(wrapped.totalSupply()),
             pinned.limit(address.get(), remote),

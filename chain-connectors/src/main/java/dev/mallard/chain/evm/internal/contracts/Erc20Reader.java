@@ -40,6 +40,18 @@ public record Erc20Reader(BridgeAddress contract) {
     return new View<>(contract, TOKEN.symbol(), Erc20Reader::text);
   }
 
+  /**
+   * Reads the name of one of Mallard's own tokens, for which any result but a string is an error.
+   */
+  public View<String> requiredName() {
+    return new View<>(contract, TOKEN.name(), Erc20Reader::string);
+  }
+
+  /** Reads the symbol, like {@link #requiredName}. */
+  public View<String> requiredSymbol() {
+    return new View<>(contract, TOKEN.symbol(), Erc20Reader::string);
+  }
+
   /** Reads the decimals; empty unless the result is a number of at most 255. */
   public View<OptionalInt> decimals() {
     return new View<>(contract, TOKEN.decimals(), Erc20Reader::smallNumber);
@@ -50,6 +62,10 @@ public record Erc20Reader(BridgeAddress contract) {
    */
   public View<Optional<BigInteger>> number(String function, Type<?>... arguments) {
     return View.named(contract, function, View::onlyNumber, arguments);
+  }
+
+  private static String string(AbiReader result) throws EndpointFaultException {
+    return new String(result.dynamicBytes(0), StandardCharsets.UTF_8);
   }
 
   /** Decodes a {@code string}, or a {@code bytes32} as some old tokens such as MKR return. */
