@@ -16,7 +16,7 @@ import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.config.TomlFields;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.operations.algorand.account.AlgorandAccounts;
+import dev.mallard.operations.algorand.client.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandTexts;

@@ -13,7 +13,7 @@ import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.contracts.Outbox;
-import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.algorand.client.EventSearch;
 import dev.mallard.operations.evm.client.EntryProof;
 import dev.mallard.operations.evm.client.SentSearch;
 import dev.mallard.operations.evm.client.WritableChain;

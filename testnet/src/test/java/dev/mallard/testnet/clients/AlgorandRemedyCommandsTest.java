@@ -13,7 +13,7 @@ import dev.mallard.chain.algorand.internal.token.TestAsset;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
-import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.algorand.client.EventSearch;
 import dev.mallard.operations.evm.client.SentSearch.Sent;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.chain.evm.EvmNode;
 import dev.mallard.fixture.StubHttpServer;
 import dev.mallard.keys.Ed25519Key;
-import dev.mallard.operations.algorand.account.AlgorandAccounts;
+import dev.mallard.operations.algorand.client.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.flow.send.Unrecorded;
 import dev.mallard.stake.BridgeAddress;

@@ -30,7 +30,7 @@ import dev.mallard.keys.UnrecordedKey;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
-import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.algorand.client.EventSearch;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.ChainClient;
 import dev.mallard.operations.evm.client.SentSearch.Sent;

@@ -6,7 +6,7 @@ import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.TableUpdate;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.keys.BridgeKey;
-import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.algorand.client.EventSearch;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.picsou.internal.bundle.EntriesCodec;
 import dev.mallard.picsou.internal.c3b.stream.Attestation;

@@ -1,16 +1,18 @@
 package dev.mallard.operations.algorand.deploy;
 
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 
+import dev.mallard.chain.algorand.internal.contracts.CreatedApps;
 import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.operations.algorand.account.AlgodEndpoint;
+import dev.mallard.operations.algorand.client.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.algorand.client.NetworkProbe;
 import dev.mallard.operations.algorand.token.WrappedAssets;
 import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.model.deploy.Assessment;

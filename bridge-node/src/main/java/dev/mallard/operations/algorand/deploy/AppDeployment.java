@@ -1,6 +1,6 @@
 package dev.mallard.operations.algorand.deploy;
 
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.algod.Algod;
@@ -9,6 +9,7 @@ import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.CreatedApps;
 import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.contracts.model.CompiledApp;
 import dev.mallard.chain.algorand.internal.contracts.model.Generation;
@@ -23,7 +24,7 @@ import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.chain.algorand.internal.transactions.calls.RegistryClient;
 import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.operations.algorand.account.AlgodEndpoint;
+import dev.mallard.operations.algorand.client.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

@@ -1,12 +1,12 @@
 package dev.mallard.operations.algorand.deploy;
 
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 
 import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.operations.algorand.account.AlgorandAccounts;
+import dev.mallard.operations.algorand.client.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.family.model.deploy.DefaultRules;
 import dev.mallard.operations.family.model.deploy.DeployRequest;

@@ -2,12 +2,12 @@ package dev.mallard.operations.algorand.port;
 
 import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.operations.algorand.account.AlgodEndpoint;
-import dev.mallard.operations.algorand.account.Payments;
+import dev.mallard.operations.algorand.client.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.algorand.client.NetworkProbe;
 import dev.mallard.operations.algorand.deploy.AlgorandTarget;
-import dev.mallard.operations.algorand.deploy.NetworkProbe;
+import dev.mallard.operations.algorand.transfer.Payments;
 import dev.mallard.operations.family.Network;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;

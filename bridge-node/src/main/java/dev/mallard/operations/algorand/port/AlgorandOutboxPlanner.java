@@ -5,7 +5,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
-import dev.mallard.operations.algorand.account.AlgorandAccounts;
+import dev.mallard.operations.algorand.client.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChange;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

@@ -6,7 +6,7 @@ import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
-import dev.mallard.operations.algorand.account.AlgorandAccounts;
+import dev.mallard.operations.algorand.client.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChange;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

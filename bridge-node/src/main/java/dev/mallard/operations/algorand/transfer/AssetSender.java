@@ -1,6 +1,6 @@
 package dev.mallard.operations.algorand.transfer;
 
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.contracts.TokenReader;
@@ -8,8 +8,8 @@ import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.Tickets;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
-import dev.mallard.operations.algorand.account.AlgodEndpoint;
-import dev.mallard.operations.algorand.account.AlgorandAccounts;
+import dev.mallard.operations.algorand.client.AlgodEndpoint;
+import dev.mallard.operations.algorand.client.AlgorandAccounts;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandGroup;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

@@ -15,7 +15,7 @@ import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.TransactionId;
 import dev.mallard.operations.algorand.client.AlgorandChain;
-import dev.mallard.operations.algorand.message.EventSearch;
+import dev.mallard.operations.algorand.client.EventSearch;
 import dev.mallard.operations.algorand.token.Assets;
 import dev.mallard.operations.family.model.message.ChainLocation;
 import dev.mallard.operations.family.model.message.Lookup;

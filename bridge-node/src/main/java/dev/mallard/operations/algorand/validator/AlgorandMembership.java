@@ -1,7 +1,7 @@
 package dev.mallard.operations.algorand.validator;
 
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.withinSupply;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.withinSupply;
 
 import dev.mallard.chain.TimedWait;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;

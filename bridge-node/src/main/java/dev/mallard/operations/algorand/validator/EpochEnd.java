@@ -1,6 +1,6 @@
 package dev.mallard.operations.algorand.validator;
 
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 
 import dev.mallard.chain.algorand.internal.contracts.model.Candidate;
 import dev.mallard.chain.algorand.internal.contracts.model.RegistryRules;

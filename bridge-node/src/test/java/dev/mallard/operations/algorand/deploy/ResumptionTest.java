@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.mallard.chain.algorand.internal.algod.Application;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.CreatedApps;
 import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.contracts.model.CompiledApp;
 import dev.mallard.chain.algorand.internal.contracts.model.Generation;

@@ -30,7 +30,7 @@ import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.keys.BridgeKey;
 import dev.mallard.keys.UnrecordedKey;
-import dev.mallard.operations.algorand.account.AlgodEndpoint;
+import dev.mallard.operations.algorand.client.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.deploy.AppDeployment;

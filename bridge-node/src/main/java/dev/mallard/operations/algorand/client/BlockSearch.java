@@ -1,4 +1,4 @@
-package dev.mallard.operations.algorand.message;
+package dev.mallard.operations.algorand.client;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 

@@ -1,4 +1,4 @@
-package dev.mallard.operations.algorand.account;
+package dev.mallard.operations.algorand.client;
 
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.internal.algod.Account;
@@ -10,8 +10,6 @@ import dev.mallard.chain.algorand.internal.transactions.Group;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.keys.AccountKey;
-import dev.mallard.operations.algorand.client.AlgorandChainFile;
-import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.family.UnrecognizedNodeException;
 import java.io.IOException;
 import java.net.URI;

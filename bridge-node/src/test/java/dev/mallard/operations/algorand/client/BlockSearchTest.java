@@ -1,4 +1,4 @@
-package dev.mallard.operations.algorand.message;
+package dev.mallard.operations.algorand.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,13 +1,14 @@
-package dev.mallard.operations.algorand.account;
+package dev.mallard.operations.algorand.transfer;
 
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.algo;
-import static dev.mallard.operations.algorand.account.AlgorandAccounts.withinSupply;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
+import static dev.mallard.operations.algorand.client.AlgorandAccounts.withinSupply;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.algorand.client.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandGroup;
 import dev.mallard.operations.algorand.client.AlgorandWallet;

@@ -1,4 +1,4 @@
-package dev.mallard.operations.algorand.message;
+package dev.mallard.operations.algorand.client;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
@@ -7,7 +7,6 @@ import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.chain.algorand.internal.transactions.TransactionId;
-import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.family.model.claim.LoggedEntry;
 import dev.mallard.operations.family.model.message.Arrival;
 import dev.mallard.operations.family.model.message.ChainLocation;

@@ -1,4 +1,4 @@
-package dev.mallard.operations.algorand.account;
+package dev.mallard.operations.algorand.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

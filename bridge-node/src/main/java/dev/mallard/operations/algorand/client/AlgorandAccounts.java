@@ -1,9 +1,8 @@
-package dev.mallard.operations.algorand.account;
+package dev.mallard.operations.algorand.client;
 
 import dev.mallard.chain.algorand.AlgorandProvider;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.algorand.internal.transactions.Address;
-import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,7 +1,6 @@
-package dev.mallard.operations.algorand.deploy;
+package dev.mallard.chain.algorand.internal.contracts;
 
 import dev.mallard.chain.algorand.internal.algod.Application;
-import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.contracts.model.CompiledApp;
 import dev.mallard.chain.algorand.internal.contracts.model.Generation;
@@ -21,14 +20,15 @@ import java.util.stream.Stream;
  * created. An application is adopted only if it has this release's programs and exactly the wanted
  * settings.
  */
-record CreatedApps(NavigableMap<Long, Application> created, Address admin, AppSettings settings) {
+public record CreatedApps(
+    NavigableMap<Long, Application> created, Address admin, AppSettings settings) {
   /** Returns whether an Outbox names the other applications, which completes a deployment. */
-  static boolean isLinked(Application outbox) {
+  public static boolean isLinked(Application outbox) {
     return outbox.uint64("inbox").orElse(0L) != 0;
   }
 
   /** Returns the oldest Outbox that has the wanted settings and is not linked yet. */
-  Optional<Long> outbox() {
+  public Optional<Long> outbox() {
     return find(
             CompiledApp.OUTBOX,
             app ->
@@ -40,46 +40,46 @@ record CreatedApps(NavigableMap<Long, Application> created, Address admin, AppSe
         .findFirst();
   }
 
-  Optional<Long> registry() {
+  public Optional<Long> registry() {
     return ofOutbox(
         CompiledApp.REGISTRY,
         app -> app.bytes("rules").map(RegistryRules::decode).equals(Optional.of(settings.rules())));
   }
 
-  Optional<Long> inbox() {
+  public Optional<Long> inbox() {
     return ofOutbox(CompiledApp.INBOX, app -> has(app, "window_rounds", settings.windowRounds()));
   }
 
-  Optional<Long> tokenBridge() {
+  public Optional<Long> tokenBridge() {
     return outbox().flatMap(this::tokenBridgeOf);
   }
 
-  Optional<Long> tokenBridgeOf(long outbox) {
+  public Optional<Long> tokenBridgeOf(long outbox) {
     return find(CompiledApp.TOKEN_BRIDGE, app -> has(app, "outbox", outbox)).findFirst();
   }
 
   /** Returns the applications that a chain file names, if all of them exist. */
-  Optional<BridgeApps> apps() {
+  public Optional<BridgeApps> apps() {
     return inbox()
         .flatMap(inbox ->
             registry().map(registry -> BridgeApps.of(outbox().orElseThrow(), inbox, registry)));
   }
 
-  List<Long> adopted() {
+  public List<Long> adopted() {
     return Stream.of(outbox(), registry(), inbox(), tokenBridge())
         .flatMap(Optional::stream)
         .toList();
   }
 
   /** Returns the Outboxes of complete deployments that have the same chain id. */
-  List<Long> completed() {
+  public List<Long> completed() {
     return findOfAnyRelease(
             Generation::outbox, app -> isLinked(app) && has(app, "chain", settings.chain().value()))
         .toList();
   }
 
   /** Returns the applications of interrupted deployments that have other settings or programs. */
-  List<Long> unused() {
+  public List<Long> unused() {
     List<Long> unlinked = findOfAnyRelease(Generation::outbox, app -> !isLinked(app)).toList();
     Predicate<Application> isUnlinked = app -> unlinked.contains(app.uint64("outbox").orElse(0L));
     List<Long> unused = new ArrayList<>(unlinked);

@@ -1,4 +1,4 @@
-package dev.mallard.operations.algorand.deploy;
+package dev.mallard.operations.algorand.client;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.BlockHistory;
@@ -11,8 +11,6 @@ import dev.mallard.chain.algorand.internal.transactions.LogicSignature;
 import dev.mallard.chain.algorand.internal.transactions.Programs;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
-import dev.mallard.operations.algorand.account.AlgodEndpoint;
-import dev.mallard.operations.algorand.account.AlgorandAccounts;
 import dev.mallard.operations.family.model.deploy.Assessment;
 import dev.mallard.operations.family.model.deploy.Assessment.Setting;
 import java.io.IOException;
