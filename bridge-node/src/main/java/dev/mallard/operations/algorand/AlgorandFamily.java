@@ -4,13 +4,9 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandProvider;
-import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.Tickets;
-import dev.mallard.chain.algorand.internal.read.AlgodPool;
-import dev.mallard.chain.algorand.internal.read.BridgeState;
-import dev.mallard.chain.algorand.internal.registry.RegistryReader;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.config.NodeConfig;
@@ -48,7 +44,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -124,8 +119,7 @@ public final class AlgorandFamily implements Family {
   public Optional<AccountAddress> controlledAccount(
       Chains chains, ChainDescriptor file, AccountKey key) throws IOException {
     AlgorandWallet wallet = ((AlgorandPlanner) chains.open(file).as(key)).wallet();
-    return !wallet.isReadOnly()
-            && wallet.signingObstacle(wallet.algod().account(wallet.address())).isPresent()
+    return !wallet.isReadOnly() && wallet.signingObstacle(wallet.account()).isPresent()
         ? Optional.empty()
         : accountOf(key);
   }
@@ -152,12 +146,9 @@ public final class AlgorandFamily implements Family {
   @Override
   public AlgorandChainFile locate(NodeConfig.Remote remote, URI rpc, Access access)
       throws IOException {
-    Algod algod =
-        access == Access.COMMAND
-            ? new Algod(rpc, "")
-            : new Algod(rpc, "", AlgorandDeployment.THIRD_PARTY_TIMEOUT);
     try {
-      AlgorandChainFile found = AlgorandChainFile.locate(remote.id(), rpc, algod, remote.inbox());
+      AlgorandChainFile found =
+          AlgorandChain.locate(remote.id(), rpc, access, remote.inbox()).file();
       if (!found.inbox().equals(remote.inbox())) {
         throw new IOException(
             "remote.inbox is not that deployment's Inbox, " + found.apps().inbox().id());
@@ -233,14 +224,9 @@ public final class AlgorandFamily implements Family {
     IOException failure = new IOException("no algod is configured");
     for (URI url : registry.rpcUrls()) {
       try {
-        Algod algod = new Algod(url, "", AlgorandDeployment.THIRD_PARTY_TIMEOUT);
-        AlgorandChain found =
-            AlgorandChain.connect(
-                AlgorandChainFile.locate(chain, url, algod, registry.address()), algod);
-        AlgodPool pool =
-            new AlgodPool(
-                chain, found.file().genesisHash(), List.of(algod), InstantSource.system());
-        return new RegistryReader(new BridgeState(pool, found.apps())).read();
+        return AlgorandChain.locate(chain, url, Access.THIRD_PARTIES, registry.address())
+            .verified()
+            .registry();
       } catch (IOException failed) {
         failure = failed;
       }

@@ -361,7 +361,7 @@ public final class AlgorandConnector implements ChainConnector {
   public Optional<Funds> funds(BridgeAddress key, int chains) throws ChainUnavailableException {
     Address account = BridgeKeyAccount.address(key);
     long spendable = pool.call(algod -> algod.account(account)).spendable();
-    return Optional.of(new Funds(key, chains, units(spendable), units(GroupSender.GROUP_FEE_MAX)));
+    return Optional.of(new Funds(key, chains, units(spendable), units(Fees.GROUP_MAX)));
   }
 
   @Override

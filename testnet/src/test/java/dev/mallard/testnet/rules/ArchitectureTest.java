@@ -35,7 +35,8 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("lint")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ArchitectureTest
-    implements EvmUseCaseRules,
+    implements AlgorandRules,
+        EvmUseCaseRules,
         ExecutorRules,
         FindingRules,
         OneMechanismRules,

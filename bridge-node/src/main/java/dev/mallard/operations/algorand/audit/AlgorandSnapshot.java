@@ -7,14 +7,15 @@ import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.RoundReader;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import dev.mallard.chain.algorand.internal.contracts.model.PeerBox;
 import dev.mallard.chain.algorand.internal.contracts.model.RegistryState;
 import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
-import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
 import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
+import dev.mallard.chain.algorand.internal.contracts.model.TokenBoxes;
 import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
 import dev.mallard.chain.algorand.internal.contracts.model.TransferBox.State;
 import dev.mallard.chain.algorand.internal.transactions.Address;
@@ -81,7 +82,7 @@ public final class AlgorandSnapshot implements Snapshot {
   private final Deployment deployment;
   private final AlgorandChain chain;
   private final RsmId remote;
-  private final RoundBoxes boxes;
+  private final RoundReader boxes;
   private final AlgorandStreams streams;
   private final StreamEnds ends;
   private final @Nullable Tokens tokens;
@@ -101,14 +102,17 @@ public final class AlgorandSnapshot implements Snapshot {
   private AlgorandSnapshot(
       Deployment deployment, AlgorandChain chain, RsmId remote, Optional<TokenClient> bridge)
       throws IOException {
-    var status = chain.algod().status();
+    var status = chain.status();
     this.deployment = deployment;
     this.chain = chain;
     this.remote = remote;
-    this.boxes = new RoundBoxes(chain, status.lastRound());
+    this.boxes = chain.at(status.lastRound());
     this.streams =
         new AlgorandStreams(
-            boxes, remote, bridge.isPresent() ? CERTIFICATE_ROUNDS : QUICK_CERTIFICATE_ROUNDS);
+            chain,
+            boxes,
+            remote,
+            bridge.isPresent() ? CERTIFICATE_ROUNDS : QUICK_CERTIFICATE_ROUNDS);
     this.ends = streams.ends(status.isCatchingUp());
     this.tokens = bridge.isPresent() ? readTokens(bridge.get()) : null;
   }
@@ -118,8 +122,7 @@ public final class AlgorandSnapshot implements Snapshot {
       throws IOException {
     Optional<TokenClient> bridge =
         scope == Scope.TOKENS ? Optional.of(chain.tokens().client()) : Optional.empty();
-    return RoundBoxes.retry(
-        chain.id(), () -> new AlgorandSnapshot(deployment, chain, remote, bridge));
+    return chain.inOneRound(() -> new AlgorandSnapshot(deployment, chain, remote, bridge));
   }
 
   @Override
@@ -132,9 +135,8 @@ public final class AlgorandSnapshot implements Snapshot {
   }
 
   private Tokens readTokens(TokenClient bridge) throws IOException {
-    Optional<PeerBox> peer =
-        boxes.one(bridge.id(), 'p', Bytes.ofUnsignedLong(remote.value()), PeerBox::decode);
-    TokenBoxes read = TokenBoxes.read(boxes, bridge.id());
+    Optional<PeerBox> peer = boxes.peer(bridge, remote);
+    TokenBoxes read = boxes.tokens(bridge);
     Map<Hash32, TransferBox> sent = new LinkedHashMap<>();
     Stream.concat(read.transfers().stream(), read.payouts().values().stream())
         .filter(box -> box.chain().equals(remote) && box.state() != State.DELAYED_ARRIVAL)
@@ -159,7 +161,7 @@ public final class AlgorandSnapshot implements Snapshot {
 
   @Override
   public Instant time() throws IOException {
-    return chain.algod().block(boxes.round()).timestamp();
+    return chain.timeOf(boxes.round());
   }
 
   @Override
@@ -170,8 +172,7 @@ public final class AlgorandSnapshot implements Snapshot {
   @Override
   public BundleEnd readAccepted() throws IOException {
     return boxes
-        .one(
-            chain.apps().inbox().id(), 's', Bytes.ofUnsignedLong(remote.value()), SourceBox::decode)
+        .source(remote)
         .map(box -> new BundleEnd(new StreamPosition(box.count(), box.acc()), box.sequence()))
         .orElse(BundleEnd.START);
   }
@@ -206,8 +207,7 @@ public final class AlgorandSnapshot implements Snapshot {
     for (var refund : tokens().sent().entrySet()) {
       TransferBox sent = refund.getValue();
       transfers.add(
-          new TokenEntry.Transfer(
-              sent.index(), sent.entryHash(), refund.getKey(), read.amountOf(sent)));
+          new TokenEntry.Transfer(sent.index(), sent.entryHash(), refund.getKey(), amountOf(sent)));
       if (sent.state() == State.SENT) {
         refundsByCause.put(sent.cause(), refund.getKey());
       }
@@ -219,9 +219,9 @@ public final class AlgorandSnapshot implements Snapshot {
       TransferBox box = named.getValue();
       Payout payout = box.payout(chain.id(), named.getKey().toArray());
       if (box.state() != State.UNFUNDED_REFUND) {
-        delayed.put(payout, read.amountOf(box).units());
+        delayed.put(payout, amountOf(box).units());
       } else if (box.chain().equals(remote)) {
-        open.add(new OpenItem.UnfundedRefund(read.amountOf(box), payout));
+        open.add(new OpenItem.UnfundedRefund(amountOf(box), payout));
       }
     }
     return new TokenAccounts(
@@ -236,6 +236,21 @@ public final class AlgorandSnapshot implements Snapshot {
         /* checksRefunds= */ true,
         /* canRewind= */ false,
         /* voidUntil= */ 0);
+  }
+
+  /** Returns a record's amount in the unit of its token's origin chain. */
+  private TokenEntry.Amount amountOf(TransferBox transfer) throws IOException {
+    TokenBoxes.Registered registered =
+        tokens()
+            .boxes()
+            .tokenOf(transfer.asset())
+            .orElseThrow(() ->
+                new IOException(
+                    "algod returned a transfer of the unregistered asset " + transfer.asset()));
+    return new TokenEntry.Amount(
+        registered.chain(),
+        registered.token(),
+        transfer.amount().multiply(registered.box().scale()));
   }
 
   @Override
@@ -409,35 +424,28 @@ public final class AlgorandSnapshot implements Snapshot {
 
     /** Returns the reserve that corresponds to a snapshot of a token's box. */
     Reserve of(Origin origin, TokenBox token) throws IOException {
-      return RoundBoxes.retry(
-          chain.id(),
-          () -> {
-            Holding held =
-                token.asset() == 0
-                    ? algo()
-                    : chain
-                        .algod()
-                        .holding(bridge.address(), token.asset())
-                        .orElseThrow(() -> missing(token));
-            TokenBox later =
-                new RoundBoxes(chain, held.round())
-                    .one(bridge.id(), 'a', origin.bytes(), TokenBox::decode)
+      return chain.inOneRound(() -> {
+        Holding held =
+            token.asset() == 0
+                ? algo()
+                : chain
+                    .reader()
+                    .holding(bridge.address(), token.asset())
                     .orElseThrow(() -> missing(token));
-            BigInteger surplus = held.amount().subtract(later.required());
-            return new Reserve(
-                token.required().add(surplus).max(BigInteger.ZERO),
-                held.isFrozen(),
-                token.asset() == 0 ? Optional.empty() : chain.algod().asset(token.asset()));
-          });
+        TokenBox later =
+            chain.at(held.round()).token(bridge, origin).orElseThrow(() -> missing(token));
+        BigInteger surplus = held.amount().subtract(later.required());
+        return new Reserve(
+            token.required().add(surplus).max(BigInteger.ZERO),
+            held.isFrozen(),
+            chain.reader().asset(token.asset()));
+      });
     }
 
     private Holding algo() throws IOException {
-      Account account = chain.algod().account(bridge.address());
+      Account account = chain.reader().account(bridge.address());
       long slots =
-          new RoundBoxes(chain, account.round())
-              .all(bridge.id(), 'p', Bytes.EMPTY, (_, box) -> PeerBox.decode(box)).stream()
-                  .mapToLong(PeerBox::freeSlots)
-                  .sum();
+          chain.at(account.round()).peers(bridge).stream().mapToLong(PeerBox::freeSlots).sum();
       return new Holding(
           account.round(),
           BigInteger.valueOf(account.spendable() - slots * Deposits.RECORD),
@@ -448,7 +456,7 @@ public final class AlgorandSnapshot implements Snapshot {
     private IOException missing(TokenBox token) {
       return new IOException(
           "algod at "
-              + chain.algod().name()
+              + chain.algodName()
               + " did not return the TokenBridge's holding of asset "
               + token.asset());
     }

@@ -1,17 +1,15 @@
 package dev.mallard.operations.algorand.audit;
 
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
+import dev.mallard.chain.algorand.internal.contracts.InboxCalls;
+import dev.mallard.chain.algorand.internal.contracts.RoundReader;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
-import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
 import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
-import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.chain.model.StreamPosition;
-import dev.mallard.operations.algorand.claim.OverflowStack;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.family.model.audit.OpenItem;
 import dev.mallard.operations.family.model.message.Lookup;
@@ -28,13 +26,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.tuweni.bytes.Bytes;
 
 /** An Algorand network's ends of two streams, after one round. */
 final class AlgorandStreams {
   private static final Duration SCAN_TIMEOUT = Duration.ofMinutes(10);
-  private static final int SOURCE_ARGUMENT = 1;
-  private static final int HEADER_ARGUMENT = 5;
 
   private final AlgorandChain chain;
   private final RsmId remote;
@@ -49,25 +44,16 @@ final class AlgorandStreams {
   private long unread;
 
   /** Reads the boxes. The last certificate is searched in {@code certificateRounds} blocks. */
-  AlgorandStreams(RoundBoxes boxes, RsmId remote, int certificateRounds) throws IOException {
-    this.chain = boxes.chain();
+  AlgorandStreams(AlgorandChain chain, RoundReader boxes, RsmId remote, int certificateRounds)
+      throws IOException {
+    this.chain = chain;
     this.remote = remote;
     this.round = boxes.round();
     this.unread = round;
     this.certificateRounds = certificateRounds;
-    Bytes key = Bytes.ofUnsignedLong(remote.value());
-    this.outbox = boxes.one(chain.apps().outbox().id(), 's', key, StreamBox::decode);
-    this.inbox = boxes.one(chain.apps().inbox().id(), 's', key, SourceBox::decode);
-    this.pending =
-        boxes
-            .all(
-                chain.apps().inbox().id(),
-                'p',
-                key,
-                (number, box) -> Page.decode(number.toLong(), box))
-            .stream()
-            .flatMap(page -> page.pending().stream())
-            .toList();
+    this.outbox = boxes.stream(remote);
+    this.inbox = boxes.source(remote);
+    this.pending = boxes.pages(remote).stream().flatMap(page -> page.pending().stream()).toList();
   }
 
   StreamEnds ends(boolean isCatchingUp) {
@@ -117,12 +103,15 @@ final class AlgorandStreams {
       if (block.isEmpty()) {
         break;
       }
-      List<ExecutedTransaction> deliveries =
-          block.get().stream().flatMap(ExecutedTransaction::tree).filter(this::isDelivery).toList();
-      if (!deliveries.isEmpty()) {
-        Hash32 header = Hash32.of(deliveries.getLast().arguments().get(HEADER_ARGUMENT).toArray());
+      List<Hash32> headers =
+          block.get().stream()
+              .flatMap(ExecutedTransaction::tree)
+              .filter(call -> call.applicationId() == chain.apps().inbox().id())
+              .flatMap(call -> InboxCalls.bundleHeader(remote, call.arguments()).stream())
+              .toList();
+      if (!headers.isEmpty()) {
         return new Lookup.Found<>(
-            new Certified(inbox.get().epoch(), inbox.get().sequence(), header));
+            new Certified(inbox.get().epoch(), inbox.get().sequence(), headers.getLast()));
       }
     }
     return new Lookup.Unavailable<>(
@@ -143,7 +132,7 @@ final class AlgorandStreams {
       Lookup<List<ExecutedTransaction>> block = transactions(at);
       Optional<AppEvent.Overflowed> event =
           events(block, AppEvent.Overflowed.class).stream()
-              .filter(any -> OverflowStack.hash(any).equals(wanted))
+              .filter(any -> any.stackHash().equals(wanted))
               .findFirst();
       if (event.isEmpty()) {
         items.add(
@@ -158,14 +147,6 @@ final class AlgorandStreams {
       at = event.get().belowRound();
     }
     return items;
-  }
-
-  private boolean isDelivery(ExecutedTransaction call) {
-    List<Bytes> arguments = call.arguments();
-    return call.applicationId() == chain.apps().inbox().id()
-        && arguments.size() > HEADER_ARGUMENT
-        && arguments.getFirst().equals(InboxClient.ACCEPT.selector())
-        && arguments.get(SOURCE_ARGUMENT).equals(Bytes.ofUnsignedLong(remote.value()));
   }
 
   private <T extends AppEvent> List<T> events(
@@ -198,11 +179,10 @@ final class AlgorandStreams {
               + SCAN_TIMEOUT.toMinutes()
               + " minutes; use a faster algod");
     }
-    try {
-      return new Lookup.Found<>(
-          chain.algod().block(at).transactions().stream().map(Block.Entry::transaction).toList());
-    } catch (AlgodException.NotFound pruned) {
-      return new Lookup.Unavailable<>("round " + at + " is pruned; use an archival algod");
-    }
+    Optional<Block> block = chain.block(at);
+    return block.isPresent()
+        ? new Lookup.Found<>(
+            block.get().transactions().stream().map(Block.Entry::transaction).toList())
+        : new Lookup.Unavailable<>("round " + at + " is pruned; use an archival algod");
   }
 }

@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.bouncycastle.util.BigIntegers;
 
 /**
  * The payouts that wait in Algorand's TokenBridge ([AVM-8]). A transfer has at most one, so its ID
@@ -47,7 +46,7 @@ public record AlgorandPayouts(Claimant claimant) {
       return Optional.of(
           "only its owner, " + payout.owner() + ", may redirect the payout to another account");
     }
-    Optional<TransferBox> box = claimant.tokens().payout(boxName(payout));
+    Optional<TransferBox> box = claimant.tokens().payout(TransferBox.nameOf(payout));
     return box.isEmpty()
         ? Optional.of(GONE)
         : new ReleaseCheck(claimant, box.get()).obstacle(receiver(payout, to));
@@ -80,9 +79,9 @@ public record AlgorandPayouts(Claimant claimant) {
                         + chainLabel(chain)
                         + ": see `mallard release --list`"));
     TokenClient bridge = claimant.tokens().client();
-    String signature = "cancel(" + boxName(payout).toHex() + ")";
+    String signature = "cancel(" + TransferBox.nameOf(payout).toHex() + ")";
     claimant.chain().requireAdmin(claimant.wallet().address(), bridge.id(), signature);
-    Transaction call = bridge.cancel(claimant.signer(), boxName(payout));
+    Transaction call = bridge.cancel(claimant.signer(), TransferBox.nameOf(payout));
     Step step =
         step("cancel", payout, receiver(payout, Optional.empty()), claimant.group(List.of(call)))
             .permanent("a cancelled payout cannot be released");
@@ -103,7 +102,10 @@ public record AlgorandPayouts(Claimant claimant) {
   private Work release(Payout payout, Optional<String> to) throws IOException {
     TokenClient bridge = claimant.tokens().client();
     return claimant
-        .group(List.of(bridge.release(claimant.signer(), boxName(payout), receiver(payout, to))))
+        .group(
+            List.of(
+                bridge.release(
+                    claimant.signer(), TransferBox.nameOf(payout), receiver(payout, to))))
         .then(result -> requirePaid(payout, bridge, result.transactions().getLast()));
   }
 
@@ -146,7 +148,7 @@ public record AlgorandPayouts(Claimant claimant) {
   private boolean isUnfunded(Payout payout) throws IOException {
     return claimant
         .tokens()
-        .payout(boxName(payout))
+        .payout(TransferBox.nameOf(payout))
         .filter(box -> box.state() == TransferBox.State.UNFUNDED_REFUND)
         .isPresent();
   }
@@ -157,10 +159,5 @@ public record AlgorandPayouts(Claimant claimant) {
 
   private static Address receiver(Payout payout, Optional<String> to) {
     return Address.parse(to.orElse(payout.owner()));
-  }
-
-  private static BridgeAddress boxName(Payout payout) {
-    return BridgeAddress.of(
-        BigIntegers.asUnsignedByteArray(BridgeAddress.ADDRESS_BYTES, payout.key()));
   }
 }

@@ -4,8 +4,8 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The answers and cancellations from one chain that wait for a retry or a claim ([AVM-5]). Algorand
@@ -54,11 +53,8 @@ public final class KeptEntries {
   List<LoggedEntry> find(EntryLog incoming) throws IOException {
     Set<Hash32> hashes = new HashSet<>(stack().entryHashes());
     stack.gap().ifPresent(this::noteGap);
-    BoxNames boxes =
-        chain.algod().boxNames(chain.apps().outbox().id(), Bytes.of('k'), BoxNames.LIMIT_MAX);
-    boxes.names().stream()
-        .filter(name -> name.size() == 1 + Hash32.HASH_BYTES)
-        .forEach(name -> hashes.add(Hash32.of(name.toArray(), 1)));
+    BridgeReader.Listing<Hash32> boxes = chain.reader().keptEntries();
+    hashes.addAll(boxes.keys());
     List<LoggedEntry> found = new ArrayList<>();
     if (hashes.isEmpty()) {
       return found;
@@ -116,7 +112,7 @@ public final class KeptEntries {
         && claimant.wallet().spendable() >= fee) {
       Trial trial = Trial.of(chain, claimant.wallet(), List.of(call));
       obstacle = trial.refusal();
-      fee = obstacle.isEmpty() ? trial.plan().orThrow().fee() : fee;
+      fee = obstacle.isEmpty() ? trial.fee() : fee;
     }
     return new Retry(
         name,

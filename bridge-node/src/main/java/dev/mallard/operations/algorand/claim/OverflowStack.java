@@ -1,6 +1,5 @@
 package dev.mallard.operations.algorand.claim;
 
-import dev.mallard.chain.PayloadHash;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
@@ -9,14 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The kept entries that have no box, from the top down, as far as algod has their blocks ([AVM-5]).
  *
  * @param gap why the rest of the stack cannot be read
  */
-public record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
+record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> gap) {
   static final int DEPTH_MAX = 4_096;
 
   /** The events of a deployment. */
@@ -40,7 +38,7 @@ public record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> 
         inRound.clear();
         for (AppEvent event : events.inRound(round).orElse(List.of())) {
           if (event instanceof AppEvent.Overflowed overflowed) {
-            inRound.put(hash(overflowed), overflowed);
+            inRound.put(overflowed.stackHash(), overflowed);
           }
         }
       }
@@ -58,16 +56,6 @@ public record OverflowStack(List<AppEvent.Overflowed> entries, Optional<String> 
       round = entry.belowRound();
     }
     return new OverflowStack(entries, Optional.empty());
-  }
-
-  /** Returns the stack's hash while the given entry is its top. */
-  public static Hash32 hash(AppEvent.Overflowed top) {
-    return PayloadHash.SHA_256.digest(
-        Bytes.concatenate(
-            Bytes.ofUnsignedLong(top.source().value()),
-            Bytes.wrap(top.entryHash().toBytes()),
-            Bytes.wrap(top.below().toBytes()),
-            Bytes.ofUnsignedLong(top.belowRound())));
   }
 
   List<Hash32> entryHashes() {

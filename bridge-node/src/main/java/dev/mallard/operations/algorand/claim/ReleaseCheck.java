@@ -3,15 +3,14 @@ package dev.mallard.operations.algorand.claim;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.algorand.internal.algod.Account;
-import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.Holding;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
 import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.algorand.client.AlgorandChain;
-import dev.mallard.operations.algorand.token.Assets;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -53,7 +52,7 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
   }
 
   private Optional<String> routeObstacle() throws IOException {
-    Origin origin = Assets.originOf(claimant.tokens(), claimant.chain().id(), payout.asset());
+    Origin origin = claimant.tokens().originOf(claimant.chain().id(), payout.asset());
     RouteBox route = claimant.tokens().route(origin, payout.chain()).orElseThrow();
     if (payout.state() == TransferBox.State.UNFUNDED_REFUND
         && route.available().compareTo(payout.amount()) < 0) {
@@ -70,12 +69,12 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
 
   private Optional<String> escrowObstacle() throws IOException {
     Optional<Holding> escrow =
-        algod().holding(claimant.tokens().client().address(), payout.asset());
+        reader().holding(claimant.tokens().client().address(), payout.asset());
     if (escrow.isEmpty() || escrow.get().amount().compareTo(payout.amount()) < 0) {
       return Optional.of(
           "the issuer of "
               + asset()
-              + (algod().asset(payout.asset()).isEmpty()
+              + (reader().asset(payout.asset()).isEmpty()
                   ? " has destroyed it"
                   : " has clawed back the escrow"));
     }
@@ -85,11 +84,11 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
   }
 
   private Optional<String> receiverObstacle(Address receiver) throws IOException {
-    if (Assets.isBridgeAccount(claimant.tokens(), receiver)) {
+    if (claimant.tokens().isBridgeAccount(receiver)) {
       return Optional.of("belongs to the bridge, and could never spend the tokens");
     }
     if (payout.asset() == 0) {
-      Account account = algod().account(receiver);
+      Account account = reader().account(receiver);
       BigInteger missing =
           BigInteger.valueOf(Math.max(account.minBalance(), Deposits.ACCOUNT) - account.amount());
       // The top-up must reach the minimum balance without the payout, or algod refuses it too.
@@ -98,7 +97,7 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
               "would stay below its minimum balance: send it " + AlgorandChain.ALGO.exact(missing))
           : Optional.empty();
     }
-    Optional<Holding> holding = algod().holding(receiver, payout.asset());
+    Optional<Holding> holding = reader().holding(receiver, payout.asset());
     if (holding.isEmpty()) {
       return Optional.of(
           "has not opted in to "
@@ -116,7 +115,7 @@ record ReleaseCheck(Claimant claimant, TransferBox payout) {
     return "asset " + Long.toUnsignedString(payout.asset());
   }
 
-  private Algod algod() {
-    return claimant.chain().algod();
+  private BridgeReader reader() {
+    return claimant.chain().reader();
   }
 }

@@ -5,6 +5,10 @@ import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.AlgodInventory;
+import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.CreatedApps;
+import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Group;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
@@ -90,6 +94,25 @@ public record AlgodEndpoint(
     } catch (AlgodException unknown) {
       return Optional.empty();
     }
+  }
+
+  /** Returns a reader of applications that have not been verified. */
+  public BridgeReader reader(BridgeApps apps) {
+    return new BridgeReader(algod, apps);
+  }
+
+  /** Reads the applications that an administrator has created, to find those with the settings. */
+  public CreatedApps createdBy(Address admin, AppSettings settings) throws IOException {
+    return new CreatedApps(inventory.createdBy(admin), admin, settings);
+  }
+
+  public boolean hasAsset(long id) throws IOException {
+    return algod.asset(id).isPresent();
+  }
+
+  /** Returns algod's URL for messages, without credentials. */
+  public String algodName() {
+    return algod.name();
   }
 
   public AlgorandWallet wallet(AccountKey key) throws IOException {

@@ -1,35 +1,94 @@
 package dev.mallard.operations.algorand.client;
 
+import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
+
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.algod.Block;
+import dev.mallard.chain.algorand.internal.algod.BoxScan;
+import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
+import dev.mallard.chain.algorand.internal.algod.NodeStatus;
+import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
+import dev.mallard.chain.algorand.internal.contracts.RoundReader;
 import dev.mallard.chain.algorand.internal.contracts.TokenReader;
+import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
+import dev.mallard.chain.algorand.internal.read.AlgodPool;
+import dev.mallard.chain.algorand.internal.read.BridgeState;
+import dev.mallard.chain.algorand.internal.registry.RegistryReader;
 import dev.mallard.chain.algorand.internal.transactions.Address;
+import dev.mallard.chain.algorand.internal.transactions.TransactionId;
+import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.keys.AccountKey;
+import dev.mallard.operations.family.Access;
+import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.guide.OldContracts;
+import dev.mallard.picsou.internal.limit.ReadLimit;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.stake.registry.Registry;
 import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes32;
 
-/** A deployment on Algorand, and the algod through which it is read. It holds nothing to close. */
+/**
+ * A deployment on Algorand, and the algod through which use cases read it. It holds nothing to
+ * close.
+ */
 public record AlgorandChain(AlgorandChainFile file, Algod algod) {
   /** The unit of Algorand's native token. */
   public static final Currency ALGO = new Currency("ALGO", 6);
 
+  private static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(5);
+  private static final int ROUND_ATTEMPTS_MAX = 5;
+
   /** Connects to the file's algod, and verifies the network, the programs and the chain id. */
   public static AlgorandChain connect(AlgorandChainFile file) throws IOException {
-    return connect(file, new Algod(file.rpc(), ""));
+    return unverified(file, Access.COMMAND).verified();
   }
 
-  /** Like {@link #connect(AlgorandChainFile)}, with a client that has its own time limits. */
-  public static AlgorandChain connect(AlgorandChainFile file, Algod algod) throws IOException {
-    AlgorandChain chain = new AlgorandChain(file, algod);
+  /** Creates the client that suits the access, without sending a request. */
+  public static AlgorandChain unverified(AlgorandChainFile file, Access access) {
+    return new AlgorandChain(file, client(file.rpc(), access));
+  }
+
+  /** Finds a deployment by its Inbox or StakeRegistry, on the network of the algod at the URL. */
+  public static AlgorandChain locate(RsmId id, URI url, Access access, BridgeAddress address)
+      throws IOException {
+    Algod algod = client(url, access);
+    long application =
+        ShortAddresses.applicationId(address)
+            .orElseThrow(() -> new IOException(address + " is no application's address"));
+    BridgeApps apps =
+        BridgeReader.findByMember(algod, application)
+            .orElseThrow(() ->
+                new IOException(
+                    ("application " + application + " at " + algod.name())
+                        + " is no Inbox or StakeRegistry that this release serves"));
+    return new AlgorandChain(
+        new AlgorandChainFile(id, url, algod.genesisHash(), apps, 0, ChainListing.NONE), algod);
+  }
+
+  private static Algod client(URI url, Access access) {
+    return switch (access) {
+      case COMMAND -> new Algod(url, "");
+      case THIRD_PARTIES -> new Algod(url, "", THIRD_PARTY_TIMEOUT);
+    };
+  }
+
+  /**
+   * Returns this chain, or fails unless the network, the programs and the chain id are the file's.
+   */
+  public AlgorandChain verified() throws IOException {
     try {
-      chain.verify();
+      verify();
     } catch (AlgodException.Unauthorized refused) {
       throw new IOException(
           refused.getMessage()
@@ -38,7 +97,7 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
               + ", with the same name and the ending .rpc; in node.toml, write it into chain.algod-urls",
           refused);
     }
-    return chain;
+    return this;
   }
 
   public RsmId id() {
@@ -87,7 +146,85 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
 
   /** Returns the last block's time, which is the time that applications see. */
   public Instant time() throws IOException {
-    return algod.block(algod.status().lastRound()).timestamp();
+    return timeOf(status().lastRound());
+  }
+
+  public Instant timeOf(long round) throws IOException {
+    return algod.block(round).timestamp();
+  }
+
+  /** Returns algod's URL for messages, without credentials. */
+  public String algodName() {
+    return algod.name();
+  }
+
+  public NodeStatus status() throws IOException {
+    return algod.status();
+  }
+
+  /** Returns the network's current fees and its genesis id, for estimates and descriptions. */
+  public TransactionParams params() throws IOException {
+    return algod.transactionParams();
+  }
+
+  /** Returns a block, or empty if algod has pruned it or has not reached it. */
+  public Optional<Block> block(long round) throws IOException {
+    try {
+      return Optional.of(algod.block(round));
+    } catch (AlgodException.NotFound pruned) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns an executed transaction. Algod finds it by its id for only 1,000 rounds. */
+  public Optional<ExecutedTransaction> confirmed(TransactionId id) throws IOException {
+    try {
+      PendingTransaction found = algod.pendingTransaction(id);
+      return found.confirmedRound() == 0 ? Optional.empty() : Optional.of(found.transaction());
+    } catch (AlgodException.NotFound unknown) {
+      return Optional.empty();
+    }
+  }
+
+  public boolean hasApplication(long id) throws IOException {
+    try {
+      var _ = algod.application(id);
+      return true;
+    } catch (AlgodException.NotFound absent) {
+      return false;
+    }
+  }
+
+  /** Reads the current validator set with its endpoints, as a node reads its own chain's. */
+  public Registry registry() throws IOException {
+    AlgodPool pool =
+        new AlgodPool(id(), file.genesisHash(), List.of(algod), InstantSource.system());
+    return new RegistryReader(new BridgeState(pool, apps())).read();
+  }
+
+  /** Returns a reader of the boxes after a round. Use it within {@link #inOneRound}. */
+  public RoundReader at(long round) {
+    return new RoundReader(new BoxScan(file.rpc()), apps(), round);
+  }
+
+  /** Repeats reads, which choose their round, if algod drops that round's state before they end. */
+  public <T> T inOneRound(ReadLimit.Read<T> read) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return read.run();
+      } catch (AlgodException.Rejected dropped) {
+        if (attempt == ROUND_ATTEMPTS_MAX) {
+          throw new IOException(
+              ("could not read one round of "
+                      + chainLabel(id())
+                      + " in "
+                      + ROUND_ATTEMPTS_MAX
+                      + " attempts (")
+                  + (dropped.getMessage() + "): use a faster algod, or raise its MaxAcctLookback"),
+              dropped);
+        }
+      }
+    }
   }
 
   private void verify() throws IOException {
@@ -98,7 +235,7 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
               + (": its genesis hash is " + genesisHash.toBase64String())
               + (", not " + file.genesisHash().toBase64String()));
     }
-    if (!deployedApps().equals(Optional.of(apps()))) {
+    if (!isDeployed()) {
       throw new IOException(
           ("the applications of " + file.label() + " are not one complete deployment")
               + " that this release serves: check their ids, that algod is in sync, and that no newer release deployed them");
@@ -111,11 +248,11 @@ public record AlgorandChain(AlgorandChainFile file, Algod algod) {
     }
   }
 
-  private Optional<BridgeApps> deployedApps() throws AlgodException {
+  private boolean isDeployed() throws AlgodException {
     try {
-      return BridgeReader.find(algod, apps().outbox().id());
+      return reader().isComplete();
     } catch (AlgodException.NotFound absent) {
-      return Optional.empty();
+      return false;
     }
   }
 }

@@ -3,9 +3,7 @@ package dev.mallard.operations.algorand.client;
 import dev.mallard.chain.algorand.AlgorandNotation;
 import dev.mallard.chain.algorand.AlgorandOptions;
 import dev.mallard.chain.algorand.AlgorandProvider;
-import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
-import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.http.TokenUrl;
 import dev.mallard.config.ChainFileVersion;
@@ -18,7 +16,6 @@ import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -98,25 +95,6 @@ public record AlgorandChainFile(
         BridgeApps.of(options.outbox(), options.inbox(), options.registry()),
         options.deploymentRound(),
         ChainListing.NONE);
-  }
-
-  /** Finds a deployment by its Inbox or StakeRegistry, on the network of the algod at the URL. */
-  public static AlgorandChainFile locate(RsmId id, URI url, Algod algod, BridgeAddress address)
-      throws IOException {
-    long application =
-        ShortAddresses.applicationId(address)
-            .orElseThrow(() -> new IOException(address + " is no application's address"));
-    Optional<Long> outbox = algod.application(application).uint64("outbox");
-    Optional<BridgeApps> found =
-        outbox.isEmpty() ? Optional.empty() : BridgeReader.find(algod, outbox.get());
-    BridgeApps apps =
-        found
-            .filter(all -> all.contains(application))
-            .orElseThrow(() ->
-                new IOException(
-                    ("application " + application + " at " + algod.name())
-                        + " is no Inbox or StakeRegistry that this release serves"));
-    return new AlgorandChainFile(id, url, algod.genesisHash(), apps, 0, ChainListing.NONE);
   }
 
   /** Parses the keys of a chain file, and records all errors in {@code fields}. */

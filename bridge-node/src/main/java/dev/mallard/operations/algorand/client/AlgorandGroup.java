@@ -4,10 +4,7 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
-import dev.mallard.chain.algorand.internal.plan.BridgeCaller;
-import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
-import dev.mallard.chain.algorand.internal.transactions.Signer;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.TransactionId;
 import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
@@ -157,14 +154,8 @@ public record AlgorandGroup(AlgorandWallet from, Optional<BridgeApps> apps, Cont
     }
 
     private Ready complete(List<Transaction> calls, TransactionParams params) throws IOException {
-      Signer payer = planned.from().signer();
-      GroupPlanner planner =
-          planned
-              .apps()
-              .map(apps -> new BridgeCaller(algod, apps).planner(payer))
-              .orElseGet(() -> new GroupPlanner(algod, payer));
       try {
-        return planner.build(calls, params).orThrow();
+        return planned.from().planner(planned.apps()).build(calls, params).orThrow();
       } catch (AlgodException.Rejected refused) {
         throw explain(refused);
       }

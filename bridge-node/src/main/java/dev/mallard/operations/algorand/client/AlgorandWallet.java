@@ -5,6 +5,8 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
+import dev.mallard.chain.algorand.internal.plan.BridgeCaller;
+import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.plan.Plan.Ready;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Ed25519Signer;
@@ -103,7 +105,7 @@ public record AlgorandWallet(
     if (!isExported()) {
       return this;
     }
-    Address authorizer = algod.account(address()).rekeyedTo().orElse(address());
+    Address authorizer = account().rekeyedTo().orElse(address());
     return new AlgorandWallet(
         algod, genesisHash, new KeylessSigner(authorizer).signingFor(address()));
   }
@@ -117,12 +119,25 @@ public record AlgorandWallet(
     return signer.address();
   }
 
+  /** Reads the account's balance and its authorizer. */
+  public Account account() throws IOException {
+    return algod.account(address());
+  }
+
+  /**
+   * Returns the planner of this account's groups. Only calls of the bridge can get filler calls.
+   */
+  GroupPlanner planner(Optional<BridgeApps> apps) {
+    return apps.map(called -> new BridgeCaller(algod, called).planner(signer))
+        .orElseGet(() -> new GroupPlanner(algod, signer));
+  }
+
   /**
    * Returns the microALGO that the account has above its minimum balance. Fails if the key cannot
    * sign for it, so that a plan fails before it is shown.
    */
   public long spendable() throws IOException {
-    Account state = algod.account(address());
+    Account state = account();
     Optional<String> obstacle = signingObstacle(state);
     if (obstacle.isPresent()) {
       throw new IOException(obstacle.get());

@@ -2,7 +2,6 @@ package dev.mallard.operations.algorand.client;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
@@ -142,7 +141,7 @@ public record EventSearch(AlgorandChain chain) {
 
   /** Returns the events of a round, or empty if its block is pruned. */
   public Optional<List<AppEvent>> inRound(long round) throws IOException {
-    return block(round).map(this::eventsIn);
+    return chain.block(round).map(this::eventsIn);
   }
 
   private List<AppEvent> eventsIn(Block block) {
@@ -169,7 +168,7 @@ public record EventSearch(AlgorandChain chain) {
   private BlockSearch search() throws IOException {
     return new BlockSearch(
         chain.id(),
-        this::block,
+        chain::block,
         chain.file().deploymentBlock(),
         chain.algod().status().lastRound(),
         InstantSource.system());
@@ -201,15 +200,7 @@ public record EventSearch(AlgorandChain chain) {
   /** Searches forwards from a round, and returns the first block's match. */
   public <T> Lookup<T> from(long round, Function<Block, Optional<T>> match) throws IOException {
     long last = chain.algod().status().lastRound();
-    return new BlockSearch(chain.id(), this::block, round, last, InstantSource.system())
+    return new BlockSearch(chain.id(), chain::block, round, last, InstantSource.system())
         .find(Optional.of(Instant.EPOCH), match);
-  }
-
-  private Optional<Block> block(long round) throws IOException {
-    try {
-      return Optional.of(chain.algod().block(round));
-    } catch (AlgodException.NotFound pruned) {
-      return Optional.empty();
-    }
   }
 }

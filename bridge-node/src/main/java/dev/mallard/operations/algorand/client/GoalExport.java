@@ -1,7 +1,6 @@
 package dev.mallard.operations.algorand.client;
 
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
-import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Group;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
@@ -48,8 +47,7 @@ record GoalExport(AlgorandTransactions port, AlgorandWallet wallet)
     // The lease also excludes a file from another machine, in shared rounds.
     payment.ifPresent(name ->
         members.set(
-            unsigned.main(),
-            members.get(unsigned.main()).withLease(Sha512t256.hash("Mallard export " + name))));
+            unsigned.main(), members.get(unsigned.main()).withLease("Mallard export " + name)));
     long now = unsigned.group().params().firstValid();
     Group group = new Group(members, window(unsigned.group().params(), request));
     long first = group.params().firstValid();

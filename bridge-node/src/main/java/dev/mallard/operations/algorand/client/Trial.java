@@ -41,6 +41,18 @@ public record Trial(
         : Optional.empty();
   }
 
+  /** Returns the group's fee in microALGO, and fails if the calls do. */
+  public long fee() throws IOException {
+    return plan.orThrow().fee();
+  }
+
+  /**
+   * Returns whether the calls pass, but cost more than that many transactions without congestion.
+   */
+  public boolean exceeds(long transactions) {
+    return plan instanceof Plan.Ready ready && ready.usageFee() > transactions * params.minFee();
+  }
+
   /** Returns the simulated group, or fails with the reason why the calls fail. */
   public AlgorandGroup group() throws IOException {
     Optional<String> refusal = refusal();

@@ -1,4 +1,7 @@
-/** Algorand chain files, and clients that read a deployment and send transactions to it. */
+/**
+ * Algorand's chain files, and the adapter through which use cases reach algod. It opens endpoints,
+ * probes networks, searches blocks, and simulates, signs and sends groups.
+ */
 @NullMarked
 package dev.mallard.operations.algorand.client;
 

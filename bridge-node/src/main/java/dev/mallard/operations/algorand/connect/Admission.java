@@ -1,6 +1,5 @@
 package dev.mallard.operations.algorand.connect;
 
-import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.model.Bond;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
@@ -21,15 +20,14 @@ import dev.mallard.stake.registry.Endpoint;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Plans an Algorand network's first epoch. Only keys that the administrator admits take part, so a
@@ -37,7 +35,6 @@ import org.apache.tuweni.bytes.Bytes;
  */
 public record Admission(AlgorandChain chain) {
   private static final int BONDS_MAX = 10_000;
-  private static final int PAGE_NAMES = 1_000;
 
   /** How many keys one group admits. The rest of the group is left for references and budget. */
   private static final int GROUP_KEYS = 8;
@@ -151,43 +148,27 @@ public record Admission(AlgorandChain chain) {
     BridgeReader reader = chain.reader();
     Set<BridgeAddress> keys = new TreeSet<>(named);
     reader.candidates().ifPresent(listed -> listed.value().forEach(row -> keys.add(row.key())));
+    return bonds(keys);
+  }
+
+  private Map<BridgeAddress, Bond> bonds(Collection<BridgeAddress> keys) throws IOException {
     Map<BridgeAddress, Bond> bonds = new LinkedHashMap<>();
     for (BridgeAddress key : keys) {
-      reader.bond(key).ifPresent(bond -> bonds.put(key, bond.value()));
+      chain.reader().bond(key).ifPresent(bond -> bonds.put(key, bond.value()));
     }
     return bonds;
   }
 
   private Map<BridgeAddress, Bond> allBonds() throws IOException {
 
-    Map<BridgeAddress, Bond> bonds = new LinkedHashMap<>();
-    Bytes after = Bytes.EMPTY;
-    int read = 0;
-    while (read < BONDS_MAX) {
-      BoxNames page =
-          chain
-              .algod()
-              .boxNames(
-                  chain.apps().registry().id(),
-                  Bytes.of('b'),
-                  after,
-                  PAGE_NAMES,
-                  OptionalLong.empty());
-      for (Bytes name : page.names()) {
-        if (name.size() == 1 + BridgeAddress.ADDRESS_BYTES) {
-          BridgeAddress key = BridgeAddress.of(name.toArray(), 1);
-          chain.reader().bond(key).ifPresent(bond -> bonds.put(key, bond.value()));
-        }
-      }
-      if (!page.hasMore()) {
-        return bonds;
-      }
-      after = page.names().getLast();
-      read += page.names().size();
-    }
-    throw new IOException(
-        ("more than " + BONDS_MAX + " keys have registered on " + chain.file().label())
-            + ", too many to review: name the validators with --admit");
+    return bonds(
+        chain
+            .reader()
+            .bondedKeys(BONDS_MAX)
+            .orElseThrow(() ->
+                new IOException(
+                    ("more than " + BONDS_MAX + " keys have registered on " + chain.file().label())
+                        + ", too many to review: name the validators with --admit")));
   }
 
   private boolean hasEpoch() throws IOException {

@@ -9,7 +9,6 @@ import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.contracts.model.Page;
 import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
 import dev.mallard.chain.algorand.internal.contracts.model.StoredTable;
-import dev.mallard.chain.algorand.internal.send.Executions;
 import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
@@ -104,7 +103,7 @@ public final class AlgorandDelivery {
   }
 
   private static long cost(List<OutboxEntry> entries) {
-    return MIN_FEE * entries.stream().mapToLong(Executions::transactionsMax).sum();
+    return MIN_FEE * entries.stream().mapToLong(InboxClient::transactionsMax).sum();
   }
 
   /** Plans the next part of the delivery, given the last index that has been tried. */

@@ -7,9 +7,7 @@ import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
-import dev.mallard.chain.algorand.internal.plan.Plan;
-import dev.mallard.chain.algorand.internal.send.Executions;
-import dev.mallard.chain.algorand.internal.send.GroupSender;
+import dev.mallard.chain.algorand.internal.transactions.Fees;
 import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
@@ -123,9 +121,8 @@ final class EntrySettlement {
                         .execute(payer.signer(), source, submitter(), entry, pageHashes))
                 .toList());
     boolean isTarget = entries.size() == 1 && entries.getFirst().index() == target.index();
-    long feeMax =
-        entries.stream().mapToLong(Executions::transactionsMax).sum() * trial.params().minFee();
-    return !isTarget && trial.plan() instanceof Plan.Ready ready && ready.usageFee() > feeMax
+    long paidFor = entries.stream().mapToLong(InboxClient::transactionsMax).sum();
+    return !isTarget && trial.exceeds(paidFor)
         ? ifRefused.apply("it needs more transactions than its gas limit pays for")
         : attempt(trial, Work.none(), ifRefused);
   }
@@ -167,7 +164,7 @@ final class EntrySettlement {
         };
     // A low balance or a congested pool can refuse an execution, and still allow this smaller
     // group.
-    return payer.spendable() < GroupSender.GROUP_FEE_MAX || trial.params().feePerByte() > 0
+    return payer.spendable() < Fees.GROUP_MAX || trial.params().feePerByte() > 0
         ? leave.apply(
             failure + "; giving it up needs 0.3 ALGO to spare, and a pool without congestion")
         : attempt(trial, Work.none(), leave);

@@ -41,7 +41,7 @@ public record AlgorandTarget(AlgodEndpoint node, DeployRequest request, Feedback
     }
     for (BridgeAddress token : request.tokens()) {
       long asset = ShortAddresses.applicationId(token).orElseThrow();
-      if (node.algod().asset(asset).isEmpty()) {
+      if (!node.hasAsset(asset)) {
         throw new IOException(
             "--token " + asset + " is no asset of this network. Nothing was sent");
       }

@@ -3,22 +3,16 @@ package dev.mallard.operations.algorand.deploy;
 import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 
 import dev.mallard.chain.algorand.AlgorandProvider;
-import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
-import dev.mallard.chain.algorand.internal.algod.Application;
-import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.CreatedApps;
 import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.contracts.model.CompiledApp;
 import dev.mallard.chain.algorand.internal.contracts.model.Generation;
-import dev.mallard.chain.algorand.internal.plan.BridgeCaller;
-import dev.mallard.chain.algorand.internal.plan.GroupPlanner;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Signer;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
-import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
 import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.chain.algorand.internal.transactions.calls.OutboxClient;
 import dev.mallard.chain.algorand.internal.transactions.calls.RegistryClient;
@@ -28,6 +22,7 @@ import dev.mallard.operations.algorand.client.AlgodEndpoint;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
+import dev.mallard.operations.algorand.client.LeasedGroup;
 import dev.mallard.operations.family.chain.ChainFileReader;
 import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.operations.family.model.Plan;
@@ -46,7 +41,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.regex.Pattern;
 
 /**
  * Creates and links the four applications. It can be interrupted at any instant.
@@ -115,45 +109,19 @@ public final class AppDeployment {
       throws IOException {
     if (!file.genesisHash().equals(node.genesisHash())) {
       throw new IOException(
-          (path + " describes chain " + file.id() + ", and " + node.algod().name())
+          (path + " describes chain " + file.id() + ", and " + node.algodName())
               + (" serves another network, " + node.network() + ": name another file"));
     }
-    if (!belongTogether(node.algod(), file)) {
+    if (!node.reader(file.apps()).isDeploymentOf(file.id())) {
       throw new IOException(
           ("the applications in " + path + " are not one deployment that this release serves")
               + (" with the chain id " + file.id() + ": name another file"));
     }
-    return new BridgeReader(node.algod(), file.apps()).globals().settings();
-  }
-
-  private static boolean belongTogether(Algod algod, AlgorandChainFile file) throws IOException {
-    BridgeApps apps = file.apps();
-    try {
-      Application outbox = algod.application(apps.outbox().id());
-      if (Generation.of(outbox).isEmpty()
-          || !outbox.uint64("chain").equals(Optional.of(file.id().value()))) {
-        return false;
-      }
-      if (CreatedApps.isLinked(outbox)) {
-        return BridgeReader.find(algod, apps.outbox().id()).equals(Optional.of(apps));
-      }
-      for (long id : List.of(apps.inbox().id(), apps.registry().id())) {
-        Application app = algod.application(id);
-        // Any account can create an application that names this Outbox.
-        if (!apps.programs(outbox).apply(id).orElseThrow().matches(app)
-            || !app.creator().equals(outbox.creator())
-            || !app.uint64("outbox").equals(Optional.of(apps.outbox().id()))) {
-          return false;
-        }
-      }
-      return apps.inbox().id() != apps.registry().id();
-    } catch (AlgodException.NotFound absent) {
-      return false;
-    }
+    return node.reader(file.apps()).globals().settings();
   }
 
   CreatedApps created() throws IOException {
-    return new CreatedApps(node.inventory().createdBy(admin.address()), admin.address(), settings);
+    return node.createdBy(admin.address(), settings);
   }
 
   /** Plans a deployment that has no chain file yet, given the applications that exist so far. */
@@ -208,8 +176,9 @@ public final class AppDeployment {
 
   /** Plans the rest of a deployment whose chain file exists. */
   Plan planCompletion(BridgeApps apps) throws IOException {
-    BridgeReader.Globals globals = new BridgeReader(node.algod(), apps).globals();
-    boolean isUnfinished = !isLinked(apps);
+    BridgeReader reader = node.reader(apps);
+    BridgeReader.Globals globals = reader.globals();
+    boolean isUnfinished = !reader.isComplete();
     Optional<OldContracts> old = AlgorandChain.oldContracts(globals);
     if (isUnfinished && old.isPresent()) {
       throw new IOException(
@@ -225,7 +194,7 @@ public final class AppDeployment {
               + present);
     }
     return wallet.plan(
-        settings.chain().toString(), List.of(linking(() -> isLinked(apps), () -> link(apps))));
+        settings.chain().toString(), List.of(linking(reader::isComplete, () -> link(apps))));
   }
 
   /** Reads the applications again, and fails if a concurrent run has overtaken this one. */
@@ -266,9 +235,7 @@ public final class AppDeployment {
         List.of(call.apply(PLACEHOLDERS.outbox().id())),
         0,
         isDone,
-        () ->
-            new LeasedGroup(node, wallet)
-                .complete(step, isDone, new GroupPlanner(node.algod(), admin), calls));
+        () -> new LeasedGroup(node, wallet, Optional.empty()).complete(step, isDone, calls));
   }
 
   private Step linking(Step.Check isDone, Work.Planning planning) throws IOException {
@@ -281,21 +248,14 @@ public final class AppDeployment {
   }
 
   private Work link(BridgeApps apps) throws IOException {
-    BridgeReader reader = new BridgeReader(node.algod(), apps);
+    BridgeReader reader = node.reader(apps);
     long tokenBridge =
         created().tokenBridgeOf(apps.outbox().id()).orElseThrow(AppDeployment::lagging);
-    return new LeasedGroup(node, wallet)
+    return new LeasedGroup(node, wallet, Optional.of(apps))
         .complete(
             "link " + apps.outbox().id(),
-            () -> isLinked(apps),
-            new BridgeCaller(node.algod(), apps).planner(admin),
-            () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()))
-        .orElse(failure -> {
-          throw failure instanceof AlgodException.Rejected
-              ? new AlgodException.Rejected(
-                  apps.explain(node.algod(), String.valueOf(failure.getMessage())))
-              : failure;
-        });
+            reader::isComplete,
+            () -> linkCalls(apps, tokenBridge, reader.registryState().isPresent()));
   }
 
   /** Any account can initialize the StakeRegistry, and a second initialization fails. */
@@ -307,10 +267,6 @@ public final class AppDeployment {
       calls.addAll(apps.registry().initialize(admin, settings.rules()));
     }
     return calls;
-  }
-
-  private boolean isLinked(BridgeApps apps) throws IOException {
-    return BridgeReader.find(node.algod(), apps.outbox().id()).equals(Optional.of(apps));
   }
 
   private Step step(
@@ -342,74 +298,5 @@ public final class AppDeployment {
   private static IOException lagging() {
     return new IOException(
         "algod does not list the new applications yet; repeat the command to resume");
-  }
-
-  /**
-   * Plans a step's group so that it takes effect once, even if the group of a killed or concurrent
-   * run is still in a pool.
-   *
-   * <p>All groups of a step have the same lease, and expire at the next multiple of 1,000 rounds.
-   * Two groups with the same expiry exclude each other by the lease. A group with an earlier expiry
-   * is already in a block or has expired when this class checks whether the step is done.
-   */
-  record LeasedGroup(AlgodEndpoint node, AlgorandWallet admin) {
-    private static final int ATTEMPTS = 10;
-
-    /** Matches the refusals of a group that has a competitor, or has expired. */
-    private static final Pattern TEMPORARY =
-        Pattern.compile("overlapping lease|already in ledger|txn dead|group expired");
-
-    /** Builds a step's calls from the current state. */
-    @FunctionalInterface
-    interface Calls {
-      List<Transaction> build() throws IOException;
-    }
-
-    static TransactionParams aligned(TransactionParams params) {
-      int period = TransactionParams.LIFETIME_MAX;
-      return params.validFor(period - Math.floorMod(params.firstValid(), period));
-    }
-
-    /**
-     * Returns the work after which the step is done.
-     *
-     * @param step a text that is equal in all runs that take this step, from which the lease is
-     *     derived
-     */
-    Work complete(String step, Step.Check isDone, GroupPlanner planner, Calls calls)
-        throws IOException {
-      return attempt(1, step, isDone, planner, calls);
-    }
-
-    private Work attempt(
-        int attempt, String step, Step.Check isDone, GroupPlanner planner, Calls calls)
-        throws IOException {
-      // The state must be read after the round.
-      TransactionParams params = aligned(node.params());
-      if (isDone.holds()) {
-        return Work.none();
-      }
-      List<Transaction> group = new ArrayList<>(calls.build());
-      group.set(0, group.getFirst().withLease(Sha512t256.hash("Mallard deploy " + step)));
-      return Work.later(
-              () -> admin.simulated(Optional.empty(), planner.build(group, params).orThrow()))
-          .orElse(failure -> {
-            boolean isRefused = failure instanceof AlgodException.Rejected;
-            if (isRefused && isDone.holds()) {
-              return Work.none();
-            }
-            boolean isTemporary =
-                isRefused
-                    ? TEMPORARY.matcher(String.valueOf(failure.getMessage())).find()
-                    : failure instanceof AlgodException.NotFound;
-            if (!isTemporary || attempt == ATTEMPTS) {
-              throw failure;
-            }
-            if (isRefused) {
-              node.algod().waitForBlockAfter(params.firstValid());
-            }
-            return attempt(attempt + 1, step, isDone, planner, calls);
-          });
-    }
   }
 }

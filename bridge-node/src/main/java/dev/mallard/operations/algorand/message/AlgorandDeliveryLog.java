@@ -6,15 +6,12 @@ import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.abi.AbiValues;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
+import dev.mallard.chain.algorand.internal.contracts.InboxCalls;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
-import dev.mallard.chain.algorand.internal.contracts.model.EntryHeader;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
-import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.family.model.stream.DeliveryLog;
 import dev.mallard.stake.BridgeAddress;
@@ -26,7 +23,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * Reads deliveries from past blocks. A call of {@code accept} holds the hashes of its entries, and
@@ -39,15 +35,6 @@ public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements 
   /** How many epochs before the current one a certificate is tried with. */
   private static final int EPOCHS_MAX = 100_000;
 
-  // These are positions in the arguments of accept.
-  private static final int FIRST_INDEX = 1;
-  private static final int ENTRY_HASHES = 2;
-  private static final int BUNDLE_HEADER = 4;
-
-  // These are positions in the arguments of execute and give_up.
-  private static final int HEADER = 3;
-  private static final int PAYLOAD = 5;
-
   @Override
   public Page endingAt(long block) throws IOException {
     long deployed = chain.file().deploymentBlock();
@@ -56,13 +43,16 @@ public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements 
     long round = block;
     try {
       for (; round >= deployed && round > block - PAGE_BLOCKS; round--) {
-        Page older = decode(chain.algod().block(round));
+        Optional<Block> found = chain.block(round);
+        if (found.isEmpty()) {
+          if (round == block) {
+            throw lacks(round);
+          }
+          break;
+        }
+        Page older = decode(found.get());
         deliveries.addAll(0, older.deliveries());
         settled.addAll(older.settled());
-      }
-    } catch (AlgodException.NotFound pruned) {
-      if (round == block) {
-        throw lacks(round);
       }
     } catch (IllegalArgumentException malformed) {
       throw new IOException("block " + round + " has a malformed call of the Inbox", malformed);
@@ -95,24 +85,18 @@ public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements 
 
   /** Returns empty if the entry was given up without its payload ([AVM-4]). */
   private static Optional<OutboxEntry> shownEntry(ExecutedTransaction call, long index) {
-    return InboxClient.EXECUTE
-        .decodeArguments(call.arguments())
-        .or(() -> InboxClient.GIVE_UP.decodeArguments(call.arguments()))
-        .flatMap(shown -> EntryHeader.of(shown.tuple(HEADER)).entry(index, shown.bytes(PAYLOAD)));
+    return InboxCalls.settled(call.arguments())
+        .flatMap(shown -> shown.header().entry(index, shown.payload()));
   }
 
   @Override
   public Contents contents(Logged delivery) throws IOException {
     long round = delivery.block().number();
-    Block block;
-    try {
-      block = chain.algod().block(round);
-    } catch (AlgodException.NotFound pruned) {
-      throw lacks(round);
-    }
-    if (!reference(block).equals(delivery.block())) {
-      throw lacks(round);
-    }
+    Block block =
+        chain
+            .block(round)
+            .filter(found -> reference(found).equals(delivery.block()))
+            .orElseThrow(() -> lacks(round));
     try {
       return contents(delivery, block.transactions());
     } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
@@ -122,20 +106,13 @@ public record AlgorandDeliveryLog(AlgorandChain chain, RsmId source) implements 
 
   private Contents contents(Logged delivery, List<Block.Entry> calls) throws IOException {
     int position = (int) delivery.position();
-    AbiValues accept =
-        InboxClient.ACCEPT
-            .decodeArguments(calls.get(position).transaction().arguments())
+    InboxCalls.Acceptance accept =
+        InboxCalls.accepted(calls.get(position).transaction().arguments())
             .orElseThrow(
                 () -> new IllegalArgumentException("another method has logged a delivery"));
-    byte[] packed = accept.bytes(ENTRY_HASHES).toArray();
-    // The call may begin with entries that were already accepted ([DLV-3]).
-    List<Hash32> hashes =
-        LongStream.rangeClosed(delivery.first(), delivery.last())
-            .mapToObj(index ->
-                Hash32.of(packed, (int) (index - accept.uint64(FIRST_INDEX)) * Hash32.HASH_BYTES))
-            .toList();
-    Hash32 signed = Hash32.of(calls.get(position - 1).transaction().arguments().get(1).toArray());
-    return new Contents(epoch(delivery, accept.hash(BUNDLE_HEADER), signed), List.of(), hashes);
+    List<Hash32> hashes = accept.hashes(delivery.first(), delivery.last());
+    Hash32 signed = InboxCalls.signedDigest(calls.get(position - 1).transaction().arguments());
+    return new Contents(epoch(delivery, accept.bundleHeader(), signed), List.of(), hashes);
   }
 
   /**

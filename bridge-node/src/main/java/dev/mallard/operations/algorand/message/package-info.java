@@ -1,4 +1,4 @@
-/** Finds messages in Algorand's blocks, and among the Inbox's pending entries. */
+/** Reads the Inbox's past deliveries and its pending entries. */
 @NullMarked
 package dev.mallard.operations.algorand.message;
 

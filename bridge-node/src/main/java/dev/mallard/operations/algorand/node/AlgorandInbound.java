@@ -11,7 +11,6 @@ import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.operations.algorand.client.AlgorandChain;
-import dev.mallard.operations.algorand.token.Assets;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.guide.StreamWarning;
@@ -141,8 +140,7 @@ public record AlgorandInbound(AssetRoute route) {
           chainTitle(transfer.to()) + " cannot pay a 20-byte address or an application id.",
           "Name the recipient by its Algorand address of 58 characters.");
     }
-    if (recipient.get().equals(Address.ZERO)
-        || Assets.isBridgeAccount(route.reader(), recipient.get())) {
+    if (recipient.get().equals(Address.ZERO) || route.reader().isBridgeAccount(recipient.get())) {
       return refused(
           QuoteCode.RECIPIENT_NOT_ALLOWED,
           recipient.get() + " is the zero address or an account of the bridge.",

@@ -11,7 +11,6 @@ import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
 import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.model.TokenId;
-import dev.mallard.operations.algorand.token.Assets;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.IoFuture;
 import dev.mallard.operations.family.model.guide.Quote;
@@ -46,7 +45,7 @@ public record AlgorandOutbound(AssetRoute route) {
         isPaused(),
         /* isRecipientContract= */ IoFuture.start(() ->
             AssetRoute.addressOf(transfer.recipient())
-                .filter(account -> Assets.isBridgeAccount(route.reader(), account))
+                .filter(account -> route.reader().isBridgeAccount(account))
                 .isPresent()),
         trust,
         IoFuture.start(() -> cost(transfer, accountBytes)));

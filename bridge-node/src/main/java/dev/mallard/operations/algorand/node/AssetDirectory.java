@@ -41,11 +41,11 @@ public final class AssetDirectory {
   }
 
   /** Reads new registrations, and returns all that are known. */
-  public synchronized TokenListing refresh(TokenReader reader, TokenBridgePort port)
-      throws IOException {
+  public synchronized TokenListing refresh(
+      AlgorandChain chain, TokenReader reader, TokenBridgePort port) throws IOException {
     bridge = Optional.of(Long.toUnsignedString(reader.client().id()));
     if (genesisId.isEmpty()) {
-      genesisId = Optional.of(reader.deployment().algod().transactionParams().genesisId());
+      genesisId = Optional.of(chain.params().genesisId());
     }
     List<Origin> added =
         reader.origins().stream().filter(origin -> !tokens.containsKey(origin)).toList();

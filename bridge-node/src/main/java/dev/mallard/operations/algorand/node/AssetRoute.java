@@ -44,12 +44,12 @@ public record AssetRoute(
   }
 
   Account account(Address address) throws IOException {
-    return reader.deployment().algod().account(address);
+    return reader.deployment().account(address);
   }
 
   /** Returns an account's holding of the asset, or empty if it has not opted in. */
   Optional<Holding> holding(Address account) throws IOException {
-    return reader.deployment().algod().holding(account, token.asset());
+    return reader.deployment().holding(account, token.asset());
   }
 
   /** Returns the TokenBridge's holding of the asset. */
@@ -76,8 +76,7 @@ public record AssetRoute(
     if (token.isEmpty() || peer.isEmpty() || state.isEmpty()) {
       return Optional.empty();
     }
-    long id = token.get().asset();
-    Optional<Asset> asset = id == 0 ? Optional.empty() : access.chain().algod().asset(id);
+    Optional<Asset> asset = tokens.deployment().asset(token.get().asset());
     return Optional.of(
         new AssetRoute(tokens, origin, token.get(), asset, route.get(), peer.get(), state.get()));
   }

@@ -51,7 +51,7 @@ public final class ConnectionReader {
   /** Returns the timestamp of that round or a later one. Each block is downloaded at most once. */
   private Instant timeFrom(long round) throws IOException {
     if (head.round() < round) {
-      head = new Head(round, chain.algod().block(round).timestamp());
+      head = new Head(round, chain.timeOf(round));
     }
     return head.time();
   }

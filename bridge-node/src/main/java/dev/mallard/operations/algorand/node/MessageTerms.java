@@ -4,7 +4,6 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.algorand.AlgorandNotation;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
 import dev.mallard.chain.algorand.internal.contracts.model.StreamBox;
@@ -59,7 +58,7 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
         payer.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                BigInteger.valueOf(source.chain().algod().account(payer.get()).spendable()));
+                BigInteger.valueOf(source.chain().reader().account(payer.get()).spendable()));
     return new MessageTerms(message, state.get()).sending(spendable);
   }
 
@@ -86,12 +85,7 @@ public record MessageTerms(QuoteRequest.OfMessage message, ConnectionState state
     if (chain.apps().contains(id)) {
       return Recipient.PART_OF_BRIDGE;
     }
-    try {
-      var _ = chain.algod().application(id);
-      return Recipient.APPLICATION;
-    } catch (AlgodException.NotFound absent) {
-      return Recipient.NO_APPLICATION;
-    }
+    return chain.hasApplication(id) ? Recipient.APPLICATION : Recipient.NO_APPLICATION;
   }
 
   /** Quotes the message from Algorand, for a sender that can spend the given microALGO. */

@@ -3,9 +3,7 @@ package dev.mallard.operations.algorand.node;
 import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.OutboxEntry;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
-import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
 import dev.mallard.chain.algorand.internal.contracts.TokenEvent;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
@@ -85,13 +83,7 @@ public record MessageTransactions(AlgorandChain chain, MessageId id) {
   }
 
   private Optional<ExecutedTransaction> confirmed(Hash32 transaction) throws IOException {
-    try {
-      PendingTransaction found =
-          chain.algod().pendingTransaction(new TransactionId(Bytes32.wrap(transaction.toBytes())));
-      return found.confirmedRound() == 0 ? Optional.empty() : Optional.of(found.transaction());
-    } catch (AlgodException.NotFound unknown) {
-      return Optional.empty();
-    }
+    return chain.confirmed(new TransactionId(Bytes32.wrap(transaction.toBytes())));
   }
 
   private List<AppEvent> events(Optional<ExecutedTransaction> transaction) throws IOException {

@@ -116,7 +116,7 @@ public record AlgorandPauseSwitch(AlgorandChain chain, RsmId other) {
 
   private Step step(AlgorandWallet wallet, String description, Step.Check isDone, Transaction call)
       throws IOException {
-    long cost = TRANSACTIONS * chain.algod().transactionParams().minFee();
+    long cost = TRANSACTIONS * chain.params().minFee();
     // The state may have changed while the user read the plan.
     return new Step(
         description, cost, isDone, wallet.group(chain.apps(), List.of(call)).unless(isDone));

@@ -1,6 +1,5 @@
 package dev.mallard.operations.algorand.port;
 
-import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.contracts.TokenReader;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.algorand.audit.AlgorandSnapshot;
@@ -45,10 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The bridge's applications on an opened Algorand network, where every block is final. */
 public final class AlgorandDeployment implements Deployment {
-  public static final Duration THIRD_PARTY_TIMEOUT = Duration.ofSeconds(5);
 
-  private final AlgorandChainFile file;
-  private final Algod algod;
+  private final AlgorandChain unverified;
   private final Access access;
   private final EarlierRuns earlier;
   private final AssetDirectory assets;
@@ -61,17 +58,15 @@ public final class AlgorandDeployment implements Deployment {
   }
 
   private AlgorandDeployment(AlgorandChain connected, EarlierRuns earlier) {
-    this(connected.file(), connected.algod(), Access.COMMAND, earlier);
+    this(connected, Access.COMMAND, earlier);
     this.verified = connected;
   }
 
-  private AlgorandDeployment(
-      AlgorandChainFile file, Algod algod, Access access, EarlierRuns earlier) {
+  private AlgorandDeployment(AlgorandChain unverified, Access access, EarlierRuns earlier) {
     this.earlier = earlier;
     this.access = access;
-    this.file = file;
-    this.algod = algod;
-    this.assets = new AssetDirectory(file);
+    this.unverified = unverified;
+    this.assets = new AssetDirectory(unverified.file());
   }
 
   /** Opens a network with the client that suits the access. */
@@ -80,8 +75,7 @@ public final class AlgorandDeployment implements Deployment {
     return switch (access) {
       case COMMAND -> new AlgorandDeployment(AlgorandChain.connect(file), earlier);
       case THIRD_PARTIES ->
-          new AlgorandDeployment(
-              file, new Algod(file.rpc(), "", THIRD_PARTY_TIMEOUT), access, earlier);
+          new AlgorandDeployment(AlgorandChain.unverified(file, access), access, earlier);
     };
   }
 
@@ -89,7 +83,7 @@ public final class AlgorandDeployment implements Deployment {
   public AlgorandChain chain() throws IOException {
     AlgorandChain known = verified;
     if (known == null) {
-      known = AlgorandChain.connect(file, algod);
+      known = unverified.verified();
       verified = known;
     }
     return known;
@@ -129,7 +123,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public AlgorandChainFile file() {
-    return file;
+    return unverified.file();
   }
 
   @Override
@@ -189,7 +183,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public Duration stalledFor() throws IOException {
-    return chain().algod().status().sinceLastRound();
+    return chain().status().sinceLastRound();
   }
 
   @Override
@@ -214,7 +208,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public void requireUsable(Consumer<String> warnings) throws IOException {
-    if (chain().algod().status().isCatchingUp()) {
+    if (chain().status().isCatchingUp()) {
       throw new IOException(
           label() + ": its algod is catching up; wait until it is in sync. Nothing was sent");
     }
@@ -222,7 +216,7 @@ public final class AlgorandDeployment implements Deployment {
 
   @Override
   public void refresh() throws IOException {
-    verified = AlgorandChain.connect(file, algod);
+    verified = unverified.verified();
   }
 
   @Override

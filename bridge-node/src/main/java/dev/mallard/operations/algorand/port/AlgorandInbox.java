@@ -67,7 +67,7 @@ record AlgorandInbox(AlgorandDeployment deployment) implements InboxPort {
 
   @Override
   public GasCosts gasCosts() throws IOException {
-    return AlgorandPrices.costs(deployment.chain().algod().transactionParams().minFee());
+    return AlgorandPrices.costs(deployment.chain().params().minFee());
   }
 
   /** The Inbox keeps a set as it arrived, with the expiry that it had before the cap. */

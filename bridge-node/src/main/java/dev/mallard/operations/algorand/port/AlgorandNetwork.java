@@ -58,7 +58,7 @@ public final class AlgorandNetwork implements Network {
   @Override
   public AccountBalance balance(AccountKey key) throws IOException {
     AlgorandWallet wallet = node().wallet(key);
-    Account account = node().algod().account(wallet.address());
+    Account account = wallet.account();
     return new AccountBalance(
         BigInteger.valueOf(account.amount()),
         Optional.of(BigInteger.valueOf(account.spendable())),

@@ -128,7 +128,7 @@ record AlgorandOutboxPlanner(AlgorandDeployment deployment, AlgorandWallet walle
             chain.reader().stream(destination.id())
                 .filter(box -> box.value().price() == price)
                 .isPresent();
-    long cost = PRICE_TRANSACTIONS * chain.algod().transactionParams().minFee();
+    long cost = PRICE_TRANSACTIONS * chain.params().minFee();
     Step send = new Step(description, cost, isDone, wallet.group(chain.apps(), List.of(call)));
     return new PriceCall(
         new AlgorandChange(chain, chain.file().outbox(), wallet, send, /* needsAdmin= */ true),

@@ -3,13 +3,13 @@ package dev.mallard.operations.algorand.port;
 import static dev.mallard.operations.algorand.port.AlgorandDeployment.unsigned;
 
 import dev.mallard.chain.algorand.internal.algod.Account;
-import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.contracts.model.Bond;
 import dev.mallard.chain.algorand.internal.contracts.model.RegistryState;
 import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.chain.model.ValidatorSet;
+import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.connect.Admission;
 import dev.mallard.operations.algorand.validator.AlgorandMembership;
 import dev.mallard.operations.algorand.validator.RegistrySnapshot;
@@ -120,11 +120,11 @@ record AlgorandRegistry(AlgorandDeployment deployment) implements RegistryPort {
 
   @Override
   public KeyBalance balance(BridgeAddress key) throws IOException {
-    Algod algod = deployment.chain().algod();
-    Account account = algod.account(BridgeKeyAccount.address(key));
+    AlgorandChain chain = deployment.chain();
+    Account account = chain.reader().account(BridgeKeyAccount.address(key));
     return new KeyBalance(
         BigInteger.valueOf(account.spendable()),
         BigInteger.valueOf(account.amount() - account.spendable()),
-        account.spendable() < algod.transactionParams().minFee());
+        account.spendable() < chain.params().minFee());
   }
 }

@@ -178,7 +178,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
     Optional<Holding> unissued =
         reserve.isEmpty()
             ? Optional.empty()
-            : deployment.chain().algod().holding(reserve.get(), assetOf(token).orElseThrow());
+            : deployment.chain().reader().holding(reserve.get(), assetOf(token).orElseThrow());
     BigInteger issued =
         asset.total().subtract(unissued.map(Holding::amount).orElse(BigInteger.ZERO));
     return new TokenInspection(
@@ -201,7 +201,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
    */
   private Optional<Asset> asset(BridgeAddress token) throws IOException {
     long id = assetOf(token).orElse(0);
-    return id == 0 ? Optional.empty() : deployment.chain().algod().asset(id);
+    return id == 0 ? Optional.empty() : deployment.chain().reader().asset(id);
   }
 
   @Override
@@ -249,7 +249,7 @@ record AlgorandTokenBridge(AlgorandDeployment deployment) implements TokenBridge
   public TokenListing listTokens() {
     AssetDirectory assets = deployment.assets();
     try {
-      return assets.refresh(deployment.tokens(), this);
+      return assets.refresh(deployment.chain(), deployment.tokens(), this);
     } catch (IOException unreachable) {
       return assets.listing(/* isComplete= */ false);
     }

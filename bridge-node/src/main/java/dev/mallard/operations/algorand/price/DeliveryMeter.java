@@ -1,16 +1,14 @@
 package dev.mallard.operations.algorand.price;
 
-import dev.mallard.chain.algorand.internal.abi.AbiValues;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.chain.algorand.internal.contracts.EventDecoder;
+import dev.mallard.chain.algorand.internal.contracts.InboxCalls;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.chain.algorand.internal.contracts.model.EntryHeader;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.calls.BridgeKeyAccount;
-import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.chain.ledger.NamedTable;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.connect.AlgorandPrices;
@@ -116,13 +114,15 @@ public final class DeliveryMeter {
   public DeliveryCosts measure(AlgorandChain chain, Optional<NamedTable> set, long blocks)
       throws IOException {
     Set<Address> validators = accountsOf(set);
-    long last = chain.algod().status().lastRound();
+    long last = chain.status().lastRound();
     long first = Math.max(chain.file().deploymentBlock(), last - Math.min(blocks, BLOCKS_MAX) + 1);
     for (long round = last; round >= first && !isFull(); round--) {
-      try {
-        addOlderBlock(InboxCall.in(chain.algod().block(round), chain.apps(), validators));
-      } catch (AlgodException.NotFound pruned) {
+      Optional<Block> block = chain.block(round);
+      if (block.isEmpty()) {
         break;
+      }
+      try {
+        addOlderBlock(InboxCall.in(block.get(), chain.apps(), validators));
       } catch (IllegalArgumentException malformed) {
         throw new IOException(
             "round " + round + " of " + chain.file().label() + " has a malformed call", malformed);
@@ -150,10 +150,6 @@ public final class DeliveryMeter {
     /** The CertificateVerifier's call has another sender, but the caller of accept pays for it. */
     private static final long VERIFIER_GAS = 10_000;
 
-    // These are positions in the arguments of execute and give_up.
-    private static final int HEADER = 3;
-    private static final int PAYLOAD = 5;
-
     /** Returns the calls that the given accounts made in a block, in order. */
     static List<InboxCall> in(Block block, BridgeApps apps, Set<Address> senders) {
       return block.transactions().stream()
@@ -174,11 +170,7 @@ public final class DeliveryMeter {
       long verifier =
           events.stream().anyMatch(AppEvent.Accepted.class::isInstance) ? VERIFIER_GAS : 0;
       DeliveryTotals entry =
-          InboxClient.EXECUTE
-              .decodeArguments(call.arguments())
-              .or(() -> InboxClient.GIVE_UP.decodeArguments(call.arguments()))
-              .map(InboxCall::totals)
-              .orElse(DeliveryTotals.NONE);
+          InboxCalls.settled(call.arguments()).map(InboxCall::totals).orElse(DeliveryTotals.NONE);
       return new InboxCall(
           call.sender(),
           usage / AlgorandPrices.TRANSACTIONS_PER_MILLION_GAS + verifier,
@@ -186,10 +178,10 @@ public final class DeliveryMeter {
           events);
     }
 
-    private static DeliveryTotals totals(AbiValues arguments) {
-      EntryHeader header = EntryHeader.of(arguments.tuple(HEADER));
+    private static DeliveryTotals totals(InboxCalls.ShownEntry shown) {
+      EntryHeader header = shown.header();
       return DeliveryTotals.ofEntry(
-          header.flags(), header.fee(), header.gasLimit(), arguments.bytes(PAYLOAD).size());
+          header.flags(), header.fee(), header.gasLimit(), shown.payload().size());
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.mallard.operations.algorand.role;
 
 import dev.mallard.chain.algorand.internal.algod.Account;
-import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The roles on Algorand, which the Outbox stores for all applications. */
 public record AlgorandRoles(AlgorandChain chain) implements RolePort {
@@ -47,17 +45,10 @@ public record AlgorandRoles(AlgorandChain chain) implements RolePort {
   @Override
   public Nominee inspect(AccountAddress account) throws IOException {
     Address address = Address.parse(account.text());
-    BridgeApps apps = chain.apps();
-    if (Stream.of(
-            apps.outbox().id(),
-            apps.inbox().id(),
-            apps.registry().id(),
-            apps.tokenBridge(chain.algod()))
-        .map(Address::ofApplication)
-        .anyMatch(address::equals)) {
+    if (chain.tokens().isBridgeAccount(address)) {
       return new Nominee(Evidence.UNABLE, "one of the bridge's own applications");
     }
-    Account state = chain.algod().account(address);
+    Account state = chain.reader().account(address);
     return new Nominee(
         state.spendable() > 0 ? Evidence.FUNDED : Evidence.NONE,
         ("an account with " + AlgorandAccounts.algo(state.spendable()) + " to spend")
@@ -77,7 +68,7 @@ public record AlgorandRoles(AlgorandChain chain) implements RolePort {
     Step step =
         new Step(
             "make " + to + " the " + role.title() + " of all applications",
-            chain.algod().transactionParams().minFee(),
+            chain.params().minFee(),
             () -> holder(role, chain.reader().globals()).equals(to),
             wallet.group(chain.apps(), List.of(call)));
     return new AlgorandChange(

@@ -1,8 +1,6 @@
 package dev.mallard.operations.algorand.token;
 
 import dev.mallard.chain.algorand.internal.algod.Asset;
-import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
-import dev.mallard.chain.algorand.internal.contracts.TokenReader;
 import dev.mallard.chain.algorand.internal.contracts.model.Origin;
 import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
 import dev.mallard.chain.algorand.internal.contracts.model.ShortAddresses;
@@ -11,13 +9,10 @@ import dev.mallard.chain.model.RateLimit;
 import dev.mallard.chain.model.TokenId;
 import dev.mallard.operations.family.model.transfer.LimitBucket;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /** Interprets Algorand's assets as tokens. An asset's address is its id, padded with zeros. */
 public final class Assets {
@@ -72,19 +67,5 @@ public final class Assets {
               + escrow);
     }
     return warnings;
-  }
-
-  /** Returns the token that an asset wraps, or else the asset as a token of its own chain. */
-  public static Origin originOf(TokenReader tokens, RsmId chain, long asset) throws IOException {
-    return tokens.wrappedBy(asset).orElse(Origin.ofAsset(chain, asset));
-  }
-
-  /** Returns whether an account belongs to one of the bridge's applications. */
-  public static boolean isBridgeAccount(TokenReader tokens, Address account) {
-    BridgeApps apps = tokens.deployment().apps();
-    return Stream.of(
-            apps.outbox().id(), apps.inbox().id(), apps.registry().id(), tokens.client().id())
-        .map(Address::ofApplication)
-        .anyMatch(account::equals);
   }
 }

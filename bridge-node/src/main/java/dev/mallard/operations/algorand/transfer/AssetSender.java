@@ -39,13 +39,13 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
 
     List<Transaction> calls = List.of(Transaction.optIn(wallet.signer(), asset));
     long unfunded =
-        Math.max(0, Deposits.ACCOUNT - chain.algod().account(wallet.address()).amount());
+        Math.max(0, Deposits.ACCOUNT - chain.reader().account(wallet.address()).amount());
     Step step =
         new Step(
             ("opt in to asset " + asset + (symbol.isEmpty() ? "" : " (" + symbol + ")"))
                 + (", which raises its minimum balance by " + algo(Transaction.ASSET_DEPOSIT)),
-            AlgodEndpoint.cost(calls, chain.algod().transactionParams()) + unfunded,
-            () -> asset == 0 || chain.algod().holding(wallet.address(), asset).isPresent(),
+            AlgodEndpoint.cost(calls, chain.params()) + unfunded,
+            () -> asset == 0 || chain.reader().holding(wallet.address(), asset).isPresent(),
             wallet.group(chain.apps(), calls));
     return wallet.plan(chain.id().toString(), List.of(step));
   }

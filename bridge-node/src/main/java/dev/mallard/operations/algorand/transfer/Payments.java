@@ -4,6 +4,7 @@ import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 import static dev.mallard.operations.algorand.client.AlgorandAccounts.withinSupply;
 
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
+import dev.mallard.chain.algorand.internal.contracts.TokenReader;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.Transaction;
 import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
@@ -86,7 +87,7 @@ public record Payments(AlgodEndpoint node, Optional<AlgorandChainFile> file, Net
   private boolean isTokenBridge(Address recipient) throws IOException {
     try {
       return file.isPresent()
-          && recipient.equals(Address.ofApplication(file.get().apps().tokenBridge(node.algod())));
+          && recipient.equals(TokenReader.of(node.reader(file.get().apps())).client().address());
     } catch (AlgodException.NotFound absent) {
       return false;
     }

@@ -2,10 +2,8 @@ package dev.mallard.operations.algorand.transfer;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.algorand.AlgorandNotation;
-import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Block;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
-import dev.mallard.chain.algorand.internal.algod.PendingTransaction;
 import dev.mallard.chain.algorand.internal.contracts.TokenEvent;
 import dev.mallard.chain.algorand.internal.contracts.TokenReader;
 import dev.mallard.chain.algorand.internal.contracts.model.Origin;
@@ -16,7 +14,6 @@ import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.TransactionId;
 import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.EventSearch;
-import dev.mallard.operations.algorand.token.Assets;
 import dev.mallard.operations.family.model.message.ChainLocation;
 import dev.mallard.operations.family.model.message.Lookup;
 import dev.mallard.operations.family.model.transfer.PayoutStatus;
@@ -62,7 +59,7 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
   public Lookup<List<SentTransfer>> find(String reference) throws IOException {
     // The advice names the newest round, which the search must then have covered.
     String advice =
-        (chain.file().label() + " is at round " + chain.algod().status().lastRound())
+        (chain.file().label() + " is at round " + chain.status().lastRound())
             + ", and finds a transaction id for only 1,000 rounds, but a ticket at any time";
     Optional<BridgeAddress> ticket = ticket(reference);
     Optional<List<SentTransfer>> found =
@@ -87,16 +84,11 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
   }
 
   private Optional<List<SentTransfer>> byTransaction(TransactionId id) throws IOException {
-    PendingTransaction found;
-    try {
-      found = chain.algod().pendingTransaction(id);
-    } catch (AlgodException.NotFound unknown) {
+    Optional<ExecutedTransaction> found = chain.confirmed(id);
+    if (found.isEmpty()) {
       return Optional.empty();
     }
-    if (found.confirmedRound() == 0) {
-      return Optional.empty();
-    }
-    List<SentTransfer> sent = in(id, found.transaction());
+    List<SentTransfer> sent = in(id, found.get());
     if (sent.isEmpty()) {
       // Wallets often show the id of the group's first payment, which must not pass for a failure.
       throw new IOException(
@@ -179,7 +171,7 @@ public record TransferSearch(AlgorandChain chain, TokenReader tokens) {
         .isPresent()) {
       return "until the pause ends";
     }
-    Origin origin = Assets.originOf(tokens, chain.id(), payout.asset());
+    Origin origin = tokens.originOf(chain.id(), payout.asset());
     boolean isLimited =
         tokens
             .route(origin, payout.chain())

@@ -1,4 +1,4 @@
-/** Sends and finds token transfers on Algorand. */
+/** Plans payments and token transfers on Algorand, and finds sent transfers. */
 @NullMarked
 package dev.mallard.operations.algorand.transfer;
 

@@ -3,7 +3,6 @@ package dev.mallard.operations.algorand.validator;
 import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.algorand.internal.algod.Box;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.model.Deposits;
 import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
@@ -21,7 +20,6 @@ import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The fees that the Outbox application holds for a validator of another chain ([DLV-4]). It keeps
@@ -49,14 +47,12 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
                 () -> new IOException("it is not connected to " + chainLabel(validatorChain)))
             .value();
     long shared = reader.stream(validatorChain).map(box -> box.value().shared()).orElse(0L);
-    Bytes name = Bytes.concatenate(Bytes.of('p'), Bytes.ofUnsignedLong(validatorChain.value()));
-    Bytes paidShares =
-        chain.algod().box(chain.apps().outbox().id(), name).map(Box::value).orElse(Bytes.EMPTY);
+    List<Long> paidShares = reader.paidShares(validatorChain);
     long deliveries = reader.deliveryFees(validatorChain, key);
     // The set is read last, which shows that the shares belong to it.
     StakeTable table =
         reader.trustedTable(validatorChain, source).orElseThrow(this::setChanged).table();
-    if (paidShares.size() < Long.BYTES * table.size()) {
+    if (paidShares.size() < table.size()) {
       throw new IOException("algod returned an incomplete record of the paid fees");
     }
     return fees(table, key, shared, paidShares, deliveries);
@@ -65,14 +61,14 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
   /**
    * Computes a key's fees as the application's {@code pay_validator} does.
    *
-   * @param paidShares what each row of the set was paid of the shared fees, in 8 bytes
+   * @param paidShares what each row of the set was paid of the shared fees
    */
   static EpochFees fees(
-      StakeTable table, BridgeAddress key, long shared, Bytes paidShares, long deliveries) {
+      StakeTable table, BridgeAddress key, long shared, List<Long> paidShares, long deliveries) {
     int row = table.indexOf(key).orElse(-1);
     BigInteger stake = row < 0 ? BigInteger.ZERO : table.stakeOf(row).units();
     BigInteger share = BigInteger.valueOf(shared).multiply(stake).divide(table.total().units());
-    BigInteger paid = BigInteger.valueOf(row < 0 ? 0 : paidShares.getLong(Long.BYTES * row));
+    BigInteger paid = BigInteger.valueOf(row < 0 ? 0 : paidShares.get(row));
     BigInteger unpaid = BigInteger.valueOf(deliveries);
     return new EpochFees(
         table.epoch().number(),
@@ -92,14 +88,14 @@ public record AlgorandEarnings(AlgorandChain chain, RsmId validatorChain, Bridge
 
   /** Estimates the cost of claiming one epoch's fees, in the smallest unit. */
   public static BigInteger claimCost(AlgorandChain chain) throws IOException {
-    return BigInteger.valueOf(CLAIM_TRANSACTIONS * chain.algod().transactionParams().minFee());
+    return BigInteger.valueOf(CLAIM_TRANSACTIONS * chain.params().minFee());
   }
 
   /** Plans to pay the epochs' fees to the bridge key's account, at the expense of {@code payer}. */
   public Plan planClaim(AlgorandWallet payer, List<EpochFees> epochs) throws IOException {
     Address payee = BridgeKeyAccount.address(key);
     long due = epochs.stream().mapToLong(fees -> fees.due().longValue()).sum();
-    if (chain.algod().account(payee).amount() + due < Deposits.ACCOUNT) {
+    if (chain.reader().account(payee).amount() + due < Deposits.ACCOUNT) {
       throw new IOException(
           ("account " + payee + " is empty, and cannot receive less than ")
               + algo(Deposits.ACCOUNT)

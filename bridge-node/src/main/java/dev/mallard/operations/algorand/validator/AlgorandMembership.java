@@ -4,7 +4,6 @@ import static dev.mallard.operations.algorand.client.AlgorandAccounts.algo;
 import static dev.mallard.operations.algorand.client.AlgorandAccounts.withinSupply;
 
 import dev.mallard.chain.TimedWait;
-import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.contracts.model.Bond;
 import dev.mallard.chain.algorand.internal.contracts.model.Candidate;
@@ -39,7 +38,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.tuweni.bytes.Bytes;
-import org.apache.tuweni.bytes.Bytes32;
 
 /** Plans an owner's calls of the StakeRegistry application for one bridge key. */
 public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, BridgeAddress key)
@@ -160,14 +158,16 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
     if (missing > 0) {
       // An interrupted command's group may still be in the pool. The lease lets only one of them
       // pay.
-      Bytes32 lease =
-          Sha512t256.hash(
-              "MallardBond",
-              Bytes.ofUnsignedLong(registry().id()),
-              Bytes.wrap(key.toBytes()),
-              Bytes.ofUnsignedLong(epoch),
-              Bytes.ofUnsignedLong(before.stake()));
-      calls.set(0, calls.getFirst().withLease(lease));
+      Transaction leased =
+          calls
+              .getFirst()
+              .withLease(
+                  "MallardBond",
+                  Bytes.ofUnsignedLong(registry().id()),
+                  Bytes.wrap(key.toBytes()),
+                  Bytes.ofUnsignedLong(epoch),
+                  Bytes.ofUnsignedLong(before.stake()));
+      calls.set(0, leased);
     }
     Step step =
         resumable(
@@ -190,7 +190,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
   public Plan planFunding(BridgeAddress funded, BigInteger balance) throws IOException {
     long target = withinSupply(balance);
     Address address = BridgeKeyAccount.address(funded);
-    long missing = target - chain.algod().account(address).amount();
+    long missing = target - chain.reader().account(address).amount();
     if (missing <= 0) {
       return plan();
     }
@@ -207,7 +207,7 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
             resumable(
                 "send " + algo(missing) + " to " + address + ", which pays for deliveries",
                 missing,
-                () -> chain.algod().account(address).amount() >= target,
+                () -> chain.reader().account(address).amount() >= target,
                 Work.later(() -> fund(funded, target, missing))));
     // A running node spends the funds, so its balance does not show an earlier payment.
     return owner.history().once(funding, List.of("fund " + address));
@@ -219,14 +219,16 @@ public record AlgorandMembership(AlgorandChain chain, AlgorandWallet owner, Brid
    */
   private Work fund(BridgeAddress funded, long target, long paymentMax) throws IOException {
     Address address = BridgeKeyAccount.address(funded);
-    long balance = chain.algod().account(address).amount();
+    long balance = chain.reader().account(address).amount();
     if (balance >= target) {
       return Work.none();
     }
-    Bytes32 lease =
-        Sha512t256.hash("MallardFund", Bytes.wrap(funded.toBytes()), Bytes.ofUnsignedLong(balance));
     long payment = Math.min(paymentMax, target - balance);
-    return affordable(List.of(Transaction.pay(owner.signer(), address, payment).withLease(lease)));
+    return affordable(
+        List.of(
+            Transaction.pay(owner.signer(), address, payment)
+                .withLease(
+                    "MallardFund", Bytes.wrap(funded.toBytes()), Bytes.ofUnsignedLong(balance))));
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.mallard.operations.algorand.validator;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
-import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.contracts.model.Bond;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.apache.tuweni.bytes.Bytes;
 
 /**
  * The state of a StakeRegistry application within one epoch.
@@ -50,8 +48,6 @@ public record RegistrySnapshot(
     Map<BridgeAddress, Bond> bonds,
     boolean hasMoreBonds,
     Optional<OldContracts> oldPrograms) {
-  /** The most bonds that are read besides those of validators, candidates and the user's key. */
-  private static final int BONDS_MAX = 1_000;
 
   private static final int ATTEMPTS_MAX = 5;
 
@@ -91,7 +87,7 @@ public record RegistrySnapshot(
       throws IOException {
     BridgeReader reader = chain.reader();
     At<RegistryState> state = readState(chain);
-    long now = chain.algod().block(state.round()).timestamp().getEpochSecond();
+    long now = chain.timeOf(state.round()).getEpochSecond();
     BridgeReader.Globals globals = reader.globals();
     long confirmed = state.value().epoch();
     for (RsmId destination : globals.destinations()) {
@@ -110,10 +106,8 @@ public record RegistrySnapshot(
     Set<BridgeAddress> keys = new TreeSet<>(stakes.keySet());
     candidates.forEach(candidate -> keys.add(candidate.key()));
     own.ifPresent(keys::add);
-    BoxNames page = chain.algod().boxNames(chain.apps().registry().id(), Bytes.of('b'), BONDS_MAX);
-    page.names().stream()
-        .filter(name -> name.size() == 1 + BridgeAddress.ADDRESS_BYTES)
-        .forEach(name -> keys.add(BridgeAddress.of(name.toArray(), 1)));
+    BridgeReader.Listing<BridgeAddress> page = reader.firstBondedKeys();
+    keys.addAll(page.keys());
     Map<BridgeAddress, Bond> bonds = new TreeMap<>();
     for (BridgeAddress key : keys) {
       reader.bond(key).ifPresent(box -> bonds.put(key, box.value()));

@@ -79,9 +79,9 @@ final class RoundBoxesTest {
       var file =
           new AlgorandChainFile(
               CHAIN, url, Bytes32.ZERO, BridgeApps.of(1001, 1002, 1003), 1, ChainListing.NONE);
-      RoundBoxes boxes = new RoundBoxes(new AlgorandChain(file, new Algod(url, "")), 7);
-      return RoundBoxes.retry(
-          CHAIN, () -> boxes.all(1001, 'k', Bytes.EMPTY, (key, value) -> key + "=" + value));
+      AlgorandChain chain = new AlgorandChain(file, new Algod(url, ""));
+      return chain.inOneRound(
+          () -> chain.at(7).scan().read(1001, Bytes.of('k'), 7, (key, value) -> key + "=" + value));
     }
   }
 }

@@ -28,7 +28,7 @@ final class OverflowStackTest {
         new AppEvent.Overflowed(
             new RsmId(1), KeccakAccumulator.keccak(top.toBytes()), top, topRound);
     blocks.computeIfAbsent(round, _ -> new ArrayList<>()).add(entry);
-    top = OverflowStack.hash(entry);
+    top = entry.stackHash();
     topRound = round;
     return entry;
   }

@@ -10,7 +10,7 @@ import dev.mallard.chain.algorand.internal.contracts.model.CompiledApp;
 import dev.mallard.chain.algorand.internal.contracts.model.Generation;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.TransactionParams;
-import dev.mallard.operations.algorand.deploy.AppDeployment.LeasedGroup;
+import dev.mallard.operations.algorand.client.LeasedGroup;
 import dev.mallard.stake.RsmId;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.tuweni.bytes.Bytes;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the commands derive from the applications' boxes. */
@@ -173,7 +172,7 @@ final class RegistrySnapshotTest {
             Epoch.FIRST,
             List.of(new Validator(0, KEY, Stake.of(1)), new Validator(1, second, Stake.of(2))),
             FaultModel.bft(Stake.of(3)));
-    Bytes paid = Bytes.concatenate(Bytes.ofUnsignedLong(33), Bytes.ofUnsignedLong(6));
+    List<Long> paid = List.of(33L, 6L);
     assertEquals(
         List.of(500, 560, 500),
         Stream.of(KEY, second, BridgeAddress.ZERO)

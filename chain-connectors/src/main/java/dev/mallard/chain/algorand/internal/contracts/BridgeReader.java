@@ -1,9 +1,13 @@
 package dev.mallard.chain.algorand.internal.contracts;
 
+import dev.mallard.chain.algorand.internal.algod.Account;
 import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.algod.Application;
+import dev.mallard.chain.algorand.internal.algod.Asset;
 import dev.mallard.chain.algorand.internal.algod.Box;
+import dev.mallard.chain.algorand.internal.algod.BoxNames;
+import dev.mallard.chain.algorand.internal.algod.Holding;
 import dev.mallard.chain.algorand.internal.contracts.model.AppSettings;
 import dev.mallard.chain.algorand.internal.contracts.model.Bond;
 import dev.mallard.chain.algorand.internal.contracts.model.Candidate;
@@ -19,8 +23,10 @@ import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Epoch;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -32,6 +38,20 @@ import org.apache.tuweni.bytes.Bytes32;
  * value that cannot be decoded causes an {@link AlgodException.Malformed}.
  */
 public record BridgeReader(Algod algod, BridgeApps apps) {
+  /** The most numbered boxes that one request lists. */
+  public static final int NUMBERS_MAX = 4_096;
+
+  /** The most bonds that one request lists. */
+  private static final int BONDS_PER_REQUEST = 1_000;
+
+  /** The first keys of one kind of box after a round, in ascending order. */
+  public record Listing<T>(long round, List<T> keys, boolean hasMore) {
+
+    private <U> Listing<U> map(Function<T, U> decode) {
+      return new Listing<>(round, keys.stream().map(decode).toList(), hasMore);
+    }
+  }
+
   /** The content of a box after a round. */
   public record At<T>(long round, T value) {}
 
@@ -69,6 +89,48 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return isBridge ? Optional.of(BridgeApps.of(outboxId, inbox, registry)) : Optional.empty();
   }
 
+  /** Finds a complete deployment by its Inbox or its StakeRegistry. */
+  public static Optional<BridgeApps> findByMember(Algod algod, long application)
+      throws AlgodException {
+    Optional<Long> outbox = algod.application(application).uint64("outbox");
+    return outbox.isEmpty()
+        ? Optional.empty()
+        : find(algod, outbox.get()).filter(apps -> apps.contains(application));
+  }
+
+  /**
+   * Returns whether the Outbox names the other applications, and all have one release's programs.
+   */
+  public boolean isComplete() throws AlgodException {
+    return find(algod, apps.outbox().id()).equals(Optional.of(apps));
+  }
+
+  /** Returns whether the applications are one deployment of a chain, which may be unfinished. */
+  public boolean isDeploymentOf(RsmId chain) throws AlgodException {
+    try {
+      Application outbox = algod.application(apps.outbox().id());
+      if (Generation.of(outbox).isEmpty()
+          || !outbox.uint64("chain").equals(Optional.of(chain.value()))) {
+        return false;
+      }
+      if (CreatedApps.isLinked(outbox)) {
+        return isComplete();
+      }
+      for (long id : List.of(apps.inbox().id(), apps.registry().id())) {
+        Application app = algod.application(id);
+        // Any account can create an application that names this Outbox.
+        if (!apps.programs(outbox).apply(id).orElseThrow().matches(app)
+            || !app.creator().equals(outbox.creator())
+            || !app.uint64("outbox").equals(Optional.of(apps.outbox().id()))) {
+          return false;
+        }
+      }
+      return apps.inbox().id() != apps.registry().id();
+    } catch (AlgodException.NotFound absent) {
+      return false;
+    }
+  }
+
   public Globals globals() throws AlgodException {
     Application outbox = algod.application(apps.outbox().id());
     Application inbox = algod.application(apps.inbox().id());
@@ -92,6 +154,11 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     });
   }
 
+  /** Returns the chains to which the Outbox sends. */
+  public List<RsmId> destinations() throws AlgodException {
+    return chains(apps.outbox().id());
+  }
+
   public Optional<At<StreamBox>> stream(RsmId destination) throws AlgodException {
     return box(apps.outbox().id(), name('s', destination), StreamBox::decode);
   }
@@ -102,6 +169,18 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
         apps.outbox().id(),
         name('a', destination, Bytes.ofUnsignedLong(count)),
         value -> Hash32.of(value.toArray()));
+  }
+
+  /** Returns the lowest count from {@code from} on whose accumulator the Outbox has recorded. */
+  public Optional<Long> recordedCount(RsmId destination, long from) throws AlgodException {
+    return numbers(apps.outbox().id(), name('a', destination), from, 1).keys().stream().findFirst();
+  }
+
+  /** Lists the hashes of the entries from all chains that the Outbox keeps in boxes. */
+  public Listing<Hash32> keptEntries() throws AlgodException {
+    return firstKeys(
+            apps.outbox().id(), Bytes.of('k'), Hash32.HASH_BYTES, Bytes.EMPTY, BoxNames.LIMIT_MAX)
+        .map(key -> Hash32.of(key.toArray()));
   }
 
   /** Returns whether an incoming system entry waits for a retry or a claim. */
@@ -119,8 +198,27 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
         .orElse(0L);
   }
 
+  /** Returns what each row of a chain's trusted validator set was paid of the shared fees. */
+  public List<Long> paidShares(RsmId chain) throws AlgodException {
+    Bytes rows =
+        algod.box(apps.outbox().id(), name('p', chain)).map(Box::value).orElse(Bytes.EMPTY);
+    return IntStream.range(0, rows.size() / Long.BYTES)
+        .mapToObj(row -> rows.getLong(row * Long.BYTES))
+        .toList();
+  }
+
+  /** Returns the chains whose entries the Inbox accepts. */
+  public List<RsmId> sources() throws AlgodException {
+    return chains(apps.inbox().id());
+  }
+
   public Optional<At<SourceBox>> source(RsmId source) throws AlgodException {
     return box(apps.inbox().id(), name('s', source), SourceBox::decode);
+  }
+
+  /** Lists the numbers of a source's oldest pages. */
+  public Listing<Long> pages(RsmId source, int limit) throws AlgodException {
+    return numbers(apps.inbox().id(), name('p', source), 0, limit);
   }
 
   /** Returns a page, or empty if none of its entries is pending. */
@@ -154,6 +252,31 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return box(apps.registry().id(), Bytes.of('c'), Candidate::decodeAll);
   }
 
+  /** Lists the keys that have a bond, as far as one request does. */
+  public Listing<BridgeAddress> firstBondedKeys() throws AlgodException {
+    return firstKeys(
+            apps.registry().id(),
+            Bytes.of('b'),
+            BridgeAddress.ADDRESS_BYTES,
+            Bytes.EMPTY,
+            BONDS_PER_REQUEST)
+        .map(key -> BridgeAddress.of(key.toArray()));
+  }
+
+  /** Returns all keys that have a bond, or empty if more remain after {@code keysMax}. */
+  public Optional<List<BridgeAddress>> bondedKeys(int keysMax) throws AlgodException {
+    return allNames(apps.registry().id(), Bytes.of('b'), BONDS_PER_REQUEST, keysMax)
+        .map(names ->
+            keysIn(names, 1, BridgeAddress.ADDRESS_BYTES).stream()
+                .map(key -> BridgeAddress.of(key.toArray()))
+                .toList());
+  }
+
+  /** Returns the epochs of the oldest local validator sets that are stored, in ascending order. */
+  public List<Long> storedEpochs() throws AlgodException {
+    return numbers(apps.registry().id(), Bytes.of('t'), 0, NUMBERS_MAX).keys();
+  }
+
   public Optional<At<Bond>> bond(BridgeAddress key) throws AlgodException {
     return box(apps.registry().id(), name('b', Bytes.wrap(key.toBytes())), Bond::decode);
   }
@@ -169,8 +292,69 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
         value -> StoredTable.decode(chain, value.slice(Math.min(Bytes32.SIZE, value.size()))));
   }
 
+  /** Returns an account that pays or is paid. Its amount is zero if it does not exist. */
+  public Account account(Address address) throws AlgodException {
+    return algod.account(address);
+  }
+
+  /** Returns an account's holding of an asset, or empty if it has not opted in. */
+  public Optional<Holding> holding(Address account, long asset) throws AlgodException {
+    return algod.holding(account, asset);
+  }
+
+  /**
+   * Returns an asset's parameters. They are empty for ALGO, and for an unknown or destroyed asset.
+   */
+  public Optional<Asset> asset(long id) throws AlgodException {
+    return id == 0 ? Optional.empty() : algod.asset(id);
+  }
+
+  /** Returns all box names with a prefix, or empty if more remain after {@code namesMax}. */
+  Optional<List<Bytes>> allNames(long application, Bytes prefix, int perRequest, int namesMax)
+      throws AlgodException {
+    List<Bytes> names = new ArrayList<>();
+    while (names.size() < namesMax) {
+      Bytes after = names.isEmpty() ? Bytes.EMPTY : names.getLast();
+      BoxNames page = algod.boxNames(application, prefix, after, perRequest, OptionalLong.empty());
+      names.addAll(page.names());
+      if (!page.hasMore()) {
+        return Optional.of(names);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the keys that follow a prefix in box names, and skips names of another length. */
+  static List<Bytes> keysIn(List<Bytes> names, int prefixBytes, int keyBytes) {
+    return names.stream()
+        .filter(name -> name.size() == prefixBytes + keyBytes)
+        .map(name -> name.slice(prefixBytes))
+        .toList();
+  }
+
+  private Listing<Bytes> firstKeys(
+      long application, Bytes prefix, int keyBytes, Bytes after, int limit) throws AlgodException {
+    BoxNames page = algod.boxNames(application, prefix, after, limit, OptionalLong.empty());
+    return new Listing<>(
+        page.round(), keysIn(page.names(), prefix.size(), keyBytes), page.hasMore());
+  }
+
+  private Listing<Long> numbers(long application, Bytes prefix, long from, int limit)
+      throws AlgodException {
+    Bytes after =
+        from == 0 ? Bytes.EMPTY : Bytes.concatenate(prefix, Bytes.ofUnsignedLong(from - 1));
+    return firstKeys(application, prefix, Long.BYTES, after, limit).map(key -> key.getLong(0));
+  }
+
+  private List<RsmId> chains(long application) throws AlgodException {
+    return numbers(application, Bytes.of('s'), 0, NUMBERS_MAX).keys().stream()
+        .filter(id -> id > 0)
+        .map(RsmId::new)
+        .toList();
+  }
+
   /** Reads and decodes a box of any application. */
-  public <T> Optional<At<T>> box(long application, Bytes name, Function<Bytes, T> decode)
+  <T> Optional<At<T>> box(long application, Bytes name, Function<Bytes, T> decode)
       throws AlgodException {
     Optional<Box> box = algod.box(application, name);
     return decoded(() -> box.map(found -> new At<>(found.round(), decode.apply(found.value()))));
@@ -189,11 +373,11 @@ public record BridgeReader(Algod algod, BridgeApps apps) {
     return new Address(Bytes32.wrap(outbox.bytes(name).orElse(Bytes.EMPTY).toArray()));
   }
 
-  private static Bytes name(char prefix, Bytes key) {
+  static Bytes name(char prefix, Bytes key) {
     return Bytes.concatenate(Bytes.of(prefix), key);
   }
 
-  private static Bytes name(char prefix, RsmId chain) {
+  static Bytes name(char prefix, RsmId chain) {
     return name(prefix, Bytes.ofUnsignedLong(chain.value()));
   }
 

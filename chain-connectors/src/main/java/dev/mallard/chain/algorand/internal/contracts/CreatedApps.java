@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record CreatedApps(
     NavigableMap<Long, Application> created, Address admin, AppSettings settings) {
   /** Returns whether an Outbox names the other applications, which completes a deployment. */
-  public static boolean isLinked(Application outbox) {
+  static boolean isLinked(Application outbox) {
     return outbox.uint64("inbox").orElse(0L) != 0;
   }
 

@@ -7,7 +7,6 @@ import dev.mallard.chain.algorand.internal.abi.AbiValues;
 import dev.mallard.chain.algorand.internal.algod.ExecutedTransaction;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.chain.algorand.internal.contracts.model.EntryHeader;
-import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.stake.RsmId;
 import java.util.List;
 import java.util.Optional;
@@ -121,13 +120,11 @@ public final class EventDecoder {
   }
 
   private static AppEvent receipt(ExecutedTransaction call, AbiValues event) {
-    AbiValues arguments =
-        InboxClient.EXECUTE
-            .decodeArguments(call.arguments())
-            .or(() -> InboxClient.GIVE_UP.decodeArguments(call.arguments()))
+    InboxCalls.ShownEntry shown =
+        InboxCalls.settled(call.arguments())
             .orElseThrow(
                 () -> new IllegalArgumentException("a call lacks the receipt that it has logged"));
-    Bytes payload = arguments.bytes(arguments.values().size() - 1);
+    Bytes payload = shown.payload();
     if (payload.size() != RECEIPT_HEAD_BYTES + event.uint64(2) || event.uint64(2) <= 0) {
       throw new IllegalArgumentException("a receipt differs from its event");
     }
@@ -138,7 +135,7 @@ public final class EventDecoder {
         payload
             .slice(RECEIPT_FEES_OFFSET, RECEIPT_HEAD_BYTES - RECEIPT_FEES_OFFSET)
             .toUnsignedBigInteger(),
-        EntryHeader.of(arguments.tuple(3)).recipient());
+        shown.header().recipient());
   }
 
   private static RsmId chain(AbiValues event) {

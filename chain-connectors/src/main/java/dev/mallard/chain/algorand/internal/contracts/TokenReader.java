@@ -8,14 +8,14 @@ import dev.mallard.chain.algorand.internal.contracts.model.PeerBox;
 import dev.mallard.chain.algorand.internal.contracts.model.RouteBox;
 import dev.mallard.chain.algorand.internal.contracts.model.TokenBox;
 import dev.mallard.chain.algorand.internal.contracts.model.TransferBox;
+import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.algorand.internal.transactions.calls.TokenClient;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /** Reads a TokenBridge's state at algod's last round. Two reads can see different rounds. */
@@ -26,6 +26,14 @@ public record TokenReader(BridgeReader deployment, TokenClient client) {
   public static TokenReader of(BridgeReader deployment) throws AlgodException {
     return new TokenReader(
         deployment, new TokenClient(deployment.apps().tokenBridge(deployment.algod())));
+  }
+
+  /** Returns whether an account belongs to one of the bridge's applications. */
+  public boolean isBridgeAccount(Address account) {
+    BridgeApps apps = deployment.apps();
+    return Stream.of(apps.outbox().id(), apps.inbox().id(), apps.registry().id(), client.id())
+        .map(Address::ofApplication)
+        .anyMatch(account::equals);
   }
 
   public Optional<PeerBox> peer(RsmId chain) throws AlgodException {
@@ -42,11 +50,17 @@ public record TokenReader(BridgeReader deployment, TokenClient client) {
 
   /** Returns the token that an asset wraps, or empty if this TokenBridge did not create it. */
   public Optional<Origin> wrappedBy(long asset) throws AlgodException {
-    return (asset == 0 ? Optional.<Asset>empty() : deployment.algod().asset(asset))
+    return deployment
+        .asset(asset)
         .filter(found -> found.creator().equals(client.address()))
         .map(Asset::metadataHash)
         .filter(hash -> hash.size() >= Origin.BYTES && hash.getLong(0) > 0)
         .map(Origin::decode);
+  }
+
+  /** Returns the token that an asset wraps, or else the asset as a token of its own chain. */
+  public Origin originOf(RsmId chain, long asset) throws AlgodException {
+    return wrappedBy(asset).orElse(Origin.ofAsset(chain, asset));
   }
 
   public Optional<TokenBox> token(Origin origin) throws AlgodException {
@@ -88,30 +102,19 @@ public record TokenReader(BridgeReader deployment, TokenClient client) {
 
   /** Returns the names of one kind of box, without the byte for the kind. */
   private List<Bytes> keys(char kind, Bytes prefix, int size) throws AlgodException {
-    List<Bytes> names = new ArrayList<>();
-    while (names.size() < NAMES_MAX) {
-      BoxNames page =
-          deployment
-              .algod()
-              .boxNames(
-                  client.id(),
-                  Bytes.concatenate(Bytes.of(kind), prefix),
-                  names.isEmpty() ? Bytes.EMPTY : names.getLast(),
-                  BoxNames.LIMIT_MAX,
-                  OptionalLong.empty());
-      names.addAll(page.names());
-      if (!page.hasMore()) {
-        return names.stream().map(name -> name.slice(1)).filter(key -> key.size() == size).toList();
-      }
-    }
-    throw new AlgodException.Rejected(
-        "the TokenBridge has more than " + NAMES_MAX + " records to list");
+    List<Bytes> names =
+        deployment
+            .allNames(client.id(), BridgeReader.name(kind, prefix), BoxNames.LIMIT_MAX, NAMES_MAX)
+            .orElseThrow(() ->
+                new AlgodException.Rejected(
+                    "the TokenBridge has more than " + NAMES_MAX + " records to list"));
+    return BridgeReader.keysIn(names, 1, size);
   }
 
   private <T> Optional<T> box(char kind, Bytes key, Function<Bytes, T> decode)
       throws AlgodException {
     return deployment
-        .box(client.id(), Bytes.concatenate(Bytes.of(kind), key), decode)
+        .box(client.id(), BridgeReader.name(kind, key), decode)
         .map(BridgeReader.At::value);
   }
 }

@@ -2,7 +2,6 @@ package dev.mallard.chain.algorand.internal.read;
 
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.FailureKind;
-import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
@@ -13,13 +12,9 @@ import dev.mallard.stake.StakeTable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import org.apache.tuweni.bytes.Bytes;
 
 /** Reads the applications' boxes through {@link AlgodPool#state}. Thread-safe. */
 public record BridgeState(AlgodPool pool, BridgeApps apps) {
-  /** The most names that one request lists. */
-  private static final int NAMES_MAX = 4_096;
 
   /** One or more reads from the same algod. */
   @FunctionalInterface
@@ -43,28 +38,28 @@ public record BridgeState(AlgodPool pool, BridgeApps apps) {
 
   /** Returns the chains whose entries the Inbox accepts. */
   public List<RsmId> sources() throws ChainUnavailableException {
-    return chains(apps.inbox().id());
+    return read(BridgeReader::sources);
   }
 
   /** Returns the chains to which the Outbox sends. */
   public List<RsmId> destinations() throws ChainUnavailableException {
-    return chains(apps.outbox().id());
+    return read(BridgeReader::destinations);
   }
 
   /** Returns the numbers of a source's oldest pages, in ascending order. */
   public List<Long> pages(RsmId source) throws ChainUnavailableException {
-    return numbers(apps.inbox().id(), prefix('p', source), 0, NAMES_MAX);
+    return read(reader -> reader.pages(source, BridgeReader.NUMBERS_MAX)).keys();
   }
 
   /** Returns the epochs of the oldest local validator sets that are stored, in ascending order. */
   public List<Long> storedEpochs() throws ChainUnavailableException {
-    return numbers(apps.registry().id(), Bytes.of('t'), 0, NAMES_MAX);
+    return read(BridgeReader::storedEpochs);
   }
 
   /** Returns the lowest count from {@code from} on whose accumulator the Outbox has recorded. */
   public Optional<Long> recordedCount(RsmId destination, long from)
       throws ChainUnavailableException {
-    return numbers(apps.outbox().id(), prefix('a', destination), from, 1).stream().findFirst();
+    return read(reader -> reader.recordedCount(destination, from));
   }
 
   /**
@@ -81,34 +76,5 @@ public record BridgeState(AlgodPool pool, BridgeApps apps) {
     return pool.unavailable(
         FailureKind.NOT_CONNECTED,
         "chain " + remote + " is not connected to it: run `mallard connect`");
-  }
-
-  static Bytes prefix(char kind, RsmId chain) {
-    return Bytes.concatenate(Bytes.of(kind), Bytes.ofUnsignedLong(chain.value()));
-  }
-
-  /** Returns the numbers that follow a prefix in box names. */
-  static List<Long> numbers(BoxNames boxes, Bytes prefix) {
-    return boxes.names().stream()
-        .filter(name -> name.size() == prefix.size() + Long.BYTES)
-        .map(name -> name.getLong(prefix.size()))
-        .toList();
-  }
-
-  private List<RsmId> chains(long application) throws ChainUnavailableException {
-    return numbers(application, Bytes.of('s'), 0, NAMES_MAX).stream()
-        .filter(id -> id > 0)
-        .map(RsmId::new)
-        .toList();
-  }
-
-  private List<Long> numbers(long application, Bytes prefix, long from, int limit)
-      throws ChainUnavailableException {
-    Bytes after =
-        from == 0 ? Bytes.EMPTY : Bytes.concatenate(prefix, Bytes.ofUnsignedLong(from - 1));
-    return numbers(
-        pool.state(
-            algod -> algod.boxNames(application, prefix, after, limit, OptionalLong.empty())),
-        prefix);
   }
 }

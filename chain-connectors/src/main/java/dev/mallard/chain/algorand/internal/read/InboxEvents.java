@@ -3,13 +3,11 @@ package dev.mallard.chain.algorand.internal.read;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.ChainUnavailableException;
 import dev.mallard.chain.InboxEvent;
-import dev.mallard.chain.KeccakAccumulator;
 import dev.mallard.chain.Outcome;
-import dev.mallard.chain.algorand.internal.abi.AbiValues;
+import dev.mallard.chain.algorand.internal.contracts.InboxCalls;
 import dev.mallard.chain.algorand.internal.contracts.model.AppEvent;
 import dev.mallard.chain.algorand.internal.contracts.model.SourceBox;
 import dev.mallard.chain.algorand.internal.transactions.Address;
-import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -17,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
@@ -135,9 +132,8 @@ public final class InboxEvents {
 
   /** Returns the answer that a call has shown as its payload, if any. */
   private static Optional<Answer> answerIn(BridgeBlock.Logged logged) {
-    return Stream.of(InboxClient.EXECUTE, InboxClient.GIVE_UP, InboxClient.RETRY)
-        .flatMap(method -> method.decodeArguments(logged.arguments()).stream())
-        .findFirst()
+    return InboxCalls.settled(logged.arguments())
+        .or(() -> InboxCalls.retried(logged.arguments()))
         .flatMap(Answer::in);
   }
 
@@ -148,14 +144,9 @@ public final class InboxEvents {
     private static final int LENGTH_OFFSET = 30;
     private static final int HEAD_BYTES = 32;
 
-    static Optional<Answer> in(AbiValues arguments) {
-      int count = arguments.values().size();
-      Bytes payload = arguments.bytes(count - 1);
-      // A call that gives up may show a wrong payload. The header precedes it and any page hashes.
-      AbiValues header = arguments.tuple(count == 4 ? 2 : 3);
-      if (payload.size() < HEAD_BYTES
-          || payload.get(0) != KIND
-          || !header.hash(6).equals(KeccakAccumulator.keccak(payload.toArrayUnsafe()))) {
+    static Optional<Answer> in(InboxCalls.ShownEntry shown) {
+      Bytes payload = shown.payload();
+      if (payload.size() < HEAD_BYTES || payload.get(0) != KIND || !shown.hasTruePayload()) {
         return Optional.empty();
       }
       int length = payload.slice(LENGTH_OFFSET, Short.BYTES).toInt();

@@ -3,7 +3,6 @@ package dev.mallard.chain.algorand.internal.read;
 import dev.mallard.chain.BlockHead;
 import dev.mallard.chain.BlockRef;
 import dev.mallard.chain.ChainUnavailableException;
-import dev.mallard.chain.algorand.internal.algod.BoxNames;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader;
 import dev.mallard.chain.algorand.internal.contracts.BridgeReader.At;
 import dev.mallard.chain.algorand.internal.contracts.model.Page;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.apache.tuweni.bytes.Bytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,15 +160,13 @@ public final class RoundStates {
     long round = source.round();
     Optional<Page.Base> base = Optional.empty();
     if (source.value().pending() != 0) {
-      Bytes prefix = BridgeState.prefix('p', remote);
-      BoxNames names = reader.algod().boxNames(state.apps().inbox().id(), prefix, 1);
-      List<Long> oldest = BridgeState.numbers(names, prefix);
-      if (names.round() != round || oldest.isEmpty()) {
+      BridgeReader.Listing<Long> oldest = reader.pages(remote, 1);
+      if (oldest.round() != round || oldest.keys().isEmpty()) {
         return Optional.empty();
       }
       base =
           reader
-              .page(remote, oldest.getFirst())
+              .page(remote, oldest.keys().getFirst())
               .filter(page -> page.round() == round)
               .map(page -> page.value().base());
       if (base.isEmpty()) {

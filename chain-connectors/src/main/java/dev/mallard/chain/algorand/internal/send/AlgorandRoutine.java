@@ -44,7 +44,7 @@ public final class AlgorandRoutine implements RoutineWork {
   private static final long RELEASE_FEE_MAX = 50_000;
 
   /** The balance that stays for a delivery's fee and the deposit of its page, in microALGO. */
-  private static final long RESERVE = 4 * GroupSender.GROUP_FEE_MAX;
+  private static final long RESERVE = 4 * Fees.GROUP_MAX;
 
   private static final BigInteger UNITS_PER_MICROALGO = BigInteger.TEN.pow(12);
 

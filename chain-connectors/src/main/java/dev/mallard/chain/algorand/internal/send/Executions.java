@@ -21,17 +21,6 @@ public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
    */
   static final long FEE_PER_BYTE_MAX = 64;
 
-  private static final long GAS_PER_TRANSACTION = 10_000;
-
-  /** The gas of a system entry, which pays for an answer's callback, as on EVM chains. */
-  private static final long SYSTEM_GAS = 300_000;
-
-  /**
-   * The transactions that the bridge itself may need for an entry: {@code execute}, the call of the
-   * recipient, an answer, a receipt, their opcode budget, and the surcharge for long arguments.
-   */
-  private static final long OVERHEAD_TRANSACTIONS = 7;
-
   /** A pending entry, with the hashes of its page if a call needs them. */
   record Candidate(OutboxEntry entry, Bytes pageHashes) {}
 
@@ -56,9 +45,9 @@ public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
     long allowed = 0;
     for (int i = 0; i < candidates.size(); i++) {
       OutboxEntry entry = candidates.get(i).entry();
-      allowed += transactionsMax(entry);
+      allowed += InboxClient.transactionsMax(entry);
       if (ready.simulation().transactions().get(ready.firstCall() + baseCalls + i).tree().count()
-          > transactionsMax(entry)) {
+          > InboxClient.transactionsMax(entry)) {
         return new Plan.Failed(
             "entry " + entry.index() + " needs more transactions than its gas limit pays for");
       }
@@ -80,11 +69,5 @@ public record Executions(GroupSender sender, InboxClient inbox, RsmId source) {
                 sender.key(),
                 candidate.entry(),
                 candidate.pageHashes())));
-  }
-
-  /** Returns how many transactions an entry's gas limit pays for. */
-  public static long transactionsMax(OutboxEntry entry) {
-    return OVERHEAD_TRANSACTIONS
-        + (entry.has(OutboxEntry.SYSTEM) ? SYSTEM_GAS : entry.gasLimit()) / GAS_PER_TRANSACTION;
   }
 }

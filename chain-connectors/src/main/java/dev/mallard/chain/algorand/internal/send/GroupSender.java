@@ -31,10 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans, sends and tracks the groups that the bridge key's account pays for. Thread-safe. */
 public final class GroupSender {
-  /**
-   * The fee of the largest group, in microALGO: 16 transactions, 256 inner ones, and surcharges.
-   */
-  public static final long GROUP_FEE_MAX = 300_000;
 
   /** A short validity lets a lost group be replaced soon. */
   private static final int VALID_ROUNDS = 10;
@@ -106,7 +102,7 @@ public final class GroupSender {
   }
 
   /**
-   * Completes and signs a group that costs at most {@link #GROUP_FEE_MAX}. The reason of a failure
+   * Completes and signs a group that costs at most {@link Fees#GROUP_MAX}. The reason of a failure
    * names the bridge's check, if one failed.
    */
   public Plan plan(List<Transaction> calls) throws ChainUnavailableException {
@@ -124,12 +120,12 @@ public final class GroupSender {
   private static Plan limit(Plan plan, Function<Plan.Ready, Plan> limits) {
     return switch (plan) {
       case Plan.Failed failed -> failed;
-      case Plan.Ready ready when ready.fee() > GROUP_FEE_MAX ->
+      case Plan.Ready ready when ready.fee() > Fees.GROUP_MAX ->
           new Plan.Failed(
               "the fee of "
                   + Fees.format(ready.fee())
                   + " exceeds the limit of "
-                  + Fees.format(GROUP_FEE_MAX));
+                  + Fees.format(Fees.GROUP_MAX));
       case Plan.Ready ready -> limits.apply(ready);
     };
   }

@@ -15,6 +15,7 @@ import dev.mallard.chain.algorand.internal.read.BlockReader;
 import dev.mallard.chain.algorand.internal.read.BridgeState;
 import dev.mallard.chain.algorand.internal.send.Executions.Candidate;
 import dev.mallard.chain.algorand.internal.send.Schedule.Pending;
+import dev.mallard.chain.algorand.internal.transactions.Fees;
 import dev.mallard.chain.algorand.internal.transactions.Group;
 import dev.mallard.chain.algorand.internal.transactions.calls.InboxClient;
 import dev.mallard.stake.StreamId;
@@ -177,7 +178,7 @@ public final class Settler {
 
   /** With a low balance, an execution could fail where giving up still passes. */
   private boolean canPay() throws ChainUnavailableException {
-    boolean canPay = sender.spendable() >= GroupSender.GROUP_FEE_MAX;
+    boolean canPay = sender.spendable() >= Fees.GROUP_MAX;
     problem =
         canPay
             ? Optional.empty()

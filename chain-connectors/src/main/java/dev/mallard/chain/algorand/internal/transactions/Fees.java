@@ -17,6 +17,11 @@ public final class Fees {
   private static final int FREE_ARGUMENT_BYTES = 2_048;
   private static final int FREE_PROGRAM_BYTES = 8_192;
 
+  /**
+   * The fee of the largest group, in microALGO: 16 transactions, 256 inner ones, and surcharges.
+   */
+  public static final long GROUP_MAX = 300_000;
+
   private Fees() {}
 
   /** Formats an amount without rounding, as in "0.001 ALGO". */

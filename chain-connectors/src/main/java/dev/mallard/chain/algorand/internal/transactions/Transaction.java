@@ -2,6 +2,7 @@ package dev.mallard.chain.algorand.internal.transactions;
 
 import dev.mallard.chain.algorand.internal.codec.Msgpack;
 import dev.mallard.chain.algorand.internal.codec.MsgpackMap;
+import dev.mallard.chain.algorand.internal.codec.Sha512t256;
 import java.math.BigInteger;
 import java.util.List;
 import org.apache.tuweni.bytes.Bytes;
@@ -107,6 +108,13 @@ public final class Transaction {
   /** Excludes the sender's other transactions with this lease, until the last valid round. */
   public Transaction withLease(Bytes32 lease) {
     return with(fields.withFixedBytes("lx", lease));
+  }
+
+  /**
+   * Takes the lease that a name and its parameters identify, as {@link #withLease(Bytes32)} does.
+   */
+  public Transaction withLease(String name, Bytes... parameters) {
+    return withLease(Sha512t256.hash(name, parameters));
   }
 
   public Transaction withRekeyTo(Address authorizer) {

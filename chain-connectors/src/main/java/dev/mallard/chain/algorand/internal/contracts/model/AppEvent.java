@@ -2,6 +2,7 @@ package dev.mallard.chain.algorand.internal.contracts.model;
 
 import dev.mallard.chain.OutboxEntry;
 import dev.mallard.chain.Outcome;
+import dev.mallard.chain.PayloadHash;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
@@ -86,5 +87,16 @@ public sealed interface AppEvent {
    * @param belowRound the round in which the entry below it overflowed, or 0 if there is none
    */
   record Overflowed(RsmId source, Hash32 entryHash, Hash32 below, long belowRound)
-      implements AppEvent {}
+      implements AppEvent {
+
+    /** Returns the stack's hash while this entry is its top. */
+    public Hash32 stackHash() {
+      return PayloadHash.SHA_256.digest(
+          Bytes.concatenate(
+              Bytes.ofUnsignedLong(source.value()),
+              Bytes.wrap(entryHash.toBytes()),
+              Bytes.wrap(below.toBytes()),
+              Bytes.ofUnsignedLong(belowRound)));
+    }
+  }
 }

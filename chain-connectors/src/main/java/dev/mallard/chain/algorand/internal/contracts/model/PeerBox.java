@@ -13,7 +13,7 @@ import org.apache.tuweni.bytes.Bytes;
  * @param holdEnd the end of the last hold of its payouts, as in the Outbox; zero in 0.3.0
  */
 public record PeerBox(BridgeAddress bridge, long arrivalGas, long freeSlots, long holdEnd) {
-  public static final AbiTuple LAYOUT = AbiTuple.of("(byte[20],uint64,uint64,uint64)");
+  static final AbiTuple LAYOUT = AbiTuple.of("(byte[20],uint64,uint64,uint64)");
 
   public static PeerBox decode(Bytes box) {
     AbiValues v = LAYOUT.decodeExtended(box, Long.BYTES);

@@ -21,7 +21,7 @@ public record RouteBox(
     BigInteger used,
     long since,
     Optional<BigInteger> queued) {
-  public static final AbiTuple LAYOUT = AbiTuple.of("(uint64,uint64,uint64,uint64,uint64,uint64)");
+  static final AbiTuple LAYOUT = AbiTuple.of("(uint64,uint64,uint64,uint64,uint64,uint64)");
 
   public static RouteBox decode(Bytes box) {
     AbiValues v = LAYOUT.decodeExtended(box, Long.BYTES);

@@ -14,7 +14,7 @@ import org.apache.tuweni.bytes.Bytes;
  *     funded payouts
  */
 public record TokenBox(long asset, int droppedDecimals, BigInteger required) {
-  public static final AbiTuple LAYOUT = AbiTuple.of("(uint64,uint64,uint64)");
+  static final AbiTuple LAYOUT = AbiTuple.of("(uint64,uint64,uint64)");
   public static final int DROPPED_DECIMALS_MAX = 38;
 
   /** The total of every wrapped asset. The TokenBridge holds the part that is not issued. */

@@ -5,12 +5,14 @@ import dev.mallard.chain.algorand.internal.abi.AbiTuple;
 import dev.mallard.chain.algorand.internal.abi.AbiValues;
 import dev.mallard.chain.algorand.internal.transactions.Address;
 import dev.mallard.chain.model.Payout;
+import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.math.BigInteger;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
+import org.bouncycastle.util.BigIntegers;
 
 /**
  * The record of a sent transfer, or a payout that waits ([AVM-7], [AVM-8]).
@@ -35,7 +37,7 @@ public record TransferBox(
     Hash32 cause,
     Hash32 entryHash,
     Hash32 payloadHash) {
-  public static final AbiTuple LAYOUT =
+  static final AbiTuple LAYOUT =
       AbiTuple.of("(uint64,uint64,uint64,address,uint64,uint64,uint64,byte[32],byte[32],byte[32])");
 
   /** The states, in the order of their codes, from 1. */
@@ -75,6 +77,12 @@ public record TransferBox(
         /* route= */ Optional.empty(),
         cause,
         /* delivery= */ Optional.empty());
+  }
+
+  /** Returns the name of the box that holds a {@linkplain #payout payout}. */
+  public static BridgeAddress nameOf(Payout payout) {
+    return BridgeAddress.of(
+        BigIntegers.asUnsignedByteArray(BridgeAddress.ADDRESS_BYTES, payout.key()));
   }
 
   public static TransferBox decode(Bytes box) {

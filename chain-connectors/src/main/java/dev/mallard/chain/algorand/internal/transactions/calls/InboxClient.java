@@ -37,6 +37,17 @@ public record InboxClient(long id) {
   /** The most entries that one delivery may have. */
   public static final int DELIVERY_ENTRIES_MAX = 64;
 
+  private static final long GAS_PER_TRANSACTION = 10_000;
+
+  /** The gas of a system entry, which pays for an answer's callback, as on EVM chains. */
+  private static final long SYSTEM_GAS = 300_000;
+
+  /**
+   * The transactions that the bridge itself may need for an entry: {@code execute}, the call of the
+   * recipient, an answer, a receipt, their opcode budget, and the surcharge for long arguments.
+   */
+  private static final long OVERHEAD_TRANSACTIONS = 7;
+
   private static final String HEADER = EntryHeader.TYPE;
   private static final String SETTLE = "(uint64,uint64,byte[20]," + HEADER + ",byte[],byte[])void";
 
@@ -137,6 +148,12 @@ public record InboxClient(long id) {
    */
   public static boolean canShow(OutboxEntry entry) {
     return entry.payload().size() <= ARGUMENT_BYTES_MAX;
+  }
+
+  /** Returns how many transactions an entry's gas limit pays for. */
+  public static long transactionsMax(OutboxEntry entry) {
+    return OVERHEAD_TRANSACTIONS
+        + (entry.has(OutboxEntry.SYSTEM) ? SYSTEM_GAS : entry.gasLimit()) / GAS_PER_TRANSACTION;
   }
 
   /**
