@@ -1,4 +1,4 @@
-package dev.mallard.operations.algorand.audit;
+package dev.mallard.operations.algorand.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,8 +8,6 @@ import dev.mallard.chain.algorand.internal.algod.Algod;
 import dev.mallard.chain.algorand.internal.algod.AlgodException;
 import dev.mallard.chain.algorand.internal.contracts.BridgeApps;
 import dev.mallard.fixture.StubHttpServer;
-import dev.mallard.operations.algorand.client.AlgorandChain;
-import dev.mallard.operations.algorand.client.AlgorandChainFile;
 import dev.mallard.operations.family.chain.ChainListing;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -22,7 +20,7 @@ import org.apache.tuweni.bytes.Bytes32;
 import org.junit.jupiter.api.Test;
 
 /** Tests reads of one round against a scripted algod. */
-final class RoundBoxesTest {
+final class AlgorandChainTest {
   private static final RsmId CHAIN = new RsmId(9);
   private static final String TOO_OLD = "{'message': 'the round is too old'}";
   private static final String FIRST_PAGE =
