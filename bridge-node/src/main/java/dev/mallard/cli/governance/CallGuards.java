@@ -2,7 +2,6 @@ package dev.mallard.cli.governance;
 
 import dev.mallard.cli.admin.NomineeCheck;
 import dev.mallard.cli.common.CommandSupport;
-import dev.mallard.cli.holder.ForgeryCheck;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.operations.evm.admin.CouncilCall;
 import dev.mallard.operations.family.Deployment;
@@ -11,6 +10,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.role.Role;
 import dev.mallard.operations.family.model.token.Rate;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

@@ -27,6 +27,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.stream.StandingProof;
+import dev.mallard.operations.flow.recover.PauseSwitch;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;

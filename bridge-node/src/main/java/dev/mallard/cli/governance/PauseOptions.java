@@ -17,6 +17,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.pause.NotGuardianException;
 import dev.mallard.operations.family.model.pause.Part;
+import dev.mallard.operations.flow.recover.PauseSwitch;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.text.Plural;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.message.Arrival;
 import dev.mallard.operations.family.model.message.Lookup;
 import dev.mallard.operations.family.model.transfer.PayoutStatus;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.operations.flow.route.RoutedTransfer;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -9,6 +9,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.claim.Claimable;
 import dev.mallard.operations.flow.claim.ClaimChains;
 import dev.mallard.operations.flow.claim.Claimables;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.operations.flow.send.Execution;
 import java.io.IOException;
 import java.util.List;

@@ -13,6 +13,7 @@ import dev.mallard.operations.family.InboxPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.deliver.SelfDelivery;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.operations.flow.send.Execution;
 import java.io.IOException;
 import java.util.List;

@@ -15,6 +15,7 @@ import dev.mallard.operations.family.Family;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.message.Arrival;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.operations.flow.message.MessageTrace;
 import dev.mallard.picsou.internal.limit.ReadLimit;
 import dev.mallard.text.Report;

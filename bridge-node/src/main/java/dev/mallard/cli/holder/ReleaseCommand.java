@@ -22,6 +22,7 @@ import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.claim.ClaimText;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.flow.claim.ClaimChains;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;

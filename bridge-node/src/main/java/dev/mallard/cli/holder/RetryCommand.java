@@ -10,6 +10,7 @@ import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.flow.claim.ClaimChains;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.operations.flow.claim.MessageRetry;
 import java.io.IOException;
 import java.util.List;

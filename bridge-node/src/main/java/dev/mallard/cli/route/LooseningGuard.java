@@ -2,8 +2,8 @@ package dev.mallard.cli.route;
 
 import dev.mallard.cli.common.CommandSupport;
 import dev.mallard.cli.holder.AcceptOption;
-import dev.mallard.cli.holder.ForgeryCheck;
 import dev.mallard.operations.evm.issuer.KnownChains;
+import dev.mallard.operations.flow.claim.ForgeryCheck;
 import dev.mallard.stake.RsmId;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.mallard.cli.governance;
+package dev.mallard.operations.flow.recover;
 
 import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 
 /** A guardian's switch for the traffic with one remote chain. */
-record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
+public record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
   /** Returns the switches that stop the given parts, for each connected chain. */
-  static List<PauseSwitch> all(Deployment chain, List<Part> parts) throws IOException {
+  public static List<PauseSwitch> all(Deployment chain, List<Part> parts) throws IOException {
     List<PauseSwitch> switches = new ArrayList<>();
     for (BigInteger remote : chain.outbox().destinations()) {
       chain
@@ -25,16 +25,16 @@ record PauseSwitch(Deployment chain, Part part, BigInteger remote) {
   }
 
   /** Returns whether a pause keeps delayed payouts from being released. */
-  boolean holdsPayouts() {
+  public boolean holdsPayouts() {
     return part == Part.TOKEN_BRIDGE;
   }
 
-  Pause read() throws IOException {
+  public Pause read() throws IOException {
     return chain.pause(part, remote);
   }
 
   /** Describes the switch's current state. */
-  String state() throws IOException {
+  public String state() throws IOException {
     Pause pause = read();
     String verb = pause.isPaused() ? " is paused" : " is not paused";
     String clause =

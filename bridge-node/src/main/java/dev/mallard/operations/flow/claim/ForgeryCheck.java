@@ -1,4 +1,4 @@
-package dev.mallard.cli.holder;
+package dev.mallard.operations.flow.claim;
 
 import dev.mallard.chain.MessageId;
 import dev.mallard.chain.Printable;
@@ -36,18 +36,18 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   }
 
   /** Why a stream is not known to be genuine, with the code by which a user accepts that. */
-  record Doubt(StreamId stream, QuoteCode code, String text) {
-    String refusal() {
+  public record Doubt(StreamId stream, QuoteCode code, String text) {
+    public String refusal() {
       return text + ". To go on and risk paying forgers, add --accept " + code.id();
     }
 
-    boolean hidesOutcomeOf(MessageId id) {
+    public boolean hidesOutcomeOf(MessageId id) {
       return code == QuoteCode.STREAM_DIVERGED && stream.equals(id.stream());
     }
   }
 
   /** Fails if what the destination shows of a message may be the outcome of a forged copy. */
-  static void requireKnownOutcome(MessageId id, List<Doubt> doubts) throws IOException {
+  public static void requireKnownOutcome(MessageId id, List<Doubt> doubts) throws IOException {
     if (doubts.stream().anyMatch(doubt -> doubt.hidesOutcomeOf(id))) {
       throw new IOException(
           "the outcome of " + id + " is unknown, because its stream has diverged");
@@ -76,12 +76,12 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
     }
   }
 
-  Optional<Doubt> of(StreamId stream) throws InterruptedIOException {
+  public Optional<Doubt> of(StreamId stream) throws InterruptedIOException {
     return of(List.of(stream)).stream().findFirst();
   }
 
   /** Checks both streams between a message's chains, if their files are known. */
-  List<Doubt> about(MessageId id) throws InterruptedIOException {
+  public List<Doubt> about(MessageId id) throws InterruptedIOException {
     StreamId stream = id.stream();
     boolean isKnown =
         ChainDescriptor.find(files, stream.source()).isPresent()
@@ -90,7 +90,7 @@ public record ForgeryCheck(Chains chains, List<ChainDescriptor> files) {
   }
 
   /** Checks all streams between the known chains. */
-  List<Doubt> all() throws InterruptedIOException {
+  public List<Doubt> all() throws InterruptedIOException {
     List<StreamId> streams = new ArrayList<>();
     for (ChainDescriptor from : files) {
       for (ChainDescriptor to : files) {
