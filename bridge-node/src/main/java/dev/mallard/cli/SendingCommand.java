@@ -11,6 +11,7 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.Invocation;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -122,7 +123,8 @@ public final class SendingCommand {
       }
       Optional<JsonOption> json = mixin(command.getCommandSpec(), JsonOption.class);
       if (json.isPresent() && executor.exportedFile().isPresent()) {
-        json.get().print(executor.exportedFile().get());
+        // The command has returned no report, and has chosen its exit code.
+        int _ = json.get().render(Report.of(List.of(), executor.exportedFile().get()));
       }
       return code == ExitCode.OK && options.get().isUnfinished() ? ExitCode.UNFINISHED : code;
     } finally {

@@ -19,7 +19,9 @@ public record Report(List<String> lines, Object document, Verdict verdict) {
     OK,
     FAILED,
     /** No check has failed, but at least one could not be decided. */
-    UNDECIDED
+    UNDECIDED,
+    /** The configuration has errors, so nothing else was checked. */
+    MISCONFIGURED
   }
 
   /** Returns the report of a command that checks nothing. */

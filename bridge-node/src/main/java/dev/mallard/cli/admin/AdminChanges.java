@@ -11,6 +11,7 @@ import dev.mallard.operations.flow.register.LimitSetup;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class AdminChanges {
    * @param isComplete whether all changes are done, not counting a token's initial rate limits
    * @param hasAllSteps whether all changes are done, including the initial rate limits
    */
-  record Report(
+  record Document(
       boolean isComplete,
       boolean hasAllSteps,
       List<Step> steps,
@@ -125,9 +126,8 @@ final class AdminChanges {
     } else if (!canParticipate) {
       out.println("This account is neither an administrator nor a validator on a council there.");
     }
-    output.print(new Report(hasRequired, isComplete, steps, limits.notes(), warnings));
-    return !(result instanceof Execution.Declined) && (hasRequired || canParticipate)
-        ? ExitCode.OK
-        : ExitCode.FAILED;
+    Document document = new Document(hasRequired, isComplete, steps, limits.notes(), warnings);
+    boolean isOk = !(result instanceof Execution.Declined) && (hasRequired || canParticipate);
+    return output.render(Report.of(List.of(), document, isOk));
   }
 }

@@ -3,13 +3,15 @@ package dev.mallard.cli.check;
 import dev.mallard.chain.Mistake;
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.ConfigOptions;
-import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.config.ConfigResult;
 import dev.mallard.config.NodeConfig;
 import dev.mallard.operations.family.model.Finding;
 import dev.mallard.operations.family.model.Severity;
 import dev.mallard.picsou.internal.journal.FolderPrivacy;
+import dev.mallard.text.Report;
+import dev.mallard.text.Report.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,7 +57,7 @@ public final class CheckCommand extends BaseCommand {
     this.dependencies = dependencies;
   }
 
-  record Report(
+  record Document(
       boolean ok,
       String config,
       List<Mistake> errors,
@@ -67,18 +69,20 @@ public final class CheckCommand extends BaseCommand {
     ConfigResult reading = withFolderWarning(options.read());
     Optional<NodeConfig> config = options.report(reading);
     List<Finding> rows = List.of();
-    int code = ExitCode.CONFIG;
+    Verdict verdict = Verdict.MISCONFIGURED;
     if (config.isPresent()) {
       json.printText("ok    configuration: " + options.file());
       rows = isLive ? new LiveCheck(config.get(), dependencies, openChains()).run() : rows;
-      code = isLive ? show(rows) : ExitCode.OK;
+      verdict = rows.stream().anyMatch(Finding::fails) ? Verdict.FAILED : Verdict.OK;
     }
     List<Mistake> errors =
         reading instanceof ConfigResult.Invalid invalid ? invalid.errors() : List.of();
     List<String> warnings =
         reading instanceof ConfigResult.Valid valid ? valid.warnings() : List.of();
-    json.print(new Report(code == ExitCode.OK, options.file().toString(), errors, warnings, rows));
-    return code;
+    Document document =
+        new Document(verdict == Verdict.OK, options.file().toString(), errors, warnings, rows);
+    List<String> lines = isLive && config.isPresent() ? describe(rows) : List.of();
+    return json.render(new Report(lines, document, verdict));
   }
 
   /** Adds a warning if other users can read the node's data folder. */
@@ -91,17 +95,18 @@ public final class CheckCommand extends BaseCommand {
         config, Stream.concat(warnings.stream(), folder.stream()).toList(), fixed);
   }
 
-  private int show(List<Finding> rows) {
-    rows.forEach(row -> row.lines().forEach(json::printText));
+  private static List<String> describe(List<Finding> rows) {
+    List<String> lines = new ArrayList<>();
+    rows.forEach(row -> lines.addAll(row.lines()));
     long failed = rows.stream().filter(Finding::fails).count();
     long warned = rows.stream().filter(row -> row.severity() == Severity.WARNING).count();
     if (failed > 0) {
-      json.printText(failed + " of " + (rows.size() + 1) + " checks failed.");
+      lines.add(failed + " of " + (rows.size() + 1) + " checks failed.");
     } else if (warned > 0) {
-      json.printText("No check failed, but see the " + (warned == 1 ? "warning." : "warnings."));
+      lines.add("No check failed, but see the " + (warned == 1 ? "warning." : "warnings."));
     } else {
-      json.printText("All checks passed.");
+      lines.add("All checks passed.");
     }
-    return failed == 0 ? ExitCode.OK : ExitCode.FAILED;
+    return lines;
   }
 }

@@ -48,23 +48,16 @@ public final class JsonOption extends CommandSupport {
   /** Prints a report in the chosen form, and returns the command's exit code. */
   public int render(Report report) {
     report.lines().forEach(this::printText);
-    print(report.document());
+    PrintWriter out = out();
+    if (isChosen) {
+      out.println(AsciiJson.of(Json.writePretty(report.document())));
+    }
+    out.flush();
     return switch (report.verdict()) {
       case OK -> ExitCode.OK;
       case FAILED -> ExitCode.FAILED;
       case UNDECIDED -> ExitCode.UNAVAILABLE;
+      case MISCONFIGURED -> ExitCode.CONFIG;
     };
-  }
-
-  /**
-   * Ends the output of a command that has no {@link Report}. If {@code --json} was given, prints
-   * the document in the format of {@link Json}.
-   */
-  public void print(Object document) {
-    PrintWriter out = out();
-    if (isChosen) {
-      out.println(AsciiJson.of(Json.writePretty(document)));
-    }
-    out.flush();
   }
 }

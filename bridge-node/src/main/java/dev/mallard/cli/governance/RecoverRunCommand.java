@@ -8,6 +8,7 @@ import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.cli.governance.StreamOptions.Route;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.flow.recover.RouteAttention;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,8 +90,7 @@ public final class RecoverRunCommand extends BaseCommand {
     requireStream(round);
     round.notes().forEach(this::tell);
     round.statuses().forEach(status -> status.lines().forEach(this::tell));
-    printReport(round);
-    return round.hasFailed() ? ExitCode.FAILED : ExitCode.OK;
+    return finish(round, !round.hasFailed());
   }
 
   private void checkOptions() {
@@ -125,8 +125,7 @@ public final class RecoverRunCommand extends BaseCommand {
       RecoveryRound last = recovery.run(routes);
       requireStream(last);
       tell("No stream needs a recovery.");
-      printReport(last);
-      return ExitCode.OK;
+      return finish(last, /* isOk= */ true);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return ExitCode.FAILED;
@@ -139,15 +138,16 @@ public final class RecoverRunCommand extends BaseCommand {
     }
   }
 
-  private void printReport(RecoveryRound round) throws IOException {
+  private int finish(RecoveryRound round, boolean isOk) throws IOException {
     List<RouteAttention> tokenRoutes = round.tokenRoutes();
     tokenRoutes.forEach(route -> tell(route.text()));
-    json.print(
+    var document =
         new StreamStatus.Document(
             round.isHealthy() && tokenRoutes.stream().allMatch(RouteAttention::isSafe),
             round.statuses().stream().map(StreamStatus::report).toList(),
             streams.skipped(),
-            tokenRoutes));
+            tokenRoutes);
+    return json.render(Report.of(List.of(), document, isOk));
   }
 
   private void tell(String line) {

@@ -1,6 +1,6 @@
 package dev.mallard.cli.holder;
 
-import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.AcceptedRisks;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -20,23 +20,8 @@ public final class AcceptOption {
     return codes.contains(code);
   }
 
-  /** Prints the findings, and returns true if none of them refuses. */
-  boolean review(List<Finding> findings, PrintWriter out) {
-    findings.forEach(finding -> out.println("  " + finding.detail() + " " + finding.remedy()));
-    List<Finding> refusals =
-        findings.stream()
-            .filter(one -> one.fails() && !(one.canBeAccepted() && accepts(one.code())))
-            .toList();
-    if (refusals.isEmpty()) {
-      return true;
-    }
-    List<String> options =
-        refusals.stream().map(one -> "--accept " + one.code()).distinct().toList();
-    out.println(
-        "Nothing was sent."
-            + (refusals.stream().allMatch(Finding::canBeAccepted)
-                ? " To send at your own risk, add " + String.join(" ", options)
-                : ""));
-    return false;
+  /** Returns the accepted risks, whose reviews print to {@code out}. */
+  public AcceptedRisks risks(PrintWriter out) {
+    return new AcceptedRisks(codes, out::println);
   }
 }

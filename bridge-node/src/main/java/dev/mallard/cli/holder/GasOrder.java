@@ -1,11 +1,9 @@
 package dev.mallard.cli.holder;
 
 import dev.mallard.operations.family.Deployment;
-import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.chain.Currency;
 import dev.mallard.operations.family.model.Finding;
-import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.Quote;
 import dev.mallard.operations.family.model.guide.QuoteCode;
@@ -18,7 +16,6 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * A holder's request to buy a recipient gas from a listed pool.
@@ -27,7 +24,7 @@ import java.util.function.Consumer;
  */
 record GasOrder(Optional<BigInteger> amount) {
   /** The stored label of the purchase's step. */
-  private static final String LABEL = "gas";
+  static final String LABEL = "gas";
 
   /** Returns the messages that an earlier run of this payment has bought, if it has. */
   static Optional<List<SentTransfer>> ofEarlierRun(Deployment source, AccountHistory payer)
@@ -36,14 +33,6 @@ record GasOrder(Optional<BigInteger> amount) {
     return bought.isEmpty()
         ? Optional.empty()
         : Optional.of(source.history().gasPurchases(bought.get().id()));
-  }
-
-  /** Returns the plan of a purchase, which a repeat of the payment does not make again. */
-  static Plan plan(
-      Planner planner, AccountHistory payer, ContractCall purchase, Consumer<SentTransfer> onBought)
-      throws IOException {
-    Plan plan = planner.tokenBridge().buyGas(purchase, onBought);
-    return payer.once(plan, List.of(LABEL));
   }
 
   /** Asks the pools for the named amount. */

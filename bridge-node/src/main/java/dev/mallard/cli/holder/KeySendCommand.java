@@ -16,6 +16,7 @@ import dev.mallard.operations.flow.send.AccountHistory;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.operations.flow.send.TransactionRecord;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ final class KeySendCommand extends BaseCommand {
 
   private final List<Transfer> transfers = new ArrayList<>();
 
-  record Report(String from, List<Transfer> transfers) {}
+  record Document(String from, List<Transfer> transfers) {}
 
   record Transfer(
       Optional<Long> chain, String to, BigInteger amount, Optional<String> transaction) {}
@@ -100,10 +101,11 @@ final class KeySendCommand extends BaseCommand {
         plans.add(plan(chain.network(), key, history, units));
       }
       Execution end = executor.execute(plans);
-      if (!(end instanceof Execution.Exported)) {
-        json.print(new Report(family.requireAccountOf(key).text(), transfers));
+      if (end instanceof Execution.Exported) {
+        return ExitCode.of(end);
       }
-      return ExitCode.of(end);
+      Document document = new Document(family.requireAccountOf(key).text(), transfers);
+      return json.render(Report.of(List.of(), document, ExitCode.of(end) == ExitCode.OK));
     }
   }
 

@@ -230,7 +230,7 @@ public final class MigrateCommand extends BaseCommand {
             + " for "
             + to.toHex()
             + ".");
-    if (!accepted.review(migration.warnings(openChains()), out())) {
+    if (!accepted.risks(out()).review(migration.warnings(openChains()))) {
       return ExitCode.FAILED;
     }
     println(

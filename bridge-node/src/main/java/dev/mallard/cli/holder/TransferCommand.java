@@ -18,28 +18,18 @@ import dev.mallard.operations.family.Family;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
-import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
-import dev.mallard.operations.family.model.transfer.ContractCall;
-import dev.mallard.operations.family.model.transfer.SentTransfer;
-import dev.mallard.operations.flow.route.RoutePair;
 import dev.mallard.operations.flow.send.AccountHistory;
 import dev.mallard.operations.flow.send.Execution;
-import dev.mallard.operations.flow.send.Executor;
-import dev.mallard.operations.flow.token.TokenCatalog;
-import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
-import dev.mallard.stake.RsmId;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
@@ -215,8 +205,7 @@ public final class TransferCommand extends BaseCommand {
     if (options.executor().exportedFile().isPresent()) {
       return ExitCode.UNFINISHED;
     }
-    output.print(report.json());
-    return isSuccess ? ExitCode.OK : ExitCode.FAILED;
+    return output.render(Report.of(List.of(), report.json(), isSuccess));
   }
 
   private boolean send(TransferReport report) throws IOException {
@@ -232,57 +221,52 @@ public final class TransferCommand extends BaseCommand {
     if (options.executor().hasEnded()) {
       return false; // The payment waits in an earlier file.
     }
-    Optional<List<SentTransfer>> bought =
-        order.isEmpty() ? Optional.empty() : GasOrder.ofEarlierRun(source, history);
-    List<SentTransfer> purchases = new ArrayList<>(bought.orElse(List.of()));
+
+    TransferTracker tracker = tracker(chains, report);
+    boolean hasBought = order.isPresent() && tracker.findPurchase(source, history);
+    var payer =
+        new TransferPreparation.Payer(key, planner, history, tracker::onBought, tracker::onSent);
+    Optional<List<Plan>> plans;
     if (onlyGas != null) {
-      if (bought.isPresent()) {
-        return track(source.file(), purchases, List.of(), chains, report)
-            && !(wait && purchases.isEmpty());
+      if (hasBought) {
+        return tracker.trackEarlierPurchase(source.file());
       }
-      Optional<ContractCall> purchase =
-          check(source, chains.getLast(), report).runForGas(order.orElseThrow(), receiver);
-      return purchase.isPresent()
-          && execute(
-              List.of(GasOrder.plan(planner, history, purchase.get(), purchases::add)),
-              () -> track(source.file(), purchases, List.of(), chains, report));
+      plans =
+          preparation(source, chains.getLast(), report)
+              .planGas(payer, order.orElseThrow(), receiver);
+    } else {
+      try {
+        if (tracker.findTransfer(source.file(), history)) {
+          return tracker.track(source.file());
+        }
+      } catch (FollowedTransfers.PrunedException sent) {
+        warn(String.valueOf(sent.getMessage()));
+        return !wait;
+      }
+      if (hasBought) {
+        report.out().println("An earlier run has sent the purchase of gas, so this one buys none.");
+        order = Optional.empty();
+      }
+      TransferRequest request = request(chains, account, receiver);
+      plans = preparation(source, chains.getLast(), report).plan(payer, request, order);
     }
-    Optional<FollowedTransfers> earlier;
-    try {
-      earlier = FollowedTransfers.ofEarlierRun(openChains(), source.file(), history);
-    } catch (FollowedTransfers.PrunedException sent) {
-      warn(String.valueOf(sent.getMessage()));
-      return !wait;
-    }
-    if (earlier.isPresent()) {
-      return track(source.file(), purchases, earlier.get().transfers(), chains, report);
-    }
-    if (bought.isPresent()) {
-      report.out().println("An earlier run has sent the purchase of gas, so this one buys none.");
-      order = Optional.empty();
-    }
-    TransferRequest request = request(chains, account, receiver);
-    Optional<TransferPreparation.Passed> passed =
-        check(source, chains.getLast(), report).run(request, Optional.of(key), order);
-    if (passed.isEmpty()) {
+    if (plans.isEmpty()) {
       return false;
     }
-    List<SentTransfer> sent = new ArrayList<>();
-    List<Plan> plans = new ArrayList<>(passed.get().optIn().stream().toList());
-    Plan sending = planner.tokenBridge().transfer(passed.get().transfer(), sent::add);
-    Plan once = history.once(sending, List.of(Executor.TRANSFER));
-    // The purchase comes first, so that a run which finds its transfer has nothing left to do.
-    Optional<ContractCall> purchase = passed.get().gas();
-    plans.add(
-        purchase.isEmpty()
-            ? once
-            : GasOrder.plan(planner, history, purchase.get(), purchases::add).and(once));
-    return execute(plans, () -> track(source.file(), purchases, sent, chains, report));
+
+    Execution result = options.executor().execute(plans.get());
+    return result.isDone() ? tracker.track(source.file()) : result instanceof Execution.OnlyShown;
   }
 
-  private boolean execute(List<Plan> plans, Step.Check onSent) throws IOException {
-    Execution result = options.executor().execute(plans);
-    return result.isDone() ? onSent.holds() : result instanceof Execution.OnlyShown;
+  private TransferTracker tracker(List<ChainDescriptor> chains, TransferReport report) {
+    return new TransferTracker(
+        openChains(),
+        chains,
+        report,
+        wait,
+        () ->
+            new ArrivalWait(
+                openChains(), timeoutSeconds, accepted, report.out(), options::setRefunded));
   }
 
   private boolean printCalls(AccountAddress address, TransferReport report) throws IOException {
@@ -304,15 +288,8 @@ public final class TransferCommand extends BaseCommand {
     AccountAddress receiver = parseRecipient(Objects.requireNonNull(recipient), chains);
     Deployment opened = openChains().open(source);
     TransferRequest request = request(chains, address, receiver);
-    Optional<TransferPreparation.Passed> passed =
-        check(opened, chains.getLast(), report)
-            .run(request, Optional.empty(), gasOrder(chains.getLast()));
-    passed.ifPresent(checked ->
-        report.printCalls(
-            address.plain(),
-            source,
-            Stream.concat(checked.gas().stream(), checked.transfer().calls().stream()).toList()));
-    return passed.isPresent();
+    return preparation(opened, chains.getLast(), report)
+        .printCalls(request, gasOrder(chains.getLast()));
   }
 
   private boolean follow(String reference, TransferReport report) throws IOException {
@@ -332,20 +309,9 @@ public final class TransferCommand extends BaseCommand {
             .stream().filter(chain -> Families.of(chain).isTransferReference(reference)).toList();
     require(!sources.isEmpty(), malformed);
     // A command may have replaced the transaction by one with higher fees.
-    FollowedTransfers found =
-        FollowedTransfers.find(openChains(), sources, options.executor().versions(reference));
-    Optional<AccountAddress> account = Optional.ofNullable(sender);
-    Predicate<SentTransfer> isOwn =
-        one -> account.isEmpty() || one.sender().equals(account.get().address());
-    List<SentTransfer> sent = found.transfers().stream().filter(isOwn).toList();
-    List<SentTransfer> purchases = found.gasPurchases().stream().filter(isOwn).toList();
-    if (sent.isEmpty() && purchases.isEmpty()) {
-      throw new IOException(
-          ("transaction " + reference + " sent nothing over this bridge")
-              + account.map(named -> " for " + named.plain()).orElse("")
-              + ": the account's call may have reverted within it");
-    }
-    return track(found.source(), purchases, sent, chains, report);
+    List<String> versions = options.executor().versions(reference);
+    return tracker(chains, report)
+        .follow(sources, reference, versions, Optional.ofNullable(sender));
   }
 
   private AccountAddress ownAccount(ChainDescriptor destination, AccountKey key)
@@ -379,51 +345,7 @@ public final class TransferCommand extends BaseCommand {
     }
   }
 
-  /**
-   * Reports the purchases of gas and the transfers and, with {@code --wait}, waits for each.
-   * Returns false if an awaited transfer did not arrive, or a purchase without a transfer.
-   */
-  private boolean track(
-      ChainDescriptor source,
-      List<SentTransfer> purchases,
-      List<SentTransfer> transfers,
-      List<ChainDescriptor> chains,
-      TransferReport report)
-      throws IOException {
-    ArrivalWait waiting =
-        new ArrivalWait(openChains(), timeoutSeconds, accepted, report.out(), options::setRefunded);
-    boolean isSuccess = true;
-    for (SentTransfer purchase : purchases) {
-      report.bought(source, purchase);
-      ArrivalWait.Result result = await(waiting, source, purchase, chains);
-      // A script that took missing gas for a failed transfer would send the tokens again.
-      isSuccess &= !wait || result.hasArrived() || !transfers.isEmpty();
-      report.recordPurchase(purchase, result);
-    }
-    for (SentTransfer sent : transfers) {
-      report.sent(source, sent);
-      ArrivalWait.Result result = await(waiting, source, sent, chains);
-      isSuccess &= !wait || result.hasArrived();
-      report.recordResult(sent, result);
-    }
-    return isSuccess;
-  }
-
-  private ArrivalWait.Result await(
-      ArrivalWait waiting, ChainDescriptor source, SentTransfer sent, List<ChainDescriptor> chains)
-      throws IOException {
-    if (!wait) {
-      return ArrivalWait.Result.IN_FLIGHT;
-    }
-    RsmId other = sent.id().stream().destination();
-    ChainDescriptor destination =
-        ChainDescriptor.find(chains, other)
-            .orElseThrow(
-                () -> new IOException("give the file of chain " + other + " with --chain"));
-    return waiting.await(List.of(source, destination), sent.id(), sent.isRouted());
-  }
-
-  private TransferPreparation check(
+  private TransferPreparation preparation(
       Deployment source, ChainDescriptor destination, TransferReport report) throws IOException {
     return new TransferPreparation(
         openChains(),
@@ -474,20 +396,6 @@ public final class TransferCommand extends BaseCommand {
     return chain.equals(pair.getFirst()) ? pair.getLast() : pair.getFirst();
   }
 
-  private TransferToken.Choice token(Deployment source, ChainDescriptor destination)
-      throws IOException {
-    TransferToken tokens =
-        new TransferToken(
-            choice,
-            this::usageError,
-            openChains(),
-            bridge.descriptors(),
-            source,
-            destination,
-            options.progressWriter());
-    return tokens.choose(token, isGiven("--token"), Optional.ofNullable(route));
-  }
-
   private Optional<GasOrder> gasOrder(ChainDescriptor destination) {
     String option = onlyGas == null ? BUY_GAS : ONLY_GAS;
     return Optional.ofNullable(onlyGas == null ? buyGas : onlyGas)
@@ -498,43 +406,25 @@ public final class TransferCommand extends BaseCommand {
                     : Optional.of(units(option, text, destination.currency().decimals()))));
   }
 
-  /**
-   * Returns a token's number of decimals. If the token's contract does not report it, returns the
-   * number with which the bridge created the corresponding wrapped token.
-   */
-  private int decimals(List<ChainDescriptor> chains, Deployment source, BridgeAddress token)
-      throws IOException {
-    OptionalInt reported = source.tokenBridge().metadata(token).decimals();
-    if (reported.isPresent()) {
-      return reported.getAsInt();
-    }
-    TokenCatalog catalog = TokenCatalog.open(openChains(), chains);
-    return catalog.at(source.id(), token).flatMap(entry -> entry.at(source.id())).stream()
-        .flatMapToInt(local -> local.metadata().decimals().stream())
-        .findFirst()
-        .orElseThrow(() ->
-            new IOException(
-                TokenText.label(source, token)
-                    + " is not a token of this bridge: see `mallard token list`"));
-  }
-
   private TransferRequest request(
       List<ChainDescriptor> chains, AccountAddress account, AccountAddress receiver)
       throws IOException {
     Bytes call = callData();
 
     Deployment source = openChains().open(chains.getFirst());
-    TransferToken.Choice chosen = token(source, chains.getLast());
-    BridgeAddress sent = chosen.token();
-    Optional<RoutePair.End> start = chosen.route();
-    BigInteger units =
-        units(
-            amount,
-            start.isPresent() ? start.get().custody().decimals() : decimals(chains, source, sent));
-    if (!sent.equals(BridgeAddress.ZERO)) {
-      // The plan shows only the symbol, which any token can copy.
-      options.progressWriter().println("The transfer uses " + TokenText.label(source, sent) + ".");
-    }
+    TransferToken tokens =
+        new TransferToken(
+            choice,
+            this::usageError,
+            openChains(),
+            bridge.descriptors(),
+            source,
+            chains.getLast(),
+            options.progressWriter());
+    TransferToken.Choice chosen =
+        tokens.choose(token, isGiven("--token"), Optional.ofNullable(route));
+    BigInteger units = units(amount, tokens.decimals(chosen));
+    tokens.announce(chosen);
     require(
         gas == null || (gas >= 0 && gas <= Integer.MAX_VALUE),
         "--gas " + gas + " is not a valid amount of gas");
@@ -545,24 +435,15 @@ public final class TransferCommand extends BaseCommand {
     return new TransferRequest(
         chains.getFirst().id(),
         chains.getLast().id(),
-        sent,
+        chosen.token(),
         units,
         Optional.of(account),
         Optional.of(receiver),
         deadline == 0 ? 0 : now + deadline,
-        callGas(source, chains.getLast(), call),
+        gas != null ? gas : TransferPreparation.defaultGas(source, chains.getLast(), call),
         call,
-        start.map(end -> end.route().address()),
+        chosen.routeAddress(),
         /* isDataKnown= */ true);
-  }
-
-  /** The arrival gas follows the destination's costs, and is known without that chain's RPC. */
-  private long callGas(Deployment source, ChainDescriptor destination, Bytes call)
-      throws IOException {
-    if (gas != null) {
-      return gas;
-    }
-    return call.isEmpty() ? 0 : source.tokenBridge().arrivalGas(destination.id());
   }
 
   private Bytes callData() {

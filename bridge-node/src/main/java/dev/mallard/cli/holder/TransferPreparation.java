@@ -7,6 +7,7 @@ import dev.mallard.operations.family.Access;
 import dev.mallard.operations.family.Chains;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
+import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.TokenCarrier;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
@@ -18,14 +19,20 @@ import dev.mallard.operations.family.model.guide.QuoteRequest;
 import dev.mallard.operations.family.model.guide.StreamWarning;
 import dev.mallard.operations.family.model.guide.TransferRequest;
 import dev.mallard.operations.family.model.transfer.ContractCall;
+import dev.mallard.operations.family.model.transfer.SentTransfer;
 import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.operations.flow.guide.GasQuote;
 import dev.mallard.operations.flow.guide.SendCheck;
+import dev.mallard.operations.flow.send.AccountHistory;
+import dev.mallard.operations.flow.send.Executor;
 import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.tuweni.bytes.Bytes;
 
 /**
  * Reports what the {@link SendCheck} finds, and plans the transactions unless it refuses.
@@ -47,14 +54,74 @@ record TransferPreparation(
    * @param optIn the recipient's opt-in on the destination, which must come first
    * @param gas the purchase of gas for the recipient
    */
-  record Passed(TransferPlan transfer, Optional<Plan> optIn, Optional<ContractCall> gas) {}
+  private record Passed(TransferPlan transfer, Optional<Plan> optIn, Optional<ContractCall> gas) {}
+
+  /** The sending account, with the receivers of the messages that its transactions send. */
+  record Payer(
+      AccountKey key,
+      Planner planner,
+      AccountHistory history,
+      Consumer<SentTransfer> onBought,
+      Consumer<SentTransfer> onSent) {}
+
+  /** Returns the plans of a transfer in their order, or empty if it is refused. */
+  Optional<List<Plan>> plan(Payer payer, TransferRequest request, Optional<GasOrder> order)
+      throws IOException {
+    Optional<Passed> passed = run(request, Optional.of(payer.key()), order);
+    if (passed.isEmpty()) {
+      return Optional.empty();
+    }
+
+    List<Plan> plans = new ArrayList<>(passed.get().optIn().stream().toList());
+    Plan sending = payer.planner().transfers().transfer(passed.get().transfer(), payer.onSent());
+    Plan once = payer.history().once(sending, List.of(Executor.TRANSFER));
+    // The purchase comes first, so that a run which finds its transfer has nothing left to do.
+    Optional<ContractCall> purchase = passed.get().gas();
+    plans.add(purchase.isEmpty() ? once : planPurchase(payer, purchase.get()).and(once));
+    return Optional.of(plans);
+  }
+
+  /** Returns the plan that only buys a named amount of gas, or empty if that is refused. */
+  Optional<List<Plan>> planGas(Payer payer, GasOrder order, AccountAddress recipient)
+      throws IOException {
+    Optional<ContractCall> purchase = runForGas(order, recipient);
+    return purchase.isEmpty()
+        ? Optional.empty()
+        : Optional.of(List.of(planPurchase(payer, purchase.get())));
+  }
+
+  private static Plan planPurchase(Payer payer, ContractCall purchase) throws IOException {
+    Plan plan = payer.planner().transfers().buyGas(purchase, payer.onBought());
+    return payer.history().once(plan, List.of(GasOrder.LABEL));
+  }
+
+  /** Prints the calls that the sender's own wallet must make. Returns false if they are refused. */
+  boolean printCalls(TransferRequest request, Optional<GasOrder> order) throws IOException {
+    Optional<Passed> passed = run(request, Optional.empty(), order);
+    passed.ifPresent(checked ->
+        report.printCalls(
+            request.sender().orElseThrow().plain(),
+            source.file(),
+            Stream.concat(checked.gas().stream(), checked.transfer().calls().stream()).toList()));
+    return passed.isPresent();
+  }
+
+  /**
+   * Returns the gas of a recipient's call without {@code --gas}. The arrival gas follows the
+   * destination's costs, and is known without that chain's RPC.
+   */
+  static long defaultGas(Deployment source, ChainDescriptor destination, Bytes call)
+      throws IOException {
+    return call.isEmpty() ? 0 : source.tokenBridge().arrivalGas(destination.id());
+  }
 
   /**
    * Returns the transfer, rounded down as its destination requires, or empty if it is refused.
    *
    * @param key the sender's key, which opts the recipient in if it controls that account
    */
-  Optional<Passed> run(TransferRequest request, Optional<AccountKey> key, Optional<GasOrder> order)
+  private Optional<Passed> run(
+      TransferRequest request, Optional<AccountKey> key, Optional<GasOrder> order)
       throws IOException {
     Quote quote;
     try (SendCheck check = check()) {
@@ -122,7 +189,8 @@ record TransferPreparation(
   /**
    * Returns the purchase of a named amount of gas without a transfer, or empty if it is refused.
    */
-  Optional<ContractCall> runForGas(GasOrder order, AccountAddress recipient) throws IOException {
+  private Optional<ContractCall> runForGas(GasOrder order, AccountAddress recipient)
+      throws IOException {
     Quote quote;
     try (SendCheck check = check()) {
       quote =

@@ -34,7 +34,7 @@ final class TransferReport {
   private Optional<Units> amounts = Optional.empty();
 
   @JsonPropertyOrder("fee")
-  record Report(
+  record Document(
       @JsonUnwrapped Optional<Fee> fee,
       List<WarningJson> warnings,
       List<PlannedCall> calls,
@@ -109,7 +109,7 @@ final class TransferReport {
   /** Records and prints the findings, and returns true if none of them refuses. */
   boolean review(List<Finding> findings, AcceptOption accepted) {
     findings.forEach(found -> warnings.add(WarningJson.of(found)));
-    return accepted.review(findings, out);
+    return accepted.risks(out).review(findings);
   }
 
   /** Records the planned calls for the JSON report, without printing them. */
@@ -177,7 +177,7 @@ final class TransferReport {
         sent.ticket());
   }
 
-  Report json() {
-    return new Report(fee, warnings, calls, transfers, amounts, route, gas, gasPurchases);
+  Document json() {
+    return new Document(fee, warnings, calls, transfers, amounts, route, gas, gasPurchases);
   }
 }

@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,6 +50,10 @@ record TransferToken(
 
     static Choice of(RoutePair.End route) {
       return new Choice(route.custody().token(), Optional.of(route));
+    }
+
+    Optional<BridgeAddress> routeAddress() {
+      return route.map(end -> end.route().address());
     }
   }
 
@@ -337,6 +342,36 @@ record TransferToken(
   private void require(boolean condition, String error) {
     if (!condition) {
       throw usageError.apply(error);
+    }
+  }
+
+  /**
+   * Returns a token's number of decimals. If the token's contract does not report it, returns the
+   * number with which the bridge created the corresponding wrapped token.
+   */
+  int decimals(Choice chosen) throws IOException {
+    if (chosen.route().isPresent()) {
+      return chosen.route().get().custody().decimals();
+    }
+    BridgeAddress token = chosen.token();
+    OptionalInt reported = source.tokenBridge().metadata(token).decimals();
+    if (reported.isPresent()) {
+      return reported.getAsInt();
+    }
+    TokenCatalog catalog = TokenCatalog.open(chains, List.of(source.file(), destination));
+    return catalog.at(source.id(), token).flatMap(entry -> entry.at(source.id())).stream()
+        .flatMapToInt(local -> local.metadata().decimals().stream())
+        .findFirst()
+        .orElseThrow(() ->
+            new IOException(
+                TokenText.label(source, token)
+                    + " is not a token of this bridge: see `mallard token list`"));
+  }
+
+  /** Prints the token's address. The plan shows only the symbol, which any token can copy. */
+  void announce(Choice chosen) throws IOException {
+    if (!chosen.token().equals(BridgeAddress.ZERO)) {
+      out.println("The transfer uses " + TokenText.label(source, chosen.token()) + ".");
     }
   }
 }

@@ -30,6 +30,7 @@ import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
+import dev.mallard.text.Report;
 import dev.mallard.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ final class ValidatorSetupCommand extends BaseCommand {
   }
 
   /** The JSON output. {@code joined} is false if the command ended before its transactions. */
-  record Report(
+  record Document(
       boolean ok, boolean joined, BridgeAddress bridgeKey, String config, List<Finding> checks) {}
 
   @Override
@@ -112,7 +113,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     if (checks.stream().anyMatch(Finding::fails)) {
       say(
           "Nothing was sent. Correct the options, such as --rpc, --chain or --fund, and repeat the command.");
-      return finish(new Report(false, false, key.address(), path.toString(), checks));
+      return finish(new Document(false, false, key.address(), path.toString(), checks));
     }
     Deployment chain = NodeChain.requireLocal(node.chain(), files.chains()).open(openChains());
     RegistryPlanner planner =
@@ -129,7 +130,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     if (!result.isDone() || transactions.isDryRun()) {
       say("Nothing was sent, and " + path + " was not written.");
       return finish(
-          new Report(
+          new Document(
               ExitCode.of(result) == ExitCode.OK, false, key.address(), path.toString(), checks));
     }
     save(files, update);
@@ -247,7 +248,7 @@ final class ValidatorSetupCommand extends BaseCommand {
         isOk
             ? "Next: " + runCommand(path.normalize().toString())
             : "The key is registered, but a check failed. Fix it, and repeat this command.");
-    return finish(new Report(isOk, true, context.subject(), path.toString(), checks));
+    return finish(new Document(isOk, true, context.subject(), path.toString(), checks));
   }
 
   private static String runCommand(String config) {
@@ -255,9 +256,8 @@ final class ValidatorSetupCommand extends BaseCommand {
     return config.equals("node.toml") ? "mallard run" : "mallard run --config " + quoted;
   }
 
-  private int finish(Report report) {
-    json.print(report);
-    return report.ok() ? ExitCode.OK : ExitCode.FAILED;
+  private int finish(Document document) {
+    return json.render(Report.of(List.of(), document, document.ok()));
   }
 
   private void show(List<Finding> checks) {

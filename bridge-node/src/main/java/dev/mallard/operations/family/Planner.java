@@ -49,6 +49,8 @@ public interface Planner {
 
   TokenPlanner tokenBridge();
 
+  TransferPlanner transfers() throws IOException;
+
   /** The contract through which a chain's validators can administer the deployment. */
   @FunctionalInterface
   interface Council {

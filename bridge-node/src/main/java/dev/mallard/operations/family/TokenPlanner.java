@@ -13,15 +13,11 @@ import dev.mallard.operations.family.model.route.RouteTransfer;
 import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.token.Rate;
 import dev.mallard.operations.family.model.token.Wrapping;
-import dev.mallard.operations.family.model.transfer.ContractCall;
-import dev.mallard.operations.family.model.transfer.SentTransfer;
-import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Plans one key's calls of the TokenBridge, and sends nothing. */
 public interface TokenPlanner {
@@ -66,22 +62,6 @@ public interface TokenPlanner {
    */
   default Optional<Change> provideSlots(RsmId from, long free) throws IOException {
     return Optional.empty();
-  }
-
-  /**
-   * Returns the steps that send a prepared transfer.
-   *
-   * @param onSent receives the transfer, as the result of its transaction shows it
-   */
-  Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException;
-
-  /**
-   * Returns the step that makes a {@link GasPoolPort#purchase}.
-   *
-   * @param onBought receives the purchase's message
-   */
-  default Plan buyGas(ContractCall purchase, Consumer<SentTransfer> onBought) throws IOException {
-    throw new IOException("this chain has no gas pools");
   }
 
   /** Returns the plan that lets the account hold a token. It has no step if none is needed. */

@@ -24,6 +24,6 @@ final class AcceptOptionTest {
   void onlyARiskCanBeAcceptedAndOnlyByItsCode(Severity severity, String accepted, boolean goesOn) {
     AcceptOption option = CommandLine.populateCommand(new AcceptOption(), "--accept", accepted);
     Finding found = QuoteCode.ESCROW_SHORT.finding(severity, "detail", "remedy");
-    assertEquals(goesOn, option.review(List.of(found), new PrintWriter(Writer.nullWriter())));
+    assertEquals(goesOn, option.risks(new PrintWriter(Writer.nullWriter())).review(List.of(found)));
   }
 }

@@ -129,7 +129,7 @@ final class JsonReportsTest {
          'warnings': [{'code': 'paused', 'text': 't', 'remedy': 'r', 'isFatal': true, 'isAcceptable': false}],
          'calls': [], 'transfers': []}
         """,
-        new TransferReport.Report(
+        new TransferReport.Document(
             Optional.of(new TransferReport.Fee(A, TEN)),
             warnings,
             List.of(),
@@ -140,7 +140,7 @@ final class JsonReportsTest {
             List.of()));
     assertJson(
         "{'warnings': [], 'calls': [], 'transfers': []}",
-        new TransferReport.Report(
+        new TransferReport.Document(
             Optional.empty(),
             List.of(),
             List.of(),

@@ -1,12 +1,12 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.testnet.harness.LocalNetwork;
 import dev.mallard.testnet.harness.node.NodeLauncher;
 import dev.mallard.testnet.harness.state.NetworkState;
 import dev.mallard.testnet.scenarios.demo.Burst;
 import dev.mallard.testnet.scenarios.demo.message.MessageBurst;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.ArgGroup;
@@ -82,8 +82,7 @@ final class BurstCommand extends DevCommand {
     Burst.Result result = Burst.run(network, transfers, kind.shape(), json::printText);
     result.lines().forEach(json::printText);
     printJvmNotice(network);
-    json.print(result);
-    return ExitCode.OK;
+    return json.render(Report.of(List.of(), result));
   }
 
   private void printJvmNotice(LocalNetwork network) throws IOException {
@@ -100,7 +99,6 @@ final class BurstCommand extends DevCommand {
         MessageBurst.run(network, messages, kind.isBothWays, json::printText);
     result.directions().forEach(direction -> json.printText(direction.line()));
     printJvmNotice(network);
-    json.print(result);
-    return ExitCode.OK;
+    return json.render(Report.of(List.of(), result));
   }
 }

@@ -6,6 +6,7 @@ import dev.mallard.testnet.campaign.check.Verdict;
 import dev.mallard.testnet.campaign.schedule.Schedule;
 import dev.mallard.testnet.campaign.schedule.ScheduleGenerator;
 import dev.mallard.testnet.sim.run.RunLog;
+import dev.mallard.text.Report;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -53,7 +54,7 @@ final class CampaignCommand extends DevCommand {
   @Mixin private JsonOption json = new JsonOption();
 
   /** The output of {@code --json}. */
-  record Report(
+  record Document(
       boolean ok, long from, int seeds, long entries, long requests, List<FailedSeed> failures) {}
 
   record FailedSeed(long seed, String failure) {}
@@ -101,10 +102,10 @@ final class CampaignCommand extends DevCommand {
         result.failure().stream()
             .map(it -> new FailedSeed(schedule.seed(), it.toString()))
             .toList();
-    json.print(
-        new Report(
-            failures.isEmpty(), schedule.seed(), 1, result.entries(), result.requests(), failures));
-    return exitCode(failures.isEmpty());
+    Document document =
+        new Document(
+            failures.isEmpty(), schedule.seed(), 1, result.entries(), result.requests(), failures);
+    return json.render(Report.of(List.of(), document, failures.isEmpty()));
   }
 
   private int runSeeds(int count) throws InterruptedException, ExecutionException {
@@ -146,14 +147,14 @@ final class CampaignCommand extends DevCommand {
             entries.get(),
             requests.get(),
             (System.nanoTime() - startNanos) / 1e9));
-    json.print(
-        new Report(
+    Document document =
+        new Document(
             failed.isEmpty(),
             from,
             count,
             entries.get(),
             requests.get(),
-            List.copyOf(failed.values())));
-    return exitCode(failed.isEmpty());
+            List.copyOf(failed.values()));
+    return json.render(Report.of(List.of(), document, failed.isEmpty()));
   }
 }

@@ -1,10 +1,11 @@
 package dev.mallard.testnet.app;
 
-import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.JsonOption;
 import dev.mallard.testnet.bench.parts.IndexBench;
 import dev.mallard.testnet.scenarios.TemporaryFolder;
+import dev.mallard.text.Report;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,8 +35,7 @@ final class IndexBenchCommand extends DevCommand {
     requireInRange("--messages", messages, MESSAGES_MIN, MESSAGES_MAX);
     try (TemporaryFolder folder = new TemporaryFolder("mallard-index-")) {
       IndexBench.Result result = IndexBench.run(folder.path(), messages, json.text());
-      json.print(result);
-      return result.ok() ? ExitCode.OK : ExitCode.FAILED;
+      return json.render(Report.of(List.of(), result, result.ok()));
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.mallard.testnet.harness.state.NetworkFolder;
 import dev.mallard.testnet.harness.state.NetworkPlan;
 import dev.mallard.testnet.harness.state.NetworkShutdown;
 import dev.mallard.testnet.harness.state.NetworkState;
+import dev.mallard.text.Report;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,9 +108,8 @@ final class TestnetCommand extends DevCommand {
     Duration sample =
         Duration.ofSeconds(requireInRange("--seconds", seconds, 0, SAMPLE_SECONDS_MAX));
     NetworkStatus status = NetworkStatus.of(folder.network(), sample);
-    new NetworkTable(status).lines().forEach(json::printText);
-    json.print(NetworkJson.of(status));
-    return exitCode(status.isHealthy());
+    return json.render(
+        Report.of(new NetworkTable(status).lines(), NetworkJson.of(status), status.isHealthy()));
   }
 
   @Command(

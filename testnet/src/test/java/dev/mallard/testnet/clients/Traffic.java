@@ -51,7 +51,7 @@ final class Traffic implements AutoCloseable {
               .withSender(AccountAddress.of(BridgeAddress.fromHex(user.wallet().address())))
               .withRecipient(AccountAddress.of(recipient(index)));
       TokenSender sender = new TokenSender(user);
-      Unrecorded.run(sender.send(user.wallet(), sender.plan(request, to), _ -> {}));
+      Unrecorded.run(sender.from(user.wallet()).transfer(sender.plan(request, to), _ -> {}));
     }
   }
 

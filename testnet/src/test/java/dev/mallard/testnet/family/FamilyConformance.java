@@ -574,7 +574,7 @@ abstract class FamilyConformance {
             .tokenBridge()
             .planTransfer(request, b.chain.file(), outbound.cost().get().price().orElseThrow());
     List<SentTransfer> sent = new ArrayList<>();
-    Unrecorded.run(planWithoutSending(a, admin -> admin.tokenBridge().transfer(plan, sent::add)));
+    Unrecorded.run(planWithoutSending(a, admin -> admin.transfers().transfer(plan, sent::add)));
     assertEquals(1, sent.size());
     return sent.getFirst();
   }

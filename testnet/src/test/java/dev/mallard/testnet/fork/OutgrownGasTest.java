@@ -352,10 +352,9 @@ final class OutgrownGasTest {
     TokenSender sender = new TokenSender(lock.chain());
     List<SentTransfer> sent = new ArrayList<>();
     Unrecorded.run(
-        sender.send(
-            Wallet.open(lock.chain().chain(), 0),
-            sender.plan(request, mint.chain().file(), false),
-            sent::add));
+        sender
+            .from(Wallet.open(lock.chain().chain(), 0))
+            .transfer(sender.plan(request, mint.chain().file(), false), sent::add));
     MessageId id = sent.getFirst().id();
     destination.await("the delivery of " + id, () -> outcome(id).isPresent());
     assertEquals(Optional.of(expected), outcome(id), gas + " gas for " + request);

@@ -224,7 +224,7 @@ final class PlannedGasTest {
           source
               .tokenBridge()
               .planTransfer(request, bridge.b.file(), quote.cost().get().price().orElseThrow());
-      assertCovers(source.as(new UnrecordedKey(holder)).tokenBridge().transfer(transfer, _ -> {}));
+      assertCovers(source.as(new UnrecordedKey(holder)).transfers().transfer(transfer, _ -> {}));
     }
   }
 

@@ -202,10 +202,12 @@ final class ChainGuideTest {
     TokenSender sender = new TokenSender(new DeployedChain(files.getFirst(), source));
     List<SentTransfer> sent = new ArrayList<>();
     Unrecorded.run(
-        sender.send(
-            Wallet.open(source, 1),
-            sender.plan(transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0), files.getLast()),
-            sent::add));
+        sender
+            .from(Wallet.open(source, 1))
+            .transfer(
+                sender.plan(
+                    transfer(BridgeAddress.ZERO, UNITS, UNUSED_ADDRESS, 0), files.getLast()),
+                sent::add));
     SentTransfer transfer = sent.getFirst();
     Hash32 sentIn = Hash32.fromHex(transfer.transaction());
     MessageDetails details = service.details(transfer.id(), sentIn, Optional.empty()).orElseThrow();

@@ -29,24 +29,6 @@ interface ThinCommandRules {
     assertEquals(List.of(), callers(type -> !allowed.contains(type.getSimpleName()), writing));
   }
 
-  /** A document without a report leaves the exit code to the command. */
-  @Test
-  default void commandsRenderReports() {
-    Set<String> sending =
-        Set.of(
-            "AdminChanges",
-            "KeySendCommand",
-            "RecoverRunCommand",
-            "ReleaseCommand",
-            "SendingCommand",
-            "TransferCommand",
-            "ValidatorSetupCommand");
-    Set<String> others = Set.of("JsonOption", "CheckCommand");
-    Predicate<JavaClass> isMeant =
-        type -> !sending.contains(type.getSimpleName()) && !others.contains(type.getSimpleName());
-    assertEquals(List.of(), callers(isMeant, ".*[.]JsonOption[.]print"));
-  }
-
   @Test
   default void commandsCallNoPortOrContract() {
     String reading =
@@ -61,10 +43,8 @@ interface ThinCommandRules {
     Set<String> exempt =
         Set.of(
             "CouncilCommand",
-            "DeliverCommand",
             "GatewayCommand",
             "MigrateCommand",
-            "ReleaseCommand",
             "RoleSetCommand",
             "RouteCancelCommand",
             "RouteCommand",
@@ -72,7 +52,6 @@ interface ThinCommandRules {
             "TokenAddCommand",
             "TokenArrivalGasCommand",
             "TokenOptInCommand",
-            "TransferCommand",
             "ValidatorCommand");
     Predicate<JavaClass> isMeant =
         type -> type.isAnnotatedWith(Command.class) && !exempt.contains(type.getSimpleName());

@@ -5,12 +5,14 @@ import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.algorand.connect.Admission;
 import dev.mallard.operations.algorand.pause.AlgorandPauseSwitch;
 import dev.mallard.operations.algorand.role.AlgorandRoles;
+import dev.mallard.operations.algorand.transfer.AssetSender;
 import dev.mallard.operations.algorand.validator.AlgorandMembership;
 import dev.mallard.operations.family.InboxPlanner;
 import dev.mallard.operations.family.OutboxPlanner;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.TokenPlanner;
+import dev.mallard.operations.family.TransferPlanner;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.account.AccountAddress;
@@ -75,6 +77,11 @@ public record AlgorandPlanner(AlgorandDeployment deployment, AlgorandWallet wall
   @Override
   public TokenPlanner tokenBridge() {
     return new AlgorandTokenPlanner(deployment, wallet);
+  }
+
+  @Override
+  public TransferPlanner transfers() throws IOException {
+    return new AssetSender(deployment.chain(), deployment.tokens(), wallet);
   }
 
   @Override

@@ -28,8 +28,6 @@ import dev.mallard.operations.family.model.token.Rate;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.token.Wrapping;
 import dev.mallard.operations.family.model.transfer.Carrier;
-import dev.mallard.operations.family.model.transfer.SentTransfer;
-import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.operations.flow.register.PermanentEffects;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -39,7 +37,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Plans calls of the TokenBridge of an Algorand network. */
 record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet)
@@ -228,11 +225,6 @@ record AlgorandTokenPlanner(AlgorandDeployment deployment, AlgorandWallet wallet
 
   private TokenClient client() throws IOException {
     return deployment.tokens().client();
-  }
-
-  @Override
-  public Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException {
-    return new AssetSender(deployment.chain(), deployment.tokens(), wallet).plan(transfer, onSent);
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.mallard.operations.algorand.client.AlgorandChain;
 import dev.mallard.operations.algorand.client.AlgorandGroup;
 import dev.mallard.operations.algorand.client.AlgorandWallet;
 import dev.mallard.operations.algorand.token.Assets;
+import dev.mallard.operations.family.TransferPlanner;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.Work;
@@ -28,7 +29,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Plans one account's transfers from Algorand, and its opt-ins. */
-public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWallet wallet) {
+public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWallet wallet)
+    implements TransferPlanner {
 
   /** An estimate of the group's fees on an uncongested network, in microALGO. */
   private static final long NETWORK_FEES = 10_000;
@@ -54,7 +56,8 @@ public record AssetSender(AlgorandChain chain, TokenReader tokens, AlgorandWalle
    * Returns the plan of a transfer. It has one nonce, so the TokenBridge accepts at most one of the
    * groups that are signed for it ([AVM-6]).
    */
-  public Plan plan(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException {
+  @Override
+  public Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException {
     long value = AlgorandAccounts.withinSupply(transfer.value());
     Work send = group(transfer).then(result -> onSent.accept(sentIn(result)));
     Step step =

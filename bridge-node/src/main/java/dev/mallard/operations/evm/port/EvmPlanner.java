@@ -19,6 +19,7 @@ import dev.mallard.operations.evm.gateway.GatewayLink;
 import dev.mallard.operations.evm.message.EvmDelivery;
 import dev.mallard.operations.evm.route.RouteGuard;
 import dev.mallard.operations.evm.runbook.StepPlanner;
+import dev.mallard.operations.evm.transfer.TokenSender;
 import dev.mallard.operations.evm.validator.AuthorizedOperator;
 import dev.mallard.operations.evm.validator.Registration;
 import dev.mallard.operations.family.Chains;
@@ -28,6 +29,7 @@ import dev.mallard.operations.family.OutboxPlanner;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.RegistryPlanner;
 import dev.mallard.operations.family.TokenPlanner;
+import dev.mallard.operations.family.TransferPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
@@ -107,6 +109,11 @@ public record EvmPlanner(EvmDeployment deployment, WritableChain chain) implemen
   @Override
   public TokenPlanner tokenBridge() {
     return new EvmTokenPlanner(chain);
+  }
+
+  @Override
+  public TransferPlanner transfers() {
+    return new TokenSender(chain).from(chain.wallet());
   }
 
   @Override

@@ -11,7 +11,6 @@ import dev.mallard.operations.evm.admin.EvmFirstLimit;
 import dev.mallard.operations.evm.client.WritableChain;
 import dev.mallard.operations.evm.route.RouteRefunds;
 import dev.mallard.operations.evm.transfer.DelayedPayouts;
-import dev.mallard.operations.evm.transfer.TokenSender;
 import dev.mallard.operations.family.TokenPlanner;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
@@ -25,9 +24,6 @@ import dev.mallard.operations.family.model.token.Rate;
 import dev.mallard.operations.family.model.token.TokenMetadata;
 import dev.mallard.operations.family.model.token.Wrapping;
 import dev.mallard.operations.family.model.transfer.Carrier;
-import dev.mallard.operations.family.model.transfer.ContractCall;
-import dev.mallard.operations.family.model.transfer.SentTransfer;
-import dev.mallard.operations.family.model.transfer.TransferPlan;
 import dev.mallard.operations.flow.register.PermanentEffects;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -36,7 +32,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Plans calls of the TokenBridge of an EVM chain. */
 record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
@@ -113,16 +108,6 @@ record EvmTokenPlanner(WritableChain chain) implements TokenPlanner {
       throws IOException {
     return new EvmFirstLimit(chain, token, number(from))
         .set(chain, registration, rate, description);
-  }
-
-  @Override
-  public Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) throws IOException {
-    return new TokenSender(chain).send(chain.wallet(), transfer, onSent);
-  }
-
-  @Override
-  public Plan buyGas(ContractCall purchase, Consumer<SentTransfer> onBought) throws IOException {
-    return new TokenSender(chain).buyGas(chain.wallet(), purchase, onBought);
   }
 
   @Override

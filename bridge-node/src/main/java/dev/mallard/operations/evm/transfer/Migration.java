@@ -187,7 +187,7 @@ public final class Migration {
         holder
             .history()
             .once(
-                sender.send(holder, transfer, sent -> firstLeg = sent),
+                sender.from(holder).transfer(transfer, sent -> firstLeg = sent),
                 List.of(Executor.TRANSFER)));
   }
 

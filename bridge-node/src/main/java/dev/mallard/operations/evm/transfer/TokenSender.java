@@ -15,6 +15,7 @@ import dev.mallard.operations.evm.client.EventLogs;
 import dev.mallard.operations.evm.client.EvmCall;
 import dev.mallard.operations.evm.client.RefusedException;
 import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.family.TransferPlanner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Step;
@@ -125,34 +126,38 @@ public record TokenSender(DeployedChain source) {
     return new TransferPlan(request, send.what(), send.value(), calls);
   }
 
-  /**
-   * Returns a plan that makes exactly the listed calls, and passes on the transfer in the last
-   * one's receipt.
-   */
-  public Plan send(Wallet wallet, TransferPlan transfer, Consumer<SentTransfer> onSent) {
-    ContractCall last = transfer.calls().getLast();
-    List<Step> steps = new ArrayList<>();
-    for (ContractCall approval : transfer.calls().subList(0, transfer.calls().size() - 1)) {
-      steps.add(step(wallet, approval, _ -> {}));
-    }
-    steps.add(
-        step(wallet, last, receipt -> onSent.accept(sentIn(receipt).getFirst()))
-            .paying(transfer.identity()));
-    return new Plan(wallet, last.value(), steps);
-  }
+  /** Returns the planner of one account's transfers. Its plans make exactly the listed calls. */
+  public TransferPlanner from(Wallet wallet) {
+    return new TransferPlanner() {
 
-  /** Returns a plan that makes a gas pool's purchase, and passes on its message. */
-  public Plan buyGas(Wallet wallet, ContractCall purchase, Consumer<SentTransfer> onBought) {
-    Step step = step(wallet, purchase, receipt -> boughtIn(receipt).forEach(onBought));
-    return new Plan(
-        wallet,
-        purchase.value(),
-        List.of(step.paying(purchase.to().toHex() + " " + purchase.data())));
-  }
+      @Override
+      public Plan transfer(TransferPlan transfer, Consumer<SentTransfer> onSent) {
+        ContractCall last = transfer.calls().getLast();
+        List<Step> steps = new ArrayList<>();
+        for (ContractCall approval : transfer.calls().subList(0, transfer.calls().size() - 1)) {
+          steps.add(step(approval, _ -> {}));
+        }
+        steps.add(
+            step(last, receipt -> onSent.accept(sentIn(receipt).getFirst()))
+                .paying(transfer.identity()));
+        return new Plan(wallet, last.value(), steps);
+      }
 
-  private Step step(Wallet wallet, ContractCall call, Work.Handler<TransactionReceipt> onMined) {
-    EvmCall send = wallet.call(call.to().toHex(), call.value(), call.data()).via(source.chain());
-    return new Step(call.what(), call.gas(), send.then(onMined));
+      @Override
+      public Plan buyGas(ContractCall purchase, Consumer<SentTransfer> onBought) {
+        Step step = step(purchase, receipt -> boughtIn(receipt).forEach(onBought));
+        return new Plan(
+            wallet,
+            purchase.value(),
+            List.of(step.paying(purchase.to().toHex() + " " + purchase.data())));
+      }
+
+      private Step step(ContractCall call, Work.Handler<TransactionReceipt> onMined) {
+        EvmCall send =
+            wallet.call(call.to().toHex(), call.value(), call.data()).via(source.chain());
+        return new Step(call.what(), call.gas(), send.then(onMined));
+      }
+    };
   }
 
   /** Finds the transfers that a mined transaction sent, including those from nested calls. */
