@@ -7,6 +7,7 @@ import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.Plan;
+import dev.mallard.operations.family.model.deploy.Feedback;
 import dev.mallard.operations.flow.register.LimitSetup;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
@@ -52,6 +53,11 @@ final class AdminChanges {
 
   void println(String line) {
     options.progressWriter().println(line);
+  }
+
+  /** Returns the channels through which a use case reports while it plans the changes. */
+  Feedback feedback() {
+    return new Feedback(this::println, options::warn, output.feedback().usageErrors());
   }
 
   AccountKey openAccount() throws IOException {

@@ -9,27 +9,23 @@ import dev.mallard.cli.common.Converters;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.config.input.Amounts;
-import dev.mallard.config.input.Eip55;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.WritableChain;
-import dev.mallard.operations.evm.deploy.DeploymentCheck;
-import dev.mallard.operations.evm.gateway.GatewayContract;
-import dev.mallard.operations.evm.gateway.GatewayLink;
+import dev.mallard.operations.evm.gateway.GatewayCredit;
 import dev.mallard.operations.evm.gateway.GatewayMessages;
+import dev.mallard.operations.evm.gateway.GatewaySetup;
 import dev.mallard.operations.evm.port.EvmDeployment;
+import dev.mallard.operations.family.model.IoFunction;
 import dev.mallard.operations.family.model.Plan;
-import dev.mallard.operations.family.model.Step;
-import dev.mallard.operations.flow.connect.Comparison;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.Hash32;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -80,15 +76,6 @@ public final class GatewayCommand extends CommandGroup {
     @Mixin private BridgeOptions bridge = new BridgeOptions();
   }
 
-  /**
-   * Builds the transactions that deposit to, or withdraw from, the account's prepaid balance for
-   * message fees in an ERC-7786 gateway.
-   */
-  @FunctionalInterface
-  private interface CreditChange {
-    Plan plan(GatewayContract gateway, WritableChain end) throws IOException;
-  }
-
   @Command(
       name = "deploy",
       description = {
@@ -114,28 +101,12 @@ public final class GatewayCommand extends CommandGroup {
     ChainFile file = ChainFile.read(path);
     AccountKey key = options.open();
     WritableChain end = open(file, key);
-    Comparison.requireNoError(DeploymentCheck.run(end));
-    if (file.gateway().isPresent() && !isReplaced) {
-      GatewayContract present = GatewayContract.open(end);
-      println(
-          file.title() + " already has the gateway " + Eip55.checksummed(present.address()) + ".");
-      if (present.isOutdated()) {
-        println("It is from before Mallard 0.6.0. To install the current gateway, add --replace.");
-      }
+    Optional<Plan> plan =
+        new GatewaySetup(this::println).planDeployment(end, file, path, isReplaced);
+    if (plan.isEmpty()) {
       return ExitCode.OK;
     }
-    file.gateway()
-        .ifPresent(old ->
-            println(path + " will no longer name the gateway " + Eip55.checksummed(old) + "."));
-    println("Permanent: " + GatewayContract.describePermanent(end) + ".");
-    Step step =
-        GatewayContract.installStep(
-            end,
-            installed -> {
-              println("  the gateway is " + Eip55.checksummed(installed.gateway().orElseThrow()));
-              installed.write(path);
-            });
-    Execution result = options.executor().execute(end.plan(List.of(step)));
+    Execution result = options.executor().execute(plan.get());
     if (result.isDone()) {
       println(
           "Next, once the other chain has one too: mallard gateway link " + path + " OTHER.toml");
@@ -174,43 +145,23 @@ public final class GatewayCommand extends CommandGroup {
     EvmDeployment other = EvmDeployment.in(openChains(), files.getLast());
     List<WritableChain> ends = List.of(one.as(key).chain(), other.as(key).chain());
 
-    GatewayLink link = GatewayLink.check(one, other);
-    if (link.state() != GatewayLink.State.LINKED && link.planLinks(ends).isEmpty()) {
-      throw new IOException(link.detail());
-    }
-    Execution result = options.executor().execute(link.planLinks(ends));
+    GatewaySetup setup = new GatewaySetup(this::println);
+    Execution result = options.executor().execute(setup.planLinks(one, other, ends));
     if (result instanceof Execution.OnlyShown && isSealed) {
       println("Once both are linked, --seal gives up this account's administrator role.");
     }
     if (!result.isDone()) {
       return ExitCode.of(result);
     }
-    link = GatewayLink.check(one, other);
-    println(link.describe());
-    if (isSealed && link.state() != GatewayLink.State.LINKED) {
+    boolean isLinked = setup.showLink(one, other);
+    if (!isSealed) {
+      return ExitCode.OK;
+    }
+    if (!isLinked) {
       throw new IOException(
           "nothing was sealed: repeat this command once both gateways are linked");
     }
-    return isSealed ? seal(ends, options) : ExitCode.OK;
-  }
-
-  private int seal(List<WritableChain> ends, TransactionOptions options) throws IOException {
-    List<Plan> plans = new ArrayList<>();
-    for (WritableChain end : ends) {
-      GatewayContract gateway = GatewayContract.open(end);
-      if (gateway.isAdministeredBy(end.wallet())) {
-        plans.add(gateway.planSeal(end.wallet()));
-      } else {
-        println(
-            "The gateway of "
-                + end.file().label()
-                + gateway
-                    .admin()
-                    .map(admin -> " can be sealed only by " + Eip55.checksummed(admin) + ".")
-                    .orElse(" is sealed."));
-      }
-    }
-    return ExitCode.of(options.executor().execute(plans));
+    return ExitCode.of(options.executor().execute(setup.planSeals(ends)));
   }
 
   @Command(
@@ -237,12 +188,10 @@ public final class GatewayCommand extends CommandGroup {
     return changeCredit(
         credit,
         options,
-        (gateway, end) ->
+        prepaid ->
             options
                 .executor()
-                .once(
-                    gateway.planDeposit(end.wallet(), credit.app, Amounts.toWei(amount)),
-                    List.of("deposit")));
+                .once(prepaid.planDeposit(Amounts.toWei(amount)), List.of("deposit")));
   }
 
   @Command(
@@ -250,11 +199,11 @@ public final class GatewayCommand extends CommandGroup {
       description = "Withdraw the account's entire credit for one application.",
       mixinStandardHelpOptions = true)
   int withdraw(@Mixin CreditOptions credit, @Mixin TransactionOptions options) throws IOException {
-    return changeCredit(
-        credit, options, (gateway, end) -> gateway.planWithdrawal(end.wallet(), credit.app));
+    return changeCredit(credit, options, GatewayCredit::planWithdrawal);
   }
 
-  private int changeCredit(CreditOptions credit, TransactionOptions options, CreditChange change)
+  private int changeCredit(
+      CreditOptions credit, TransactionOptions options, IoFunction<GatewayCredit, Plan> change)
       throws IOException {
     ChainFile file = credit.bridge.at(credit.at).getFirst();
     AccountKey key = options.open(credit.bridge.testUserKeystore());
@@ -262,11 +211,10 @@ public final class GatewayCommand extends CommandGroup {
     if (options.executor().hasEnded()) {
       return ExitCode.of(options.executor().ending());
     }
-    GatewayContract gateway = GatewayContract.open(end);
-    Execution result = options.executor().executeLast(change.plan(gateway, end));
+    GatewayCredit prepaid = GatewayCredit.open(end, credit.app);
+    Execution result = options.executor().executeLast(change.apply(prepaid));
     if (result.isDone()) {
-      BigInteger left = gateway.credit(BridgeAddress.fromHex(end.wallet().address()), credit.app);
-      println("The credit is now " + end.currency().balance(left) + ".");
+      println(prepaid.describe());
     }
     return ExitCode.of(result);
   }
@@ -297,8 +245,7 @@ public final class GatewayCommand extends CommandGroup {
         return ExitCode.of(options.executor().ending());
       }
       Plan plan =
-          new GatewayMessages(GatewayContract.open(end))
-              .planPayment(end.wallet(), id, sent -> println("sent " + sent));
+          GatewayMessages.open(end).planPayment(end.wallet(), id, sent -> println("sent " + sent));
       if (!plan.steps().isEmpty()) {
         return ExitCode.of(options.executor().executeLast(plan));
       }
@@ -326,7 +273,7 @@ public final class GatewayCommand extends CommandGroup {
     ChainFile file = bridge.named(id.stream().destination());
     AccountKey key = options.open(bridge.testUserKeystore());
     WritableChain end = open(file, key);
-    GatewayMessages messages = new GatewayMessages(GatewayContract.open(end));
+    GatewayMessages messages = GatewayMessages.open(end);
     return ExitCode.of(options.executor().execute(messages.planRetry(end.wallet(), id)));
   }
 

@@ -6,19 +6,14 @@ import dev.mallard.cli.common.ChainName;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
-import dev.mallard.operations.family.RolePort;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Change;
 import dev.mallard.operations.family.model.account.AccountAddress;
 import dev.mallard.operations.family.model.pause.Part;
-import dev.mallard.operations.family.model.role.Nominee;
 import dev.mallard.operations.family.model.role.Role;
-import dev.mallard.operations.family.model.role.RoleHolder;
+import dev.mallard.operations.flow.admin.RoleAssignment;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,34 +73,11 @@ final class RoleSetCommand extends BaseCommand {
     ChainDescriptor file = chainOf(account);
     Set<Part> contracts = contractsOn(file);
     Deployment chain = openChains().open(file);
-    RolePort roles = chain.roles();
-    List<RoleHolder> holders =
-        roles.holders().stream().filter(holder -> contracts.contains(holder.contract())).toList();
-    require(!holders.isEmpty(), file.label() + " has no such contract");
-    List<String> warnings = new ArrayList<>();
-    if (holders.stream().anyMatch(holder -> holder.role() == role && !holder.is(account))) {
-      requireAdministrator(file, holders);
-      Nominee nominee = roles.inspect(account);
-      check
-          .verify(file, role, address, nominee)
-          .ifPresentOrElse(
-              warnings::add,
-              () -> changes.println(nominee.describe(account.text(), file.label()) + "."));
-      if (nominee.lacksFunds()) {
-        warnings.add("the new " + role.title() + " cannot pay for a call until it is funded");
-      }
-      if (role == Role.ADMIN) {
-        remainingGuardian(holders, account).ifPresent(warnings::add);
-        roles
-            .gatewayAdmin()
-            .ifPresent(admin ->
-                warnings.add(
-                    admin.text()
-                        + " can link the gateway to further chains until `mallard gateway link --seal`"));
-      }
-    }
+    RoleAssignment assignment = new RoleAssignment(chain, role, account, contracts);
+    List<String> warnings =
+        assignment.check(nominee -> check.verify(file, role, address, nominee), changes.feedback());
     List<Change> calls = chain.as(changes.openAccount()).assign(role, account, contracts);
-    boolean isPartial = isPartial(calls);
+    boolean isPartial = RoleAssignment.isPartial(calls);
     if (isPartial) {
       warnings.add(
           "the contracts have different administrators, and this account can change only some:"
@@ -124,17 +96,6 @@ final class RoleSetCommand extends BaseCommand {
             warnings,
             "The " + role.title() + scope + " of " + file.label() + " is " + account.text() + ".");
     return isPartial && code != ExitCode.UNFINISHED ? ExitCode.FAILED : code;
-  }
-
-  /** An interrupted hand-over to another account leaves contracts that the signer cannot change. */
-  private static boolean isPartial(List<Change> calls) throws IOException {
-    Set<Boolean> hasRole = new HashSet<>();
-    for (Change call : calls) {
-      if (!call.call().isDone()) {
-        hasRole.add(call.hasRole());
-      }
-    }
-    return hasRole.size() > 1;
   }
 
   private AccountAddress parseAddress() {
@@ -166,30 +127,5 @@ final class RoleSetCommand extends BaseCommand {
         role == Role.GUARDIAN && Families.of(file).pausedWith(chosen).equals(chosen),
         file.label() + " needs one " + role.title() + " for all its contracts: omit --contract");
     return chosen;
-  }
-
-  private static void requireAdministrator(ChainDescriptor file, List<RoleHolder> holders)
-      throws IOException {
-    for (RoleHolder holder : holders) {
-      if (holder.role() == Role.ADMIN && holder.account().isEmpty()) {
-        throw new IOException(
-            ("the " + holder.contract() + " of " + file.label())
-                + " has no administrator, so its roles can no longer change");
-      }
-    }
-  }
-
-  private static Optional<String> remainingGuardian(
-      List<RoleHolder> holders, AccountAddress successor) {
-    return holders.stream()
-        .filter(holder -> holder.role() == Role.ADMIN && !holder.is(successor))
-        .flatMap(holder -> holder.account().stream())
-        .filter(admin ->
-            holders.stream().anyMatch(holder -> holder.role() == Role.GUARDIAN && holder.is(admin)))
-        .findFirst()
-        .map(admin ->
-            admin.text()
-                + " remains the guardian, and afterwards only the new administrator can change"
-                + " that with `mallard role set guardian`");
   }
 }

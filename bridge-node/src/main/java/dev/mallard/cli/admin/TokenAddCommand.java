@@ -10,17 +10,14 @@ import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.Planner;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.token.TokenMetadata;
-import dev.mallard.operations.flow.connect.Comparison;
+import dev.mallard.operations.flow.admin.TokenChains;
 import dev.mallard.operations.flow.register.BridgedAsset;
 import dev.mallard.operations.flow.register.LimitChoice;
 import dev.mallard.operations.flow.register.LimitSetup;
-import dev.mallard.operations.flow.register.OriginToken;
 import dev.mallard.operations.flow.register.TokenSetup;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -41,7 +38,7 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", TokenCommand.SIGNERS_HELP})
 final class TokenAddCommand extends BaseCommand {
-  private static final String SECOND_TOKEN = "second-token";
+
   private static final String IF_MISSING =
       "The value to use if the token reports none; otherwise it must match the token's.";
 
@@ -119,44 +116,14 @@ final class TokenAddCommand extends BaseCommand {
             + token
             + "' is not a valid address, and an asset ID needs an Algorand origin chain");
     AccountKey key = changes.openAccount();
-    List<Planner> ends = new ArrayList<>();
-    for (ChainDescriptor file : files) {
-      if (named.isEmpty() || named.contains(file) || origins.contains(file)) {
-        ends.add(openChains().open(file).as(key));
-      }
-    }
-    Planner origin =
-        origin(
-            ends.stream().filter(end -> origins.contains(end.deployment().file())).toList(),
-            address);
-    require(
-        !named.contains(origin.deployment().file()),
-        "--to " + origin.id() + " is the token's origin chain: name another one");
-    List<Planner> destinations = destinations(origin, ends, named);
-    for (Planner destination : destinations) {
-      Comparison.requireNoError(
-          Comparison.compareBindings(origin.deployment(), destination.deployment()));
-    }
-    TokenSetup.Addition addition = TokenSetup.planAddition(origin, address, destinations, given);
-    for (ChainDescriptor file : files) {
-      if (!named.isEmpty() && !named.contains(file) && addition.opensDepositsTo(file.id())) {
-        addition.requireSameDecimals(openChains().open(file));
-      }
-    }
-    requireNoRoute(addition.asset().token(), destinations);
-    return register(addition, destinations);
-  }
-
-  private void requireNoRoute(OriginToken original, List<Planner> destinations) throws IOException {
-    for (Planner destination : destinations) {
-      Optional<String> objection = original.routeObjection(destination.deployment());
-      if (objection.isPresent() && !risks.accepts(SECOND_TOKEN)) {
-        throw new Refusal(
-            objection.get()
-                + ". Ask the token's issuer to add that chain to the route, or add --accept "
-                + SECOND_TOKEN);
-      }
-    }
+    String subject =
+        assetId
+            .map(id -> "token with the ID " + id.text())
+            .orElse("contract at " + address.toHex());
+    var search = new TokenChains(openChains(), files, origins, named, changes.feedback());
+    TokenChains.Found found = search.planAddition(key, address, subject, given);
+    found.requireNoRoute(risks::accepts);
+    return register(found.addition(), found.destinations());
   }
 
   private int register(TokenSetup.Addition addition, List<Planner> destinations)
@@ -174,46 +141,5 @@ final class TokenAddCommand extends BaseCommand {
 
     return changes.execute(
         addition.changes(), limits, asset.token().warnings(), "The token is registered.");
-  }
-
-  private Planner origin(List<Planner> candidates, BridgeAddress address) throws IOException {
-    if (candidates.size() == 1) {
-      return candidates.getFirst();
-    }
-    List<Planner> found = new ArrayList<>();
-    for (Planner end : candidates) {
-      if (end.deployment().tokenBridge().inspect(address).supply().isPresent()) {
-        found.add(end);
-      }
-    }
-    String subject =
-        TokenArgument.parseId(token)
-            .map(id -> "token with the ID " + id.text())
-            .orElse("contract at " + address.toHex());
-    if (found.isEmpty()) {
-      throw new IOException("there is no " + subject + " on any of the chains");
-    }
-    require(
-        found.size() == 1,
-        "several chains have a " + subject + ": name the token's origin chain with --from");
-    return found.getFirst();
-  }
-
-  private static List<Planner> destinations(
-      Planner origin, List<Planner> ends, List<ChainDescriptor> named) throws IOException {
-    List<Planner> destinations = new ArrayList<>();
-    for (Planner end : ends) {
-      if (named.isEmpty()
-          ? origin.deployment().tokenBridge().peer(end.id()).isPresent()
-          : named.contains(end.deployment().file())) {
-        destinations.add(end);
-      }
-    }
-    if (destinations.isEmpty()) {
-      throw new IOException(
-          (origin.deployment().label() + " is connected to none of the others:")
-              + " run `mallard connect` first, or name one with --to");
-    }
-    return destinations;
   }
 }

@@ -13,10 +13,8 @@ import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.Family;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.operations.flow.send.Execution;
-import dev.mallard.operations.flow.token.TokenCatalog;
 import dev.mallard.operations.flow.token.TokenText;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
@@ -61,7 +59,7 @@ final class TokenOptInCommand extends BaseCommand {
     Family family = Families.of(chain);
     Deployment deployment = openChains().open(chain);
 
-    BridgeAddress asset = asset(deployment, chains);
+    BridgeAddress asset = choice.registeredOn(TOKEN, token, deployment, chains);
     require(
         !asset.equals(BridgeAddress.ZERO),
         TokenText.label(deployment, asset)
@@ -101,26 +99,5 @@ final class TokenOptInCommand extends BaseCommand {
 
   private static Optional<String> refusal(ChainDescriptor chain) {
     return Families.of(chain).traits().texts().whyUnsupported(Feature.OPT_IN);
-  }
-
-  /** An id is looked up on its own chain alone, so that it needs no other chain's file or RPC. */
-  private BridgeAddress asset(Deployment deployment, List<ChainDescriptor> chains)
-      throws IOException {
-    Optional<BridgeAddress> id =
-        deployment.family().traits().notation().parseContract(token.strip());
-    Optional<LocalToken> found;
-    if (id.isPresent()) {
-      found = deployment.tokenBridge().find(deployment.tokenBridge().originOf(id.get()));
-    } else {
-      TokenCatalog catalog = TokenCatalog.open(openChains(), chains);
-      found =
-          choice.resolve(TOKEN, token, catalog, Optional.of(deployment.id())).at(deployment.id());
-    }
-    return found
-        .orElseThrow(() ->
-            usageError(
-                ("'" + token + "' is not a token of this bridge on " + deployment.label())
-                    + ": see `mallard token list`"))
-        .address();
   }
 }

@@ -4,6 +4,7 @@ import dev.mallard.chain.MessageId;
 import dev.mallard.config.input.Amounts;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.operations.family.Chains;
+import dev.mallard.operations.family.model.deploy.Feedback;
 import dev.mallard.stake.BridgeAddress;
 import java.io.PrintWriter;
 import java.math.BigInteger;
@@ -120,5 +121,10 @@ public abstract class CommandSupport {
     } catch (IllegalArgumentException notTwoChains) {
       throw usageError(error);
     }
+  }
+
+  /** Returns the channels through which a use case prints text and warnings while it works. */
+  public Feedback feedback() {
+    return new Feedback(this::println, this::warn, this::usageError);
   }
 }

@@ -40,7 +40,7 @@ public final class JsonOption extends CommandSupport {
     text().println(line);
   }
 
-  /** Returns the channels through which a use case prints text and warnings while it works. */
+  @Override
   public Feedback feedback() {
     return new Feedback(this::printText, this::warn, this::usageError);
   }

@@ -5,6 +5,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Finding;
+import dev.mallard.operations.family.model.token.LocalToken;
 import dev.mallard.operations.flow.guide.TransferQuote;
 import dev.mallard.operations.flow.token.TokenCatalog;
 import dev.mallard.operations.flow.token.TokenText;
@@ -138,5 +139,29 @@ public record TokenChoice(CommandSupport command) {
             command.usageError(
                 (option + " " + id + " is not one of the known chains: ")
                     + chains.stream().map(ChainDescriptor::id).toList()));
+  }
+
+  /**
+   * Returns the address of one of the bridge's tokens on a chain. An id is looked up on its own
+   * chain alone, so that it needs no other chain's file or RPC.
+   */
+  public BridgeAddress registeredOn(
+      String option, String text, Deployment deployment, List<ChainDescriptor> chains)
+      throws IOException {
+    Optional<BridgeAddress> id =
+        deployment.family().traits().notation().parseContract(text.strip());
+    Optional<LocalToken> found;
+    if (id.isPresent()) {
+      found = deployment.tokenBridge().find(deployment.tokenBridge().originOf(id.get()));
+    } else {
+      TokenCatalog catalog = TokenCatalog.open(command.openChains(), chains);
+      found = resolve(option, text, catalog, Optional.of(deployment.id())).at(deployment.id());
+    }
+    return found
+        .orElseThrow(() ->
+            command.usageError(
+                ("'" + text + "' is not a token of this bridge on " + deployment.label())
+                    + ": see `mallard token list`"))
+        .address();
   }
 }

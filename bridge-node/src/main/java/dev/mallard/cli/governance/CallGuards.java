@@ -7,7 +7,6 @@ import dev.mallard.operations.evm.admin.CouncilCall;
 import dev.mallard.operations.family.Deployment;
 import dev.mallard.operations.family.Families;
 import dev.mallard.operations.family.chain.ChainDescriptor;
-import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.operations.family.model.role.Role;
 import dev.mallard.operations.family.model.token.Rate;
 import dev.mallard.operations.flow.claim.ForgeryCheck;
@@ -16,7 +15,6 @@ import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -35,13 +33,6 @@ final class CallGuards extends CommandSupport {
     return resumption.accepts(code);
   }
 
-  /** Returns the contract that a call pauses or resumes; the list is empty for the registry. */
-  static List<Part> partsOf(CouncilCall call) {
-    return Stream.of(Part.values())
-        .filter(part -> part.toString().equals(call.contract()))
-        .toList();
-  }
-
   /** Checks a call that the user has typed. */
   void check(
       Deployment chain, CouncilCall call, List<String> arguments, List<ChainDescriptor> files)
@@ -50,7 +41,7 @@ final class CallGuards extends CommandSupport {
     switch (call.function()) {
       case "setPaused" -> {
         if (arguments.getLast().equals("false")) {
-          resumption.check(chain, new BigInteger(first), partsOf(call), files);
+          resumption.check(chain, new BigInteger(first), call.parts(), files);
         }
       }
       case "setAdmin" -> checkNominee(chain, Role.ADMIN, first);

@@ -12,11 +12,10 @@ import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.admin.AdminCalls;
 import dev.mallard.operations.evm.admin.CouncilCall;
-import dev.mallard.operations.evm.admin.CouncilClient;
-import dev.mallard.operations.evm.admin.CouncilClient.Proposal;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.client.DeployedChain;
 import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.governance.CouncilVotes;
 import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.evm.report.CouncilProposals;
 import dev.mallard.operations.family.Deployment;
@@ -27,7 +26,6 @@ import dev.mallard.operations.family.chain.ChainDescriptor;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.guide.QuoteCode;
 import dev.mallard.operations.family.model.stream.StandingProof;
-import dev.mallard.operations.flow.recover.PauseSwitch;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.RsmId;
 import java.io.IOException;
@@ -61,7 +59,6 @@ import picocli.CommandLine.Parameters;
     })
 public final class CouncilCommand extends CommandGroup {
   private static final String REFUND_LOST = "refund-lost";
-  private static final String UNVERIFIED = "proposal-unverified";
 
   /** The calls that chains of every family have. */
   private static final List<String> REPLACEMENT_CALLS =
@@ -161,10 +158,10 @@ public final class CouncilCommand extends CommandGroup {
         at,
         options,
         OptionalLong.empty(),
-        (chain, council, wallet) -> {
+        (chain, votes, wallet) -> {
           String data = calls(chain.chain(), at, guards).encode(call, arguments(what), true);
           guards.check(chain, call, arguments(what), at.bridge.findDescriptors());
-          return council.planProposal(wallet, call, data);
+          return votes.planProposal(wallet, call, data);
         });
   }
 
@@ -239,42 +236,9 @@ public final class CouncilCommand extends CommandGroup {
       throws IOException {
     Execution end = options.executor().executeLast(plan);
     if (end.isDone()) {
-      printPauseEnd(chain, named(what), arguments(what));
+      CouncilVotes.printPauseEnd(chain, named(what), arguments(what), feedback());
     }
     return ExitCode.of(end);
-  }
-
-  /** Prints the new end of a pause, if the executed call has prolonged one. */
-  private void printPauseEnd(Deployment chain, CouncilCall call, List<String> arguments) {
-    if (!call.function().equals("prolongPause")) {
-      return;
-    }
-    try {
-      for (PauseSwitch pauseSwitch : PauseSwitch.all(chain, CallGuards.partsOf(call))) {
-        if (pauseSwitch.remote().longValue() == Long.parseUnsignedLong(arguments.getFirst())) {
-          println(pauseSwitch.state());
-        }
-      }
-    } catch (IOException unreadable) {
-      warn("the pause was prolonged, but its end could not be read: " + unreadable.getMessage());
-    }
-  }
-
-  /** The transaction has succeeded, so a failure to describe it is only a warning. */
-  private void printOutcome(Deployment chain, CouncilClient council, long id) {
-    try {
-      println(
-          "State of proposal "
-              + id
-              + ": "
-              + CouncilProposals.describeState(council.proposal(id))
-              + ".");
-      council
-          .executedCall(id)
-          .ifPresent(made -> printPauseEnd(chain, made.call(), made.arguments()));
-    } catch (IOException unreadable) {
-      warn("proposal " + id + " could not be read again: " + unreadable.getMessage());
-    }
   }
 
   private int cancelPayout(
@@ -405,59 +369,21 @@ public final class CouncilCommand extends CommandGroup {
         at,
         options,
         OptionalLong.of(id),
-        (chain, council, wallet) -> {
-          Proposal proposal = council.proposal(id);
-          if (proposal.isMade()) {
-            throw new IOException(proposal.text() + " was already executed");
-          }
-          if (!isRefused) {
-            verify(council, proposal, calls(chain.chain(), at, guards), guards);
-            if (proposal.invocation().isPresent()) {
-              guards.check(chain, proposal.invocation().get(), at.bridge.findDescriptors());
-            }
-            if (proposal.isReady()) {
-              return council.planExecution(wallet, id);
-            }
-          }
-          Plan vote = council.planApproval(wallet, id, !isRefused);
-          if (vote.remaining().descriptions().isEmpty()) {
-            println(
-                "Nothing was sent: this key has "
-                    + (isRefused
-                        ? "no approval to withdraw on "
-                            + chain.file().label()
-                            + ". --at selects the chain."
-                        : "already approved the proposal."));
-          }
-          return vote;
-        });
-  }
-
-  /**
-   * The chains can change during a proposal's delay, so its execution is verified like a vote. Only
-   * the execution has an override, so that forgers cannot block a rewind by halting their chain.
-   */
-  private static void verify(
-      CouncilClient council, Proposal proposal, AdminCalls calls, CallGuards guards)
-      throws IOException {
-    try {
-      council.verifyProposal(proposal.id(), calls);
-    } catch (IOException failure) {
-      if (!proposal.isReady()) {
-        throw failure;
-      }
-      if (!guards.accepts(UNVERIFIED)) {
-        throw new IOException(
-            failure.getMessage() + ". To rely on the votes alone, add --accept " + UNVERIFIED,
-            failure);
-      }
-    }
+        (chain, votes, wallet) ->
+            isRefused
+                ? votes.planWithdrawal(wallet, id)
+                : votes.planApproval(
+                    wallet,
+                    id,
+                    calls(chain.chain(), at, guards),
+                    guards::accepts,
+                    proposed -> guards.check(chain, proposed, at.bridge.findDescriptors())));
   }
 
   /** Plans the transactions of one validator's action in the council. */
   @FunctionalInterface
   private interface CouncilAction {
-    Plan plan(EvmDeployment chain, CouncilClient council, Wallet wallet) throws IOException;
+    Plan plan(EvmDeployment chain, CouncilVotes votes, Wallet wallet) throws IOException;
   }
 
   /** Runs an action; {@code proposal} is the number of the proposal that it may execute. */
@@ -465,15 +391,15 @@ public final class CouncilCommand extends CommandGroup {
       ChainSelection at, TransactionOptions options, OptionalLong proposal, CouncilAction action)
       throws IOException {
     EvmDeployment deployment = at.open();
-    CouncilClient council = CouncilClient.open(deployment.chain());
+    CouncilVotes votes = CouncilVotes.open(deployment, feedback());
     Wallet wallet = deployment.as(options.open()).chain().wallet();
     if (options.executor().hasEnded()) {
       return ExitCode.of(options.executor().ending());
     }
-    Plan plan = action.plan(deployment, council, wallet);
+    Plan plan = action.plan(deployment, votes, wallet);
     Execution end = options.executor().executeLast(plan);
     if (end.isDone()) {
-      proposal.ifPresent(id -> printOutcome(deployment, council, id));
+      proposal.ifPresent(votes::printOutcome);
       println("Follow the proposal with `mallard council show`.");
     }
     return ExitCode.of(end);

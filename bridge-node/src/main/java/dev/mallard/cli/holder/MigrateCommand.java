@@ -10,15 +10,13 @@ import dev.mallard.cli.common.ExitCode;
 import dev.mallard.cli.common.TransactionOptions;
 import dev.mallard.keys.AccountKey;
 import dev.mallard.operations.evm.chainfile.ChainFile;
-import dev.mallard.operations.evm.client.Erc20Metadata;
 import dev.mallard.operations.evm.port.EvmDeployment;
 import dev.mallard.operations.evm.transfer.BridgeSuccession;
 import dev.mallard.operations.evm.transfer.Migration;
-import dev.mallard.operations.evm.transfer.MigratorContract;
+import dev.mallard.operations.evm.transfer.MigrationSetup;
 import dev.mallard.operations.flow.send.Execution;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +129,7 @@ public final class MigrateCommand extends BaseCommand {
     }
     bridges.verify();
     if (withdraw) {
-      return withdrawFees(migrator(bridges));
+      return ExitCode.of(options.executor().execute(setup(bridges).planWithdrawal()));
     }
     BridgeAddress named = NATIVE.equals(token) ? BridgeAddress.ZERO : address("--token", token);
     for (BridgeSuccession direction : List.of(bridges, bridges.reversed())) {
@@ -139,12 +137,9 @@ public final class MigrateCommand extends BaseCommand {
           FollowedTransfers.ofEarlierRun(
               openChains(), direction.holder().file(), direction.holder().wallet().history());
       if (earlier.isPresent()) {
-        MigratorContract contract = migrator(direction);
-        return track(
-            direction,
-            earlier.get().transfers().getFirst().id(),
-            contract,
-            contract.prepaid().signum() > 0);
+        MessageId firstLeg = earlier.get().transfers().getFirst().id();
+        setup(direction).showEarlier(firstLeg);
+        return await(firstLeg, direction);
       }
     }
     for (BridgeSuccession direction :
@@ -152,7 +147,7 @@ public final class MigrateCommand extends BaseCommand {
       Optional<BridgeAddress> wrapped = direction.wrapped(named);
       if (wrapped.isPresent() && direction.balance(wrapped.get()).signum() > 0) {
         BridgeAddress to = recipient == null ? key.evmAddress() : recipient;
-        return migrate(direction, wrapped.get(), to);
+        return migrate(setup(direction), wrapped.get(), to);
       }
     }
     throw new IOException(
@@ -197,69 +192,32 @@ public final class MigrateCommand extends BaseCommand {
     return old;
   }
 
-  private MigratorContract migrator(BridgeSuccession bridges) throws IOException {
-    return new MigratorContract(
-        bridges.origin(), bridges.newOrigin(), Optional.ofNullable(migrator));
-  }
-
-  private int withdrawFees(MigratorContract contract) throws IOException {
-    if (contract.prepaid().signum() == 0) {
-      println("The account has no prepaid fees in this Migrator.");
-    }
-    return ExitCode.of(options.executor().execute(contract.planWithdrawal()));
-  }
-
-  private int migrate(BridgeSuccession bridges, BridgeAddress wrapped, BridgeAddress to)
+  private int migrate(MigrationSetup setup, BridgeAddress wrapped, BridgeAddress to)
       throws IOException {
-    int decimals = bridges.holder().decimals(wrapped);
-    BigInteger balance = bridges.balance(wrapped);
-    BigInteger units = amount == null ? balance : units(amount, decimals);
-    if (units.compareTo(balance) > 0) {
-      throw new IOException(
-          "the account holds only " + Erc20Metadata.describe(bridges.holder(), wrapped, balance));
-    }
-    MigratorContract contract = migrator(bridges);
-    Migration migration = new Migration(bridges, contract, wrapped, units, to);
-    println(
-        "On "
-            + bridges.newHolder().label()
-            + ", "
-            + Erc20Metadata.describe(bridges.holder(), wrapped, units)
-            + " become token "
-            + migration.newToken().toHex()
-            + " for "
-            + to.toHex()
-            + ".");
-    if (!accepted.risks(out()).review(migration.warnings(openChains()))) {
+    Optional<Migration> migration =
+        setup.prepare(
+            wrapped,
+            Optional.ofNullable(amount).map(text -> decimals -> units(text, decimals)),
+            to,
+            openChains(),
+            accepted.risks(out()));
+    if (migration.isEmpty()) {
       return ExitCode.FAILED;
     }
-    println(
-        "The fees are "
-            + bridges.newHolder().currency().exact(migration.firstFee())
-            + (" on " + bridges.newHolder().label() + " and ")
-            + bridges.newOrigin().currency().exact(migration.secondFee())
-            + (" on " + bridges.newOrigin().label())
-            + (migration.isNative()
-                ? "; the second comes out of the amount."
-                : "; twice the second fee is prepaid."));
-    Execution result = options.executor().execute(migration.plans());
+
+    Execution result = options.executor().execute(migration.get().plans());
     if (!result.isDone()) {
       return ExitCode.of(result);
     }
-    return track(bridges, migration.firstLeg(), contract, !migration.isNative());
+    setup.showSent(migration.get().firstLeg(), !migration.get().isNative());
+    return await(migration.get().firstLeg(), setup.bridges());
   }
 
-  private int track(
-      BridgeSuccession bridges, MessageId firstLeg, MigratorContract contract, boolean isPrepaid)
-      throws IOException {
-    println("sent " + firstLeg + " through the old bridge");
-    if (isPrepaid) {
-      println(
-          "Once it has arrived, withdraw the unused fee: repeat with  --withdraw --from "
-              + bridges.newHolder().id()
-              + " --migrator "
-              + contract.address().toHex());
-    }
+  private MigrationSetup setup(BridgeSuccession bridges) throws IOException {
+    return new MigrationSetup(bridges, Optional.ofNullable(migrator), this::println);
+  }
+
+  private int await(MessageId firstLeg, BridgeSuccession bridges) throws IOException {
     return !wait || hasArrived(firstLeg, bridges) ? ExitCode.OK : ExitCode.FAILED;
   }
 

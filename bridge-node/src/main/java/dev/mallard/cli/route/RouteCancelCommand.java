@@ -1,17 +1,15 @@
 package dev.mallard.cli.route;
 
 import dev.mallard.chain.MessageId;
-import dev.mallard.chain.model.Payout;
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.ChainName;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.operations.evm.client.Wallet;
+import dev.mallard.operations.evm.issuer.RouteCancellation;
 import dev.mallard.operations.evm.issuer.RouteEnd;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.stake.RsmId;
-import dev.mallard.stake.StreamId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +28,6 @@ import picocli.CommandLine.Parameters;
       "The sender of a genuine transfer gets its refund with `mallard claim`."
     })
 final class RouteCancelCommand extends BaseCommand {
-  private static final String LABEL = "cancel";
 
   @Parameters(arity = "0..1", paramLabel = "ID", description = "The transfer, as in 31337-31338-7.")
   private @Nullable String id;
@@ -52,15 +49,13 @@ final class RouteCancelCommand extends BaseCommand {
     if (from != null) {
       route.requireLink("--all-from", from);
     }
+    var cancellation = new RouteCancellation(transfer, Optional.ofNullable(from), route::fail);
     List<Plan> plans = new ArrayList<>();
     boolean hasEarlierRun = false;
     for (RouteEnd end : route.ends()) {
       Wallet wallet = route.wallet(end);
-      hasEarlierRun |= wallet.history().newest(LABEL).isPresent();
-      List<Step> steps =
-          plan(end, wallet, select(end, transfer)).stream()
-              .map(step -> step.labelled(LABEL))
-              .toList();
+      hasEarlierRun |= RouteCancellation.hasEarlierRun(wallet);
+      List<Step> steps = cancellation.plan(end, wallet, route.key().evmAddress());
       if (!steps.isEmpty()) {
         plans.add(wallet.plan(steps));
       }
@@ -77,53 +72,5 @@ final class RouteCancelCommand extends BaseCommand {
       println("No such payout waits now.");
     }
     return route.exitCode(ChainPlans.execute(route.transactions(), plans));
-  }
-
-  private List<Step> plan(RouteEnd end, Wallet wallet, List<Payout> payouts) throws IOException {
-    if (from != null
-        && !payouts.isEmpty()
-        && !end.contract().isOf050()
-        && end.isGuardian(route.key().evmAddress())) {
-      return List.of(end.cancelAll(wallet, new RsmId(from), payouts));
-    }
-    List<Step> steps = new ArrayList<>();
-    for (Payout payout : payouts) {
-      Optional<String> obstacle = end.cancellationObstacle(wallet, payout);
-      obstacle.ifPresent(reason ->
-          route.fail("the payout of " + payout.name() + " cannot be cancelled: " + reason));
-      if (obstacle.isEmpty()) {
-        steps.add(tolerant(end.cancel(wallet, payout)));
-      }
-    }
-    return List.copyOf(steps);
-  }
-
-  private List<Payout> select(RouteEnd end, Optional<MessageId> transfer) throws IOException {
-    if (transfer.isPresent()) {
-      StreamId stream = transfer.get().stream();
-      return List.of(stream.source(), stream.destination()).contains(end.id())
-          ? end.contract().payoutsOf(Payout.Selection.of(end.id(), transfer.get()))
-          : List.of();
-    }
-    List<RsmId> remotes = RouteOptions.remotes(end, from);
-    return remotes.isEmpty()
-        ? List.of()
-        : end.contract().payoutsOf(Payout.Selection.from(remotes.getFirst()));
-  }
-
-  /** A payout that ends meanwhile must not keep the later ones from being cancelled. */
-  private Step tolerant(Step step) {
-    return step.with(
-        step.isDone(),
-        step.work()
-            .unlessPreempted(() -> {
-              boolean hasEnded = step.isDone().holds();
-              if (hasEnded) {
-                route.fail(
-                    "another account released or cancelled it first, so this command could not "
-                        + step.description());
-              }
-              return hasEnded;
-            }));
   }
 }

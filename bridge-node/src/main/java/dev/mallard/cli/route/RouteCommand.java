@@ -1,8 +1,5 @@
 package dev.mallard.cli.route;
 
-import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
-
-import dev.mallard.chain.model.Payout;
 import dev.mallard.cli.admin.ArrivalGasOptions;
 import dev.mallard.cli.common.ChainName;
 import dev.mallard.cli.common.CommandGroup;
@@ -11,25 +8,19 @@ import dev.mallard.cli.governance.ResumeGuard;
 import dev.mallard.operations.evm.chainfile.ChainFile;
 import dev.mallard.operations.evm.issuer.KnownChains;
 import dev.mallard.operations.evm.issuer.LinkedRoute;
+import dev.mallard.operations.evm.issuer.RouteChanges;
 import dev.mallard.operations.evm.issuer.RouteEnd;
 import dev.mallard.operations.evm.issuer.RouteRequest;
 import dev.mallard.operations.evm.issuer.RouteSearch;
 import dev.mallard.operations.family.chain.ListedApplications;
 import dev.mallard.operations.family.model.Refusal;
-import dev.mallard.operations.family.model.Step;
 import dev.mallard.operations.family.model.price.ArrivalTarget;
-import dev.mallard.operations.family.model.token.Rate;
 import dev.mallard.operations.family.model.transfer.Carrier;
-import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +57,7 @@ public final class RouteCommand extends CommandGroup {
     ChainOptions files = given.files();
     RouteSearch search = new RouteSearch(files.chains());
     LinkedRoute route = find(given, search);
-    requireSound(files.chains(), route);
+    search.requireListable(route, this::warn);
     route
         .ends()
         .forEach(end ->
@@ -110,36 +101,6 @@ public final class RouteCommand extends CommandGroup {
     return route;
   }
 
-  private void requireSound(KnownChains chains, LinkedRoute route) throws IOException {
-    // A replaced route may be listed beside its successor, for the history of its transfers.
-    boolean isSuccessorListed =
-        !route.successors().isEmpty()
-            && new RouteSearch(chains).listed().routes().stream().anyMatch(route::isReplacedBy);
-    Optional<String> flaw =
-        Stream.of(
-                route.unproven(this::warn),
-                isSuccessorListed ? List.<String>of() : route.successors(),
-                route.errors(),
-                route.missingLinks())
-            .flatMap(List::stream)
-            .findFirst();
-    if (flaw.isPresent()) {
-      throw new Refusal("the route was not listed: " + flaw.get());
-    }
-    for (RouteEnd end : route.ends()) {
-      for (RsmId remote : end.links().keySet()) {
-        if (chains.has(remote) && !chains.verifyConnection(end.id(), remote)) {
-          throw new Refusal(
-              "the route was not listed: "
-                  + chainLabel(end.id())
-                  + " and "
-                  + chainLabel(remote)
-                  + " are not connected");
-        }
-      }
-    }
-  }
-
   @Command(
       name = "unlist",
       description = {
@@ -152,21 +113,7 @@ public final class RouteCommand extends CommandGroup {
     given.unlist(
         ListedApplications::routes,
         ListedApplications::withoutRoute,
-        chain -> {
-          Map<RsmId, BridgeAddress> linked = new LinkedHashMap<>();
-          search
-              .read(chain, given.address())
-              .ifPresent(end -> {
-                LinkedRoute route = search.around(List.of(end));
-                // A faulty route can name another route's contract, which must stay.
-                route.ends().stream()
-                    .filter(peer ->
-                        search.around(List.of(peer)).ends().contains(end) || peer.links().isEmpty())
-                    .forEach(peer -> linked.put(peer.id(), peer.address()));
-                route.unread().values().forEach(unread -> warn(unread.reason()));
-              });
-          return linked;
-        });
+        chain -> search.linkedWith(chain, given.address(), this::warn));
     return ExitCode.OK;
   }
 
@@ -189,32 +136,14 @@ public final class RouteCommand extends CommandGroup {
       throws IOException {
     route.requireLink("--with", with);
     KnownChains chains = route.files().chains();
-    return route.applyAsIssuer((end, wallet) -> {
-      List<Step> steps = new ArrayList<>();
-      for (RsmId remote : RouteOptions.remotes(end, with)) {
-        Step step = end.setPaused(wallet, remote, false);
-        if (!step.isDone().holds()) {
-          guard.checkRoute(chains.deployment(end.id()), end.contract(), remote, chains.files());
-          warnOfPayouts(end, remote);
-          steps.add(step);
-        }
-      }
-      return steps;
-    });
-  }
-
-  private void warnOfPayouts(RouteEnd end, RsmId remote) throws IOException {
-    int waiting = end.contract().payoutsOf(Payout.Selection.from(remote)).size();
-    if (waiting > 0) {
-      warn(
-          ("this lets "
-                  + chainLabel(end.id())
-                  + " release "
-                  + Plural.of(waiting, "waiting payout")
-                  + " from "
-                  + chainLabel(remote))
-              + " when due; `mallard route status` lists them");
-    }
+    return route.applyAsIssuer((end, wallet) ->
+        new RouteChanges(end, this::warn)
+            .resume(
+                wallet,
+                with,
+                (contract, remote) ->
+                    guard.checkRoute(
+                        chains.deployment(end.id()), contract, remote, chains.files())));
   }
 
   @Command(
@@ -231,19 +160,9 @@ public final class RouteCommand extends CommandGroup {
     for (RsmId remote : limits.capacities().specific().keySet()) {
       route.requireLink("--limit", remote.value());
     }
-    return route.applyAsIssuer((end, wallet) -> {
-      List<Step> steps = new ArrayList<>();
-      for (RsmId remote : end.links().keySet()) {
-        if (limits.capacities().on(remote).isPresent()) {
-          Rate rate = limits.rate(end.id(), end.custody().decimals(), end.roles(), remote);
-          if (end.isLoosenedBy(remote, rate)) {
-            guard.check(route.files(), remote, end.id());
-          }
-          steps.add(end.setLimit(wallet, remote, rate));
-        }
-      }
-      return steps;
-    });
+    return route.applyAsIssuer((end, wallet) ->
+        new RouteChanges(end, this::warn)
+            .setLimits(wallet, limits, remote -> guard.check(route.files(), remote, end.id())));
   }
 
   @Command(
@@ -257,26 +176,8 @@ public final class RouteCommand extends CommandGroup {
     Optional<ArrivalTarget> chosen = gas.chosen(Carrier.Kind.ROUTE);
     Long to = gas.to();
     route.requireLink("--to", to);
-    return route.applyAsIssuer((end, wallet) -> {
-      List<Step> steps = new ArrayList<>();
-      for (RsmId remote : RouteOptions.remotes(end, to)) {
-        RouteEnd peer = route.route().byChain().get(remote);
-        if (chosen.isPresent()) {
-          long needed = peer == null ? 0 : RouteEnd.neededOn(peer.chain()).gas();
-          if (chosen.get().gas() < needed) {
-            warn(chainLabel(remote) + " needs " + needed + " gas, so some transfers will fail");
-          }
-          steps.add(end.setArrivalGas(wallet, remote, chosen.get()));
-        } else if (peer != null) {
-          steps.add(end.setArrivalGas(wallet, remote, RouteEnd.neededOn(peer.chain())));
-        } else {
-          route.fail(
-              "cannot tell what "
-                  + chainLabel(remote)
-                  + " needs: give its file and a working RPC, or GAS");
-        }
-      }
-      return steps;
-    });
+    return route.applyAsIssuer((end, wallet) ->
+        new RouteChanges(end, this::warn)
+            .setArrivalGas(wallet, route.route(), to, chosen, route::fail));
   }
 }

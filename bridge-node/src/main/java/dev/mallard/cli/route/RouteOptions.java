@@ -16,7 +16,6 @@ import dev.mallard.operations.evm.issuer.RouteSearch;
 import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.Step;
-import dev.mallard.stake.RsmId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,19 +133,12 @@ final class RouteOptions extends CommandSupport {
     return ends;
   }
 
-  /** Returns a contract's linked chains, or only the given one. */
-  static List<RsmId> remotes(RouteEnd end, @Nullable Long only) {
-    return end.links().keySet().stream()
-        .filter(remote -> only == null || remote.value() == only)
-        .toList();
-  }
-
   /** Fails if none of the selected contracts is linked with the chain that an option names. */
   void requireLink(String option, @Nullable Long remote) throws IOException {
     require(at == null || !at.equals(remote), "--at and " + option + " name the same chain");
     if (route().ends().stream()
         .filter(end -> at == null || end.id().value() == at)
-        .allMatch(end -> remotes(end, remote).isEmpty())) {
+        .allMatch(end -> end.remotes(remote).isEmpty())) {
       throw new Refusal("the route has no such link; `mallard route status` shows its links");
     }
   }

@@ -53,7 +53,7 @@ final class RoutePauseCommand extends BaseCommand implements TransactionOptions.
   }
 
   private int pause(RouteEnd end, BridgeAddress account) throws IOException {
-    List<RsmId> remotes = RouteOptions.remotes(end, with);
+    List<RsmId> remotes = end.remotes(with);
     if (remotes.isEmpty()) {
       return ExitCode.OK;
     }

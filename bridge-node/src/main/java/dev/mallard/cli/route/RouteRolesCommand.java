@@ -1,19 +1,15 @@
 package dev.mallard.cli.route;
 
-import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
-
-import dev.mallard.chain.model.Payout;
 import dev.mallard.cli.admin.NomineeCheck;
 import dev.mallard.cli.common.BaseCommand;
 import dev.mallard.cli.common.ExitCode;
 import dev.mallard.config.input.PastedText;
 import dev.mallard.operations.evm.issuer.LinkedRoute;
+import dev.mallard.operations.evm.issuer.RouteChanges;
 import dev.mallard.operations.evm.issuer.RouteEnd;
-import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.route.RouteRoles;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
-import dev.mallard.text.Plural;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -93,22 +89,7 @@ final class RouteRolesCommand extends BaseCommand {
         end.chain(),
         wanted,
         "fund it with `mallard key send`, or afterwards on all chains by repeating `mallard route deploy` with --fund AMOUNT");
-    if (wanted.verifier().isPresent() || end.roles().verifier().isEmpty()) {
-      return;
-    }
-    for (RsmId remote : end.links().keySet()) {
-      if (end.rate(remote).capacity().signum() == 0) {
-        throw new Refusal(
-            (chainLabel(end.id()) + " has a limit of zero for " + chainLabel(remote))
-                + ", so every transfer would fail without a verifier: first raise it with `mallard route limit`");
-      }
-      guard.check(route.files(), remote, end.id());
-    }
-    int waiting = end.contract().payoutsOf(Payout.Selection.ALL).size();
-    if (waiting > 0) {
-      warn(
-          (chainLabel(end.id()) + " has " + Plural.of(waiting, "waiting payout"))
-              + ". Without a verifier, those above the limit can only be cancelled, and the others need no confirmation");
-    }
+    new RouteChanges(end, this::warn)
+        .checkRoles(wanted, remote -> guard.check(route.files(), remote, end.id()));
   }
 }

@@ -88,7 +88,7 @@ final class JoinOptions extends CommandSupport {
    */
   private BigInteger allowedBond(
       ValidatorContext context, BigInteger wanted, Consumer<String> notes) throws IOException {
-    EpochOutlook outlook = context.outlook();
+    EpochOutlook outlook = context.membership().outlook();
     BondPlan plan = context.planner().bondPlan(outlook, wanted);
     EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
     if (wanted.compareTo(own.bonded()) < 0) {

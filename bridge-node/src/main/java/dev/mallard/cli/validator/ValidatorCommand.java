@@ -21,7 +21,6 @@ import dev.mallard.operations.family.model.Plan;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.flow.node.NodeChain;
 import dev.mallard.operations.flow.send.Execution;
-import dev.mallard.operations.flow.validator.StakeLimitsText;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.picsou.internal.sign.SignatureSchemes;
 import dev.mallard.stake.BridgeAddress;
@@ -113,14 +112,7 @@ public final class ValidatorCommand extends CommandGroup {
         options,
         Optional.empty(),
         Optional.empty(),
-        context -> {
-          Plan leaving = context.planner().planLeave();
-          EpochOutlook outlook = context.outlook();
-          new StakeLimitsText(outlook)
-              .exitWarning(outlook.member(context.key().address()).orElseThrow())
-              .ifPresent(err()::println);
-          return List.of(leaving);
-        });
+        context -> List.of(context.membership().planLeave(err()::println)));
   }
 
   @Command(
@@ -181,10 +173,8 @@ public final class ValidatorCommand extends CommandGroup {
         context -> {
           Plan replacement =
               context.planner().planKeyRotation(next, options.executor().earlierRuns());
-          if (fund.signum() == 0
-              && context.chain().registry().balance(next.evmAddress()).lacksFunds()) {
-            throw new IOException(
-                "account " + account + " of the new key has no funds for gas: add --fund 1");
+          if (fund.signum() == 0) {
+            context.membership().requireFunded(next.evmAddress());
           }
           context.requireUnused(next.evmAddress(), isUnused);
           Plan funding =
@@ -209,27 +199,7 @@ public final class ValidatorCommand extends CommandGroup {
         options,
         Optional.empty(),
         Optional.empty(),
-        context -> {
-          EpochOutlook outlook = context.outlook();
-          EpochOutlook.Member own = outlook.member(context.key().address()).orElseThrow();
-          if (own.isListed()) {
-            throw new IOException(
-                "the node of "
-                    + own.key().toHex()
-                    + " has not left: `mallard validator leave` first");
-          }
-          if (own.unbondsAt().filter(outlook.now()::isBefore).isPresent()) {
-            throw new IOException(
-                "the unbonding period ends at "
-                    + own.unbondsAt().orElseThrow()
-                    + ": try again then"
-                    + outlook
-                        .shortenedUnbonding(own)
-                        .map(end -> ", or repeat `mallard validator leave` now to end it at " + end)
-                        .orElse(""));
-          }
-          return List.of(context.planner().planWithdrawal());
-        });
+        context -> List.of(context.membership().planWithdrawal()));
   }
 
   /** Plans the transactions of a subcommand. */
@@ -271,7 +241,7 @@ public final class ValidatorCommand extends CommandGroup {
     ValidatorContext context = new ValidatorContext(command(), node, chain, planner, subject, key);
     Execution result = options.executor().execute(change.plans(context));
     if (result.isDone()) {
-      EpochOutlook outlook = context.outlook();
+      EpochOutlook outlook = context.membership().outlook();
       context.advice(outlook).forEach(this::println);
       EpochOutlook.Member member = outlook.member(subject).orElseThrow();
       if (member.isListed()) {

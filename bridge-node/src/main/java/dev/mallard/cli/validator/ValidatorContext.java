@@ -13,6 +13,7 @@ import dev.mallard.operations.family.model.account.KeyBalance;
 import dev.mallard.operations.family.model.traits.FamilyTexts.Feature;
 import dev.mallard.operations.family.model.validator.EpochOutlook;
 import dev.mallard.operations.family.model.validator.KeyStatus;
+import dev.mallard.operations.flow.validator.Membership;
 import dev.mallard.operations.flow.validator.ValidatorText;
 import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
@@ -64,8 +65,8 @@ record ValidatorContext(
     return chain.file().currency();
   }
 
-  EpochOutlook outlook() throws IOException {
-    return chain.registry().outlook(Optional.of(subject()));
+  Membership membership() {
+    return new Membership(chain, planner, subject);
   }
 
   /**

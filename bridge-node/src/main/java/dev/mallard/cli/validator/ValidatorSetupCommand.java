@@ -235,7 +235,7 @@ final class ValidatorSetupCommand extends BaseCommand {
           "The node can start before `mallard connect` has finished. Once both have happened, repeat the pending checks with `mallard check --live`.");
     }
     say("");
-    context.advice(context.outlook()).forEach(this::say);
+    context.advice(context.membership().outlook()).forEach(this::say);
     say(context.describeBalance());
     Families.of(files.local()).traits().texts().keyWarning().ifPresent(this::say);
     say("Back up the bridge key's keystore and password.");

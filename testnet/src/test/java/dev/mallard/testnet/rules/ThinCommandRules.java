@@ -39,23 +39,7 @@ interface ThinCommandRules {
             ".*[.](Evm)?Deployment[.](outbox|inbox|registry|tokenBridge|roles|routes|gasPools|history"
                 + "|pin\\w*|scan|check|time|stalledFor|isContract|administrator|governance|pause|recovery)",
             ".*[.]operations[.].*[.](\\w+Contract|CouncilClient)[.].*");
-    // These commands read the chains themselves, to plan their transactions.
-    Set<String> exempt =
-        Set.of(
-            "CouncilCommand",
-            "GatewayCommand",
-            "MigrateCommand",
-            "RoleSetCommand",
-            "RouteCancelCommand",
-            "RouteCommand",
-            "RouteRolesCommand",
-            "TokenAddCommand",
-            "TokenArrivalGasCommand",
-            "TokenOptInCommand",
-            "ValidatorCommand");
-    Predicate<JavaClass> isMeant =
-        type -> type.isAnnotatedWith(Command.class) && !exempt.contains(type.getSimpleName());
-    assertEquals(List.of(), callers(isMeant, reading));
+    assertEquals(List.of(), callers(type -> type.isAnnotatedWith(Command.class), reading));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static dev.mallard.operations.evm.client.ContractViews.isSame;
 import dev.mallard.chain.evm.ContractsVersion;
 import dev.mallard.config.input.Eip55;
 import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.model.pause.Part;
 import dev.mallard.stake.RsmId;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.web3j.abi.FunctionEncoder;
 import org.web3j.abi.FunctionReturnDecoder;
 import org.web3j.abi.TypeReference;
@@ -434,5 +436,10 @@ public record CouncilCall(
       }
     }
     return new Invocation(this, arguments, table);
+  }
+
+  /** Returns the contract that this call pauses or resumes; the list is empty for the registry. */
+  public List<Part> parts() {
+    return Stream.of(Part.values()).filter(part -> part.toString().equals(contract())).toList();
   }
 }

@@ -308,4 +308,9 @@ public final class GatewayMessages {
   private static RsmId chainOf(BigInteger id) {
     return new RsmId(id.longValue());
   }
+
+  /** Opens the messages of the gateway that a chain's file names. */
+  public static GatewayMessages open(DeployedChain chain) throws IOException {
+    return new GatewayMessages(GatewayContract.open(chain));
+  }
 }

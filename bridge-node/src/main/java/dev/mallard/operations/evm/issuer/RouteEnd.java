@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A route's contract on one chain, with verified code, and its settings when it was read.
@@ -365,5 +366,12 @@ public record RouteEnd(
 
   private static BigInteger number(RsmId chain) {
     return BigInteger.valueOf(chain.value());
+  }
+
+  /** Returns this contract's linked chains, or only the given one. */
+  public List<RsmId> remotes(@Nullable Long only) {
+    return links().keySet().stream()
+        .filter(remote -> only == null || remote.value() == only)
+        .toList();
   }
 }

@@ -4,6 +4,7 @@ import static dev.mallard.operations.family.chain.ChainNames.chainLabel;
 
 import dev.mallard.config.input.Eip55;
 import dev.mallard.operations.evm.chainfile.ChainFile;
+import dev.mallard.operations.family.model.Refusal;
 import dev.mallard.operations.family.model.route.RouteLink;
 import dev.mallard.stake.BridgeAddress;
 import dev.mallard.stake.RsmId;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Finds routes by following their links. It reads each contract once. Not thread-safe. */
 public final class RouteSearch {
@@ -219,5 +222,52 @@ public final class RouteSearch {
 
   static String describeFailure(RsmId chain, IOException failure) {
     return chainLabel(chain) + " could not be read: " + failure.getMessage();
+  }
+
+  /** Fails unless a route is proven genuine, is complete, and links only connected chains. */
+  public void requireListable(LinkedRoute route, Consumer<String> warnings) throws IOException {
+    // A replaced route may be listed beside its successor, for the history of its transfers.
+    boolean isSuccessorListed =
+        !route.successors().isEmpty()
+            && new RouteSearch(chains).listed().routes().stream().anyMatch(route::isReplacedBy);
+    Optional<String> flaw =
+        Stream.of(
+                route.unproven(warnings),
+                isSuccessorListed ? List.<String>of() : route.successors(),
+                route.errors(),
+                route.missingLinks())
+            .flatMap(List::stream)
+            .findFirst();
+    if (flaw.isPresent()) {
+      throw new Refusal("the route was not listed: " + flaw.get());
+    }
+    for (RouteEnd end : route.ends()) {
+      for (RsmId remote : end.links().keySet()) {
+        if (chains.has(remote) && !chains.verifyConnection(end.id(), remote)) {
+          throw new Refusal(
+              "the route was not listed: "
+                  + chainLabel(end.id())
+                  + " and "
+                  + chainLabel(remote)
+                  + " are not connected");
+        }
+      }
+    }
+  }
+
+  /** Returns the contracts that belong to the same route as the one at an address, by chain. */
+  public Map<RsmId, BridgeAddress> linkedWith(
+      RsmId chain, BridgeAddress address, Consumer<String> warnings) throws IOException {
+    Map<RsmId, BridgeAddress> linked = new LinkedHashMap<>();
+    read(chain, address)
+        .ifPresent(end -> {
+          LinkedRoute route = around(List.of(end));
+          // A faulty route can name another route's contract, which must stay.
+          route.ends().stream()
+              .filter(peer -> around(List.of(peer)).ends().contains(end) || peer.links().isEmpty())
+              .forEach(peer -> linked.put(peer.id(), peer.address()));
+          route.unread().values().forEach(unread -> warnings.accept(unread.reason()));
+        });
+    return linked;
   }
 }
