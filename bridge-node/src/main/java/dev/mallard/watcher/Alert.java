@@ -7,16 +7,19 @@ import dev.mallard.operations.family.model.Finding;
 import dev.mallard.stake.RsmId;
 
 /**
- * A finding of the watcher that needs a person.
+ * A finding of the watcher that needs a person's attention.
  *
  * @param finding has the id of an {@link AlertKind}. Its detail may quote a chain or an RPC, and
  *     has no control characters
- * @param chain the id of the chain on which it holds; empty if it concerns a whole connection, or
- *     the watcher
+ * @param chain the id of the chain that the alert concerns; empty if it concerns both chains of a
+ *     connection, or the watcher itself
  * @param subject distinguishes the alerts of one kind on one chain
  */
 record Alert(Finding finding, String chain, String subject) {
-  /** The subject of the alert that counts the tokens without a balance, if there are too many. */
+  /**
+   * The subject of the one summary alert that is raised when the TokenBridge's balance is unknown
+   * for too many tokens to alert about each.
+   */
   static final String FURTHER_TOKENS = "further-tokens";
 
   private static final int DETAIL_CHARS_MAX = 2_000;
@@ -68,15 +71,17 @@ record Alert(Finding finding, String chain, String subject) {
     return finding.remedy();
   }
 
-  /** Returns whether the alert makes the watcher unready, and is repeated while it lasts. */
+  /**
+   * Returns whether the alert fails the watcher's readiness check, and is repeated while it lasts.
+   */
   boolean isCritical() {
     return finding.fails();
   }
 
   /**
-   * Returns a value that changes when the alert must be announced again: the guardian must hear at
-   * once that it can resume, or that there is a further mismatch or unknown balance. It is empty
-   * for other alerts.
+   * Returns a value that changes when an active alert must be announced again. A person must hear
+   * at once that paused payouts can be resumed, or that an audit has found a further mismatch or
+   * unknown balance. The value is empty for alerts about anything else.
    */
   String revision() {
     return finding.is(AlertKind.PAUSED)
@@ -86,7 +91,7 @@ record Alert(Finding finding, String chain, String subject) {
         : "";
   }
 
-  /** Identifies the alert while its texts change. */
+  /** Returns the alert's identity, which stays the same when its detail or remedy changes. */
   String key() {
     return finding.code() + "/" + chain + "/" + subject;
   }

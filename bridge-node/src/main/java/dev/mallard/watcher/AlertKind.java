@@ -47,7 +47,10 @@ enum AlertKind implements FindingCode {
     return severity;
   }
 
-  /** Unlike other codes, these are released with underscores, as in {@code not_paused}. */
+  /**
+   * Returns the code with underscores, as in {@code not_paused}. It differs from other findings'
+   * codes in this, because it was released in that form.
+   */
   @JsonValue
   @Override
   public String id() {

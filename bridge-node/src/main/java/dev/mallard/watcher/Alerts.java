@@ -98,7 +98,8 @@ final class Alerts {
     for (Active old : List.copyOf(active.values())) {
       if (old.owner().equals(owner) && !keys.contains(old.alert().key())) {
         active.remove(old.alert().key());
-        // A change is an event. The end of its alert does not mean that it was undone.
+        // A CHANGE alert reports a past event, and ends without the change being undone. It is
+        // therefore never announced as resolved.
         if (old.alert().kind() != AlertKind.CHANGE) {
           LOG.info("Resolved: [{}] {}", old.alert().kind().id(), old.alert().detail());
           enqueue(old.alert(), /* firing= */ false);
@@ -108,7 +109,10 @@ final class Alerts {
     save();
   }
 
-  /** A paging service treats each revision as an alert of its own, so the earlier one must end. */
+  /**
+   * Returns whether the old alert must be resolved because its {@link Alert#revision} has changed.
+   * PagerDuty and Alertmanager treat each revision as a separate alert.
+   */
   private boolean isReplaced(Alert old, Alert alert) {
     return !old.revision().equals(alert.revision())
         && webhook.filter(format -> format != Receiver.Format.MALLARD).isPresent();

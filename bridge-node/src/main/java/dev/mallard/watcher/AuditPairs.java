@@ -13,12 +13,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Gives each of several repeated audits one endpoint of each chain. An audit keeps its pair while
- * that reaches a verdict. The others try the remaining pairs in turn, so that working endpoints
- * find each other. Thread-safe, but one audit's runs must not overlap.
+ * Assigns a pair of RPC endpoints, one of each chain, to each of the audits that run repeatedly and
+ * in parallel. An audit keeps its pair as long as it reaches a verdict, which is a pass or a
+ * mismatch. The other audits try the remaining pairs in turn, so that working endpoints end up
+ * paired. Thread-safe, but one audit's runs must not overlap.
  */
 final class AuditPairs {
-  /** How many turns an audit waits for an endpoint that another is trying. */
+  /**
+   * How many runs an audit skips while another audit is trying an endpoint of the pair that is next
+   * in the queue.
+   */
   static final int WAITS_MAX = 3;
 
   private final int size;
@@ -36,7 +40,10 @@ final class AuditPairs {
     }
   }
 
-  /** A report, and an alert for each stream whose last bundle has a false number. */
+  /**
+   * The result of one audit. It has an alert for each stream whose last accepted bundle has another
+   * sequence number than the source chain implies.
+   */
   record Result(Pair pair, AuditReport report, List<Alert> falseBundles) {
     boolean hasVerdict() {
       return report.isOk() || !report.mismatches().isEmpty();
@@ -52,7 +59,7 @@ final class AuditPairs {
     }
   }
 
-  /** Returns the numbers of the audits. */
+  /** Returns the indexes that identify the parallel audits, counted from 0. */
   List<Integer> audits() {
     return IntStream.range(0, size).boxed().toList();
   }
@@ -88,7 +95,8 @@ final class AuditPairs {
             .filter(pair -> onTrial.values().stream().noneMatch(pair::overlaps))
             .findFirst()
             .orElseThrow();
-    // Without waiting, two slow audits could hold one working endpoint each forever.
+    // Wait for the pair at the head of the queue. Otherwise two slow audits could each hold one of
+    // the working endpoints forever, and those two would never be paired.
     if (!next.equals(candidates.getFirst()) && waits.merge(audit, 1, Integer::sum) <= WAITS_MAX) {
       throw new IOException("it is waiting for a slow endpoint");
     }
@@ -107,7 +115,10 @@ final class AuditPairs {
     }
   }
 
-  /** Returns results in which no endpoint counts twice, and prefers those with a verdict. */
+  /**
+   * Returns a subset of the results in which no two share an RPC endpoint. It prefers the audits
+   * that have passed or found a mismatch to the inconclusive ones.
+   */
   static List<Result> independent(List<Result> results) {
     List<Result> chosen = new ArrayList<>();
     for (Result next :

@@ -27,15 +27,24 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Turns the findings on which a quorum of audits agree into alerts. One thread polls it. */
+/**
+ * Repeats the audit of two connected chains through different RPC endpoints, and raises alerts for
+ * the findings on which a quorum of these audits agrees. One thread polls it.
+ */
 final class AuditWatch {
-  /** The first audit reads all logs since the deployment. */
+  /**
+   * The time limit of one audit. It is long because the first audit reads all logs since the
+   * deployment.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-  /** Bounds the alerts of one chain, whose council may have many proposals. */
+  /**
+   * Bounds the alerts about one chain's pending administrative changes, because its validators'
+   * council may have many open proposals.
+   */
   private static final int NOTICES_MAX = 32;
 
-  /** Bounds the alerts about the TokenBridge's tokens that report no balance. */
+  /** Bounds the alerts about tokens for which the TokenBridge's balance cannot be read. */
   private static final int UNKNOWN_BALANCES_MAX = 32;
 
   /** After this many audit intervals without a finished audit, failures become critical. */
@@ -70,7 +79,10 @@ final class AuditWatch {
     return auditedAt;
   }
 
-  /** Is empty during an outage, because a failed audit replaces its endpoint's result. */
+  /**
+   * Returns the latest time at or after which a quorum of the finished audits began. It is empty
+   * during an outage, because an audit's failure replaces its earlier result.
+   */
   private Optional<Instant> quorumStart() {
     Stream<Instant> starts =
         audits.results().stream()
@@ -84,7 +96,7 @@ final class AuditWatch {
     auditedAt = quorumStart().or(() -> auditedAt);
     List<AuditPairs.Result> results = AuditPairs.independent(audits.values());
     List<AuditReport> reports = results.stream().map(AuditPairs.Result::report).toList();
-    // Without a quorum, the earlier findings stand.
+    // If fewer audits than the quorum have results, the earlier alerts stay active.
     if (results.size() >= context.quorum()) {
       context.report("audit", agreed(results.stream().map(AuditWatch::alerts).toList()));
       changes.compare(reports);
@@ -139,8 +151,9 @@ final class AuditWatch {
   }
 
   /**
-   * Keeps one alert for the TokenBridge, and one for each route's contract. Each ends once a quorum
-   * of audits has passed its own checks, whatever else is unverified.
+   * Maintains the alerts about failed audit checks: one for the TokenBridge, and one for each token
+   * route's contract. An alert ends once that contract has passed its checks in a quorum of audits,
+   * even if other checks are inconclusive.
    */
   static void reportMismatches(WatchContext context, List<AuditReport> reports) {
     List<List<String>> failed =
@@ -157,8 +170,8 @@ final class AuditWatch {
   }
 
   /**
-   * Returns whether a quorum of audits has passed, or agrees on what has failed. A route's mismatch
-   * is no verdict while the TokenBridge has none.
+   * Returns whether a quorum of audits has passed, or agrees on which contract has failed. A token
+   * route's failure counts only if the TokenBridge's checks are conclusive too.
    */
   static boolean hasVerdict(WatchContext context, List<AuditReport> reports) {
     Predicate<Predicate<AuditReport>> quorumFinds =
@@ -177,7 +190,10 @@ final class AuditWatch {
         .toList();
   }
 
-  /** The remedy has their number, so that a lasting mismatch does not hide a new one. */
+  /**
+   * Returns the alert for an audit's failed checks. Its remedy states how many there are, so that a
+   * further mismatch changes the remedy, and the alert is announced again.
+   */
   static Alert mismatch(List<String> found) {
     return Alert.general(
         AlertKind.MISMATCH,
@@ -190,12 +206,18 @@ final class AuditWatch {
     return Finding.sentences(report.tokenBridgeFailures(), Severity.ERROR);
   }
 
-  /** An unknown balance has its own critical alert, and may last forever. */
+  /**
+   * Returns whether the TokenBridge has passed its checks, apart from token balances that cannot be
+   * read. Those have their own critical alerts, and may stay unreadable forever.
+   */
   private static boolean passesTokenBridge(AuditReport report) {
     return report.tokenBridgeFailures().stream().allMatch(one -> one.is(AuditCode.BALANCE_UNKNOWN));
   }
 
-  /** A route that is no longer listed has no verdict in a report, and so passes. */
+  /**
+   * Returns the alerts about token routes that fail the audit. A route that was removed from its
+   * chain file is absent from the reports, and so counts as having passed.
+   */
   private static List<Alert> routeAlerts(WatchContext context, List<AuditReport> reports) {
     Map<String, Alert> alerts = new LinkedHashMap<>();
     List<Set<String>> notPassed = new ArrayList<>();
@@ -253,7 +275,8 @@ final class AuditWatch {
           .limit(NOTICES_MAX)
           .forEach(notice -> alerts.add(alert(chain, notice)));
     }
-    // Any account can register a token, but only the chain files list routes.
+    // Any account can register a token with the TokenBridge, so these alerts need a bound. Those of
+    // token routes need none, because only the chain files list routes.
     List<AuditReport.Origin> unknown =
         report.tokens().stream()
             .map(AuditReport.Token::origin)
@@ -297,8 +320,9 @@ final class AuditWatch {
   }
 
   /**
-   * An unknown balance can hide a theft. Each has its own critical alert, so that neither a lasting
-   * mismatch nor another unverified check hides it.
+   * Returns the alert for a token balance that cannot be read, which can hide a theft. Each such
+   * balance has its own critical alert, so that neither a lasting mismatch nor another inconclusive
+   * check hides it.
    */
   private static Alert unknownBalance(RsmId chain, String subject, String balance, String reason) {
     return new Alert(
@@ -309,7 +333,10 @@ final class AuditWatch {
         "run `mallard audit`, and ask the token's issuer, because this can hide a theft");
   }
 
-  /** A notice whose text changes, as when a proposal is approved, is announced again. */
+  /**
+   * Returns the alert for an audit's governance notice. The subject includes a hash of the text, so
+   * a changed text, as when a proposal is approved, is announced as a new alert.
+   */
   private static Alert alert(AuditReport.Chain chain, Governance.Notice notice) {
     AlertKind kind =
         switch (notice.kind()) {
@@ -332,7 +359,7 @@ final class AuditWatch {
     private final int spareAudits;
     private final Duration limit;
 
-    /** The failure of each audit whose last run has ended with one. */
+    /** The last error of each audit whose most recent run has failed, by the audit's index. */
     private final Map<Integer, Failure> failures = new ConcurrentSkipListMap<>();
 
     private record Failure(String error, Instant time) {}
@@ -356,8 +383,9 @@ final class AuditWatch {
     }
 
     /**
-     * Returns an error if too many audits still fail once the limit has passed. An earlier failure
-     * does not count, because the next run may be in a long first scan of the logs.
+     * Returns an error if too many audits still fail once the time limit has passed since {@code
+     * lastFinished}. A failure from before that moment does not count, because the audit's next run
+     * may be in a long first scan of the logs.
      *
      * @param lastFinished when a quorum of audits last had results
      */

@@ -33,7 +33,10 @@ final class AuditedEndpoint {
   private final WatchContext context;
   private final Chains chains;
 
-  /** Gives the endpoint's file with the routes that are listed now. */
+  /**
+   * Supplies the chain file with this endpoint's URL, and the token routes that are listed at
+   * present.
+   */
   private final Supplier<ChainDescriptor> file;
 
   private final String name;
@@ -42,17 +45,24 @@ final class AuditedEndpoint {
   private Optional<SnapshotSeries> series = Optional.empty();
   private Instant scannedAt = Instant.EPOCH;
 
-  /** This chain's deployment and the other chain's listing when the series began. */
+  /**
+   * This chain's deployment, and the applications in the other chain's file, when {@code series}
+   * began. If either changes, the logs are scanned again.
+   */
   private List<Object> scannedInputs = List.of();
 
-  /** Every route that was listed at the start or in an audit. */
+  /**
+   * Every token route that the chain file has listed, at the watcher's start or at any audit since.
+   */
   private final Set<BridgeAddress> knownRoutes;
 
   private boolean hadMismatch;
 
   /**
-   * The last accepted bundle whose number was right or could not be checked, and the alert for a
-   * later one.
+   * The stored progress of checking the sequence numbers of the bundles that the Inbox accepts.
+   *
+   * @param bundle the last accepted bundle whose number was right or could not be checked
+   * @param falseBundle the alert for a later bundle with a wrong number, if there is one
    */
   record Saved(BundleEnd bundle, Optional<Alert> falseBundle) {}
 
@@ -80,7 +90,8 @@ final class AuditedEndpoint {
   AuditReport auditWith(AuditedEndpoint other) throws IOException {
     AuditReport report = auditOnce(other);
     if (!report.mismatches().isEmpty() && !(hadMismatch && other.hadMismatch)) {
-      // One faulty response can cause a mismatch, so a new one must survive a fresh start.
+      // One faulty RPC response can cause a mismatch. A new mismatch is therefore reported only if
+      // it persists after all logs have been read again.
       series = Optional.empty();
       other.series = Optional.empty();
       report = auditOnce(other);
@@ -121,8 +132,9 @@ final class AuditedEndpoint {
   }
 
   /**
-   * Makes a stalled endpoint give way to a working one. If the whole chain has halted, the audit
-   * continues, because the other chain's notices still matter.
+   * Fails if this endpoint's newest block is old although the chain is advancing, so that the audit
+   * moves to a working endpoint. If the whole chain has halted, the audit continues, because its
+   * warnings about the other chain still matter.
    */
   private void requireRecent(AuditReport.Chain chain, Instant start) throws IOException {
     if (context.settings().isStalled(chain.time(), start) && isChainAdvancing.getAsBoolean()) {
@@ -131,7 +143,10 @@ final class AuditedEndpoint {
     }
   }
 
-  /** Returns an alert if the last bundle that this chain has accepted has a false number. */
+  /**
+   * Returns an alert if the last bundle that this chain has accepted has another sequence number
+   * than the source chain implies.
+   */
   Optional<Alert> falseBundle() {
     return saved.falseBundle();
   }
@@ -176,7 +191,8 @@ final class AuditedEndpoint {
     if (expected.isEmpty() && saved.falseBundle().isPresent()) {
       return; // Only an exact count ends the alert.
     }
-    // Even if the entries are pruned, each bundle has at least one.
+    // Even if the source has pruned the logs, the bundle's number has an upper bound, because each
+    // bundle holds at least one entry.
     long highest = known.sequence() + count - known.position().count();
     if (last.sequence() == expected.orElse(Math.min(last.sequence(), highest))) {
       saved = new Saved(last, Optional.empty());

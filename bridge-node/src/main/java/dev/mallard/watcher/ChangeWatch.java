@@ -40,7 +40,10 @@ final class ChangeWatch {
     }
   }
 
-  /** A setting since the block at which it was first seen, and the change that led to it. */
+  /**
+   * A setting's last known value, the block and the time at which that value was first seen, and
+   * the alert about the change to it.
+   */
   record Known(String value, String text, long block, Instant seenAt, Optional<Alert> change) {}
 
   record Saved(Map<String, Known> settings) {}
@@ -77,7 +80,10 @@ final class ChangeWatch {
     context.store().write(context.scope().qualify(FILE), new Saved(Map.copyOf(known)));
   }
 
-  /** Ignores a value from an older block than the known one, which a lagging endpoint reports. */
+  /**
+   * Records a setting's new value, with an alert unless this is the first audit. It ignores a value
+   * from an older block than the known value's, as a lagging endpoint reports.
+   */
   private void adopt(Setting setting, long block, boolean isFirst) {
     Known before = known.get(setting.id());
     if (before != null && (before.value().equals(setting.value()) || block <= before.block())) {
@@ -150,7 +156,10 @@ final class ChangeWatch {
     return settings;
   }
 
-  /** An audit reports all routes that its chains list, also those that link only other chains. */
+  /**
+   * Returns whether a token route's contract is connected to one of the two audited chains. An
+   * audit also reports the listed routes that lead only to third chains.
+   */
   private static boolean usesConnection(RouteReport route, AuditReport report) {
     return route.links().stream()
         .anyMatch(link -> report.chains().stream().anyMatch(end -> end.id().equals(link.chain())));

@@ -26,17 +26,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Alerts before the deadlines of a stream's recovery, and prolongs its pauses if the key may. The
- * end of the destination's pause comes from the Inbox's state alone, so that also works with
- * Algorand, and while the source is unreachable. The rest comes from the steps that {@code mallard
- * recover} lists. Used by one thread.
+ * Alerts before the deadlines of a stream's recovery from a forgery, and prolongs the pauses of its
+ * payouts if the watcher's key is the administrator. The end of the destination's pause is read
+ * from that chain's state alone, so this alert also works with Algorand, and while the source is
+ * unreachable. The other deadlines come from the steps that {@code mallard recover} lists. Used by
+ * one thread.
  */
 final class DeadlineWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DeadlineWatch.class);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofHours(1);
 
-  /** Reading the steps takes all logs of the stream, so it is this much rarer than an audit. */
+  /**
+   * The number of audit intervals between two readings of the recovery's steps. A reading is
+   * expensive, because it fetches all logs of the stream.
+   */
   private static final int AUDITS_PER_READING = 10;
 
   private static final Duration INTERVAL_MAX = Duration.ofHours(1);
@@ -48,12 +52,18 @@ final class DeadlineWatch {
   private final List<Prolongation> prolongations;
   private List<Alert> stepAlerts;
 
-  /** The chains on which a quorum's last reading has shown an open step to prolong the pause. */
+  /**
+   * The chains whose pause is due to be prolonged, according to the recovery steps that a quorum of
+   * endpoints last showed.
+   */
   private List<RsmId> dueChains = List.of();
 
   private Optional<Instant> failingSince = Optional.empty();
 
-  /** Whether the last reading has shown steps. Some of them can outlast the proof. */
+  /**
+   * Whether the last reading has shown any recovery steps. Some steps can remain after the proof of
+   * the forgery has ended.
+   */
   private boolean isRecovering;
 
   private record Reading(boolean hasSteps, List<RsmId> dueChains, List<Alert> alerts) {}
@@ -73,10 +83,10 @@ final class DeadlineWatch {
   }
 
   /**
-   * Returns the alerts, without waiting for a chain.
+   * Returns the alerts about approaching deadlines, without waiting for a chain.
    *
-   * @param isForged whether the watcher knows of a forgery that has not been rewound
-   * @param pauseEnd the end of the destination's pause, if that must not run out
+   * @param isForged whether the watcher knows of a forgery that no rewind of the Inbox has undone
+   * @param pauseEnd the end of the destination's pause, if that pause must not run out
    * @param now the destination's time
    */
   List<Alert> poll(
@@ -100,7 +110,8 @@ final class DeadlineWatch {
    * Starts to prolong the pauses that are due, without waiting for a chain. Call it after {@link
    * #poll}.
    *
-   * @param isDestinationDue whether the Inbox's state alone shows that its payouts need a new hold
+   * @param isDestinationDue whether the destination's state alone, without the recovery's steps,
+   *     shows that the administrator must keep its payouts stopped for longer
    */
   void prolong(boolean isDestinationDue) {
     for (Prolongation one : prolongations) {
@@ -141,7 +152,10 @@ final class DeadlineWatch {
     }
   }
 
-  /** Returns a warning if too few endpoints can show the steps. The earlier alerts then stand. */
+  /**
+   * Reads the recovery's steps, and updates the alerts about them. If too few endpoints can show
+   * the steps, the earlier alerts stay active, and it returns a warning after the grace period.
+   */
   private Optional<Alert> readSteps(List<StandingProof> proofs) {
     Duration interval =
         context
@@ -151,7 +165,8 @@ final class DeadlineWatch {
     readings.start(Collections.min(List.of(interval, INTERVAL_MAX)), view -> read(view, proofs));
     List<Reading> found = readings.values();
     if (found.size() < context.quorum()) {
-      // As in `mallard recover run --wait`, no pause runs out while the steps cannot be read.
+      // While the steps cannot be read, treat both chains' pauses as due, so that neither runs out.
+      // `mallard recover run --wait` does the same.
       if (readings.error().isPresent()) {
         dueChains = List.of(stream.id().source(), stream.id().destination());
       }
@@ -176,7 +191,10 @@ final class DeadlineWatch {
     return Optional.empty();
   }
 
-  /** Pairs a destination's endpoint with the first of the source's endpoints that works. */
+  /**
+   * Reads the recovery's steps through one endpoint of the destination, together with the first of
+   * the source's endpoints that works.
+   */
   private Reading read(ChainView destination, List<StandingProof> proofs) throws IOException {
     List<ChainView> sources = new ArrayList<>(stream.source());
     Collections.rotate(sources, -stream.destination().indexOf(destination));
@@ -198,7 +216,7 @@ final class DeadlineWatch {
     List<RecoveryStep> steps = Runbook.steps(facts);
     List<Alert> alerts = new ArrayList<>();
     for (RecoveryStep step : Runbook.urgent(facts, steps)) {
-      // A missing pause of the destination has an alert of its own.
+      // Skip the step that pauses the destination, because the NOT_PAUSED alert covers it.
       if (step.action() != Action.PAUSE || !step.chain().equals(stream.id().destination())) {
         alerts.add(
             alert(

@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Stores a proof, and adds the delivery with its signatures before the destination prunes it. */
+/**
+ * Stores the proof of a forgery in a file. It adds the forged delivery with its signatures, which
+ * it fetches before the destination's endpoints prune it.
+ */
 final class EvidenceFile {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
@@ -45,7 +48,10 @@ final class EvidenceFile {
     return context.store().path(name);
   }
 
-  /** Writes what has been found. Searches until a quorum has responded, without waiting. */
+  /**
+   * Writes the evidence found so far. Until a quorum of endpoints has returned the forged delivery,
+   * it also searches for that in the background.
+   */
   void poll() {
     if (searches.values().size() < context.quorum()
         && content.deliveries().size() < context.quorum()) {
@@ -61,7 +67,10 @@ final class EvidenceFile {
     context.store().write(name, content);
   }
 
-  /** Each endpoint is asked for the position that it has shown, because another may be false. */
+  /**
+   * Fetches the forged delivery from one endpoint. It asks for the stream position that this
+   * endpoint itself has reported, because another endpoint's report may be false.
+   */
   private RawDelivery search(ChainView destination) throws IOException {
     Proof.Finding own =
         proof.findings().stream()

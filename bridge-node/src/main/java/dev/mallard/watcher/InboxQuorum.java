@@ -31,7 +31,10 @@ final class InboxQuorum {
 
   private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
-  /** Generous, because a chain's timestamps can lag after a halt. */
+  /**
+   * The age of its newest block from which an endpoint is assumed to be syncing old history. It is
+   * generous, because a chain's timestamps can lag after a halt.
+   */
   private static final Duration REPLAY_AGE = Duration.ofDays(1);
 
   private final WatchContext context;
@@ -40,11 +43,15 @@ final class InboxQuorum {
   private final Poller<Member, ChainView.Observation> poller;
 
   /**
-   * Notices an endpoint that could check no entry of the reverse stream, also while that is idle.
+   * Reads each endpoint's finalized block, which checks of the reverse stream's entries need. An
+   * endpoint that cannot serve it is thus noticed even while that stream is idle.
    */
   private final Poller<Member, Long> finality;
 
-  /** Asks the source again about the verified position, whose blocks it may have replaced. */
+  /**
+   * Asks the source again about the entries that were already verified, because a reorg may have
+   * replaced their blocks.
+   */
   private final Poller<ChainView, Recheck> rechecks;
 
   private StreamPosition rechecked = StreamPosition.START;
@@ -76,7 +83,10 @@ final class InboxQuorum {
   }
 
   private record Current(Member member, InboxTrack track, ChainView.Observation seen) {
-    /** Returns whether the Inbox still holds the set of a proof, or one that its signers chose. */
+    /**
+     * Returns whether this endpoint shows that the Inbox still trusts the validator set that signed
+     * a proven forgery, or a later set that those signers chose.
+     */
     boolean showsSignersOf(Proof proof) {
       return seen.trust().hasSameHistory(proof.trust())
           && (seen.block() >= proof.block() || seen.time().isAfter(proof.provenAt()));
@@ -89,7 +99,10 @@ final class InboxQuorum {
     }
   }
 
-  /** Continues the saved tracks of those endpoints that still have the same place and name. */
+  /**
+   * Restores each endpoint's saved {@link InboxTrack}, if the endpoint still has the same name and
+   * the same index in the list of endpoints.
+   */
   InboxQuorum(WatchContext context, WatchedStream watched, Map<String, InboxTrack.Saved> saved) {
     this.context = context;
     this.stream = watched.id();
@@ -134,7 +147,8 @@ final class InboxQuorum {
             }
           });
       if (!member.hasResult && !member.problem.isEmpty()) {
-        // A mistyped URL should not have to wait for the grace period.
+        // Log an endpoint's first failure at once, so that a mistyped URL shows before the grace
+        // period ends and an alert is raised.
         LOG.warn("{} of {}: {}", member.id, chainLabel(stream.destination()), member.problem);
       }
       member.hasResult = true;
@@ -174,8 +188,10 @@ final class InboxQuorum {
   }
 
   /**
-   * Asks the source at most once an interval, and returns a proof if a quorum shows refuted
-   * positions. These need not be equal, because endpoints are rarely at the same block.
+   * Checks the Inbox's unverified entries against the source, at most once an interval. Returns a
+   * proof of forgery if a quorum of the destination's endpoints shows stream positions that the
+   * source contradicts. These positions need not be equal, because endpoints are rarely at the same
+   * block.
    */
   Optional<Proof> verify(Duration interval) {
     current.forEach(one -> one.member().source.ask(one.track().unverified(), interval));
@@ -196,10 +212,11 @@ final class InboxQuorum {
   }
 
   /**
-   * Returns how many of the verified entries the source's finalized blocks still have. If it
-   * refutes them, {@link #verify} checks the Inbox's position again, and so finds the proof.
+   * Returns how many of the verified entries the source's finalized blocks still have. If the
+   * source contradicts them, they become unverified, so that {@link #verify} checks them again and
+   * finds the proof of forgery.
    *
-   * @param isNeeded whether a confirmation depends on the result
+   * @param isNeeded whether the confirmation of a token route's payout waits for the result
    */
   long recheck(boolean isNeeded) {
     long verified = verified();
@@ -243,18 +260,27 @@ final class InboxQuorum {
         .orElse(0L);
   }
 
-  /** Returns how often a quorum shows that the Inbox's validator set was replaced or rewound. */
+  /**
+   * Returns how many times the Inbox's remote validator set was replaced, also by a rewind of the
+   * Inbox, according to a quorum of endpoints.
+   */
   long replacements() {
     return reached(one -> one.seen().trust().replacements());
   }
 
-  /** Returns whether a quorum still has a proof's entries among its unverified ones. */
+  /**
+   * Returns whether a quorum of endpoints still shows a proof's forged entries among the Inbox's
+   * unverified entries.
+   */
   boolean stillShows(Proof proof) {
     return count(one -> one.track().unverified().stream().anyMatch(proof::refutes))
         >= context.quorum();
   }
 
-  /** Returns whether a quorum shows a replacement since a proof, which may have been a rewind. */
+  /**
+   * Returns whether a quorum of endpoints shows that the Inbox's validator set was replaced after a
+   * proven forgery. The replacement may have been part of a rewind that undid the forgery.
+   */
   boolean mayBeRewound(Proof proof) {
     return count(one -> proof.mayBeRewound(one.seen().trust())) >= context.quorum();
   }
@@ -282,13 +308,19 @@ final class InboxQuorum {
     return shows(ChainView.Observation::isInboxPaused);
   }
 
-  /** Returns whether a quorum shows a state, and no quorum denies it in blocks that are as new. */
+  /**
+   * Returns whether a quorum of endpoints shows a state, and no quorum shows the opposite in blocks
+   * that are at least as new.
+   */
   private boolean shows(Predicate<ChainView.Observation> state) {
     return reached(one -> state.test(one.seen()) ? one.seen().block() : 0)
         > reached(one -> state.test(one.seen()) ? 0 : one.seen().block());
   }
 
-  /** Returns the time of a block whose validator set has expired, if a quorum shows one. */
+  /**
+   * Returns the time of the newest block that a quorum of endpoints has reached, if the remote
+   * validator set that the Inbox trusts has expired by then.
+   */
   Optional<Instant> expiredBlockTime() {
     return shows(seen -> seen.time().isAfter(seen.trust().trustedUntil()))
         ? Optional.of(Instant.ofEpochSecond(reached(one -> one.seen().time().getEpochSecond())))
@@ -303,12 +335,18 @@ final class InboxQuorum {
         >= context.quorum();
   }
 
-  /** Returns whether a quorum shows refuted positions, without counting stale endpoints. */
+  /**
+   * Returns whether a quorum of endpoints shows accepted entries that the source contradicts. Stale
+   * endpoints do not count.
+   */
   boolean isRefuted() {
     return inDoubt().filter(one -> one.refuted().isPresent()).count() >= context.quorum();
   }
 
-  /** Returns the endpoints that show unverified entries, and may count towards a pause. */
+  /**
+   * Returns the endpoints that show unverified entries and are not stale. Only these count towards
+   * the quorum for a pause.
+   */
   private Stream<Current> inDoubt() {
     return current.stream().filter(one -> !one.track().unverified().isEmpty() && !isStale(one));
   }
@@ -352,8 +390,9 @@ final class InboxQuorum {
   }
 
   /**
-   * Returns the endpoints that show refuted entries. If they are no quorum, it adds those that
-   * still show the signers of one of the proofs.
+   * Returns the endpoints that show entries that the source contradicts. If these are fewer than a
+   * quorum, it adds the endpoints on which the Inbox still trusts the signers of one of the proven
+   * forgeries.
    */
   Witnesses witnessesOf(List<Proof> proofs) {
     List<Proof> stored = isRefuted() ? List.of() : proofs;
@@ -370,7 +409,10 @@ final class InboxQuorum {
         context.quorum());
   }
 
-  /** Returns the highest value that a quorum has reached, or zero without a quorum. */
+  /**
+   * Returns the highest value that at least a quorum of endpoints reaches or exceeds, or zero if
+   * fewer endpoints respond.
+   */
   private long reached(Function<Current, Long> value) {
     return context.reached(current.stream().map(value)).orElse(0L);
   }

@@ -30,9 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the connections between the watcher's chains, runs their audits, follows their files'
- * routes, and names the connected chains that it does not watch. A connection stays watched once it
- * was found, whatever the RPCs show later. One thread polls it.
+ * Finds out which pairs of the watcher's chains are bridged to each other, and runs the audits of
+ * these connections. It also follows the token routes that the chain files list, and alerts about
+ * connected chains that it does not watch. A connection stays watched once it was found, whatever
+ * the RPCs show later. One thread polls it.
  */
 final class NetworkWatch {
   private static final Logger LOG = LoggerFactory.getLogger(NetworkWatch.class);
@@ -58,7 +59,8 @@ final class NetworkWatch {
   /**
    * The result of the last poll.
    *
-   * @param streams of each connection, the stream from the earlier chain comes first
+   * @param streams the two streams of each connection, first the one whose source comes earlier in
+   *     the watcher's list of chains
    * @param isComplete whether the watcher has a connection, and has looked for all others
    * @param auditedAt the start of the oldest among the connections' last audits
    */
@@ -69,12 +71,18 @@ final class NetworkWatch {
     final Optional<ChainKey> key;
     final RouteListing listing;
 
-    /** When each route was dropped, while that is still an alert. */
+    /**
+     * When each token route was removed from the chain file. An entry lasts as long as the alert
+     * about the removal.
+     */
     final Map<BridgeAddress, Instant> dropped = new LinkedHashMap<>();
 
     final Poller<ChainDescriptor, List<Link>> poller;
 
-    /** The facts on which a quorum of endpoints agrees; empty while too few respond. */
+    /**
+     * The facts about this chain's connections on which a quorum of endpoints agrees; empty while
+     * too few respond.
+     */
     Optional<List<Link>> links = Optional.empty();
 
     boolean wasRead;
@@ -128,7 +136,10 @@ final class NetworkWatch {
     }
   }
 
-  /** Continues from the store, without a request. Two chains alone are watched at once. */
+  /**
+   * Restores the stored connections, without an RPC request. If the watcher has only two chains, it
+   * assumes that they are connected, and watches them at once.
+   */
   NetworkWatch(WatchContext context, Chains chains, List<WatchedEndpoints> watched)
       throws IOException {
     this.context = context;
@@ -148,7 +159,10 @@ final class NetworkWatch {
     state = new State(List.copyOf(streams), knowsAllConnections(), Optional.empty());
   }
 
-  /** A chain can be left out again while it has no watched connection. */
+  /**
+   * Ends the stored alerts about chains that this run of the watcher was not given. The operator
+   * may remove a chain as long as none of its connections is watched.
+   */
   private void resolveAlertsOfRemovedChains() {
     for (Alert alert : context.alerts().active()) {
       if (members.stream().noneMatch(one -> one.number().toString().equals(alert.chain()))) {
@@ -158,15 +172,15 @@ final class NetworkWatch {
     }
   }
 
-  /** Thread-safe. */
+  /** Returns the result of the last poll. Thread-safe. */
   State state() {
     return state;
   }
 
   /**
-   * Returns the streams of new connections, which the caller must poll from now on.
+   * Returns the streams of newly found connections, which the caller must poll from then on.
    *
-   * @throws IOException if the folder has a damaged file of one
+   * @throws IOException if a new connection's file in the data folder is damaged
    */
   List<StreamWatch> poll() throws IOException {
     int known = streams.size();
@@ -193,7 +207,7 @@ final class NetworkWatch {
     return state.streams().subList(known, streams.size());
   }
 
-  /** Returns the number of listed routes' contracts, on all chains. */
+  /** Returns the number of token route contracts that all chain files together list. */
   int routeCount() {
     return members.stream().mapToInt(one -> one.listing.routes().size()).sum();
   }
@@ -228,7 +242,10 @@ final class NetworkWatch {
     }
   }
 
-  /** A dropped route loses its protection and its alerts, so a line in the log is not enough. */
+  /**
+   * Reports the token routes that were added to or removed from a chain file. A removed route is
+   * neither protected nor alerted about, so its removal raises an alert, not just a log line.
+   */
   private void reportListing(Member member, List<BridgeAddress> before) {
     List<BridgeAddress> listed = member.listing.routes();
     String label = member.chain.label();
@@ -286,8 +303,10 @@ final class NetworkWatch {
   }
 
   /**
-   * The file of another deployment would refute genuine entries, so both chains are asked. But a
-   * source cannot escape by denying a connection whose entries were accepted.
+   * Returns whether two chains' deployments are bridged to each other. Both chains must confirm it,
+   * because comparing with another deployment would make genuine entries look forged. One chain's
+   * word suffices if its Inbox has accepted entries, so that a source cannot escape the watcher by
+   * denying the connection.
    */
   private static boolean areConnected(Member first, Member second) {
     if (Stream.of(first, second).anyMatch(one -> one.links.isEmpty())
@@ -335,7 +354,10 @@ final class NetworkWatch {
         members.size() == 2 ? "" : "between " + low.label() + " and " + high.label() + ": ");
   }
 
-  /** Without a quorum, a chain's earlier findings stand. */
+  /**
+   * Updates the alerts about a chain's connections. While too few of its endpoints respond, the
+   * earlier alerts stay active.
+   */
   private void report(Member member) {
     String failures = FAILURES_OWNER + "-" + member.chain.id();
     member.links.ifPresent(

@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a stream's pause in the background, and checks between pauses that one could be sent. */
+/**
+ * Sends the transactions that pause a stream's payouts, in the background. Between pauses it checks
+ * that the watcher's key could send one.
+ */
 final class PauseAttempts {
   private static final Logger LOG = LoggerFactory.getLogger(PauseAttempts.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -40,7 +43,7 @@ final class PauseAttempts {
     this(context, stream.id().destination(), stream.destination().size(), stream.guardian());
   }
 
-  /** Creates the attempts to pause a route's link. */
+  /** Creates the attempts to pause a token route's payouts from one source chain. */
   PauseAttempts(WatchContext context, RsmId chain, WatchedRoute route) {
     this(context, chain, route.destination().size(), route.key().map(Guardian.class::cast));
   }
@@ -59,10 +62,12 @@ final class PauseAttempts {
   }
 
   /**
-   * Starts an attempt through the next idle endpoint, unless one is recent. It does not wait for
-   * another endpoint's attempt, which may have been swallowed: the chain refuses a second pause.
+   * Starts an attempt to pause through the next endpoint, unless that is busy or the last attempt
+   * is recent. It does not wait for an attempt through another endpoint, which may have dropped the
+   * transaction. A duplicate is harmless, because the contract refuses a second pause.
    *
-   * @param fallsBackToInbox whether to pause the Inbox if the TokenBridge is in its cooldown
+   * @param fallsBackToInbox whether to pause the Inbox if the TokenBridge is in its cooldown, the
+   *     time after a pause in which it refuses another
    */
   void pause(List<Integer> endpoints, boolean fallsBackToInbox) {
     if (!hasGuardian
@@ -88,7 +93,8 @@ final class PauseAttempts {
       send(guardian, endpoint, fallsBackToInbox);
       loggedErrors.clear();
     } catch (IOException | RuntimeException failure) {
-      // A route's key keeps trying, because it can become the guardian during an incident.
+      // A key that serves only token routes is expected to fail here, so nothing is logged. It
+      // keeps trying, because it can be made the guardian during an incident.
       if (failure instanceof NotGuardianException && !guardian.isExpectedToPause()) {
         throw failure;
       }
@@ -105,7 +111,9 @@ final class PauseAttempts {
   }
 
   /**
-   * A cooldown is a failure even if the Inbox was paused, because waiting payouts are still paid.
+   * Pauses the TokenBridge, or optionally the Inbox if the TokenBridge is in its cooldown after an
+   * earlier pause. The cooldown is thrown as a failure either way, because a paused Inbox does not
+   * stop the payouts that already wait.
    */
   private void send(Guardian guardian, int endpoint, boolean fallsBackToInbox) throws IOException {
     try {
@@ -124,7 +132,10 @@ final class PauseAttempts {
     }
   }
 
-  /** Returns whether the TokenBridge's cooldown has refused the pause that is needed now. */
+  /**
+   * Returns whether the TokenBridge has refused the needed pause because its last pause is too
+   * recent.
+   */
   boolean isCoolingDown() {
     return isCoolingDown;
   }
@@ -138,7 +149,10 @@ final class PauseAttempts {
     return attempts.error();
   }
 
-  /** Repeats the check when it is due, and returns an alert if the last one has failed. */
+  /**
+   * Checks, once per audit interval, that the key could send a pause. Returns an alert if the last
+   * check has failed.
+   */
   Optional<Alert> checkReady() {
     checks.start(
         context.settings().auditInterval(),

@@ -13,14 +13,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the waiting payouts of a stream whose entries are not known to be genuine. */
+/**
+ * Tracks a stream's delayed payouts in the TokenBridge, and finds the suspect ones: those caused by
+ * an entry that the source is not known to have sent.
+ */
 final class PayoutWatch {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  /** How often payouts are listed while the stream is forged or unchecked. */
+  /**
+   * How often payouts are listed while the Inbox holds entries that are forged, or that could not
+   * be checked on the source.
+   */
   private static final Duration URGENT_INTERVAL = Duration.ofSeconds(5);
 
-  /** How often the source's history, which may be long, is searched for the same causes. */
+  /**
+   * How often the source's history, which may be long, is searched again for the entries behind the
+   * same suspect payouts.
+   */
   private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(10);
 
   private final WatchContext context;
@@ -30,7 +39,8 @@ final class PayoutWatch {
   private Instant lastKnown;
 
   /**
-   * The waiting payouts in a block of this time, by whether their entries are known to be genuine.
+   * The payouts that waited in the block with this timestamp. A payout is {@code genuine} if the
+   * source is known to have sent the entry that caused it, and otherwise {@code suspect}.
    */
   record Saved(Instant time, List<WaitingPayout> genuine, List<WaitingPayout> suspect) {
     static final Saved NONE = new Saved(Instant.EPOCH, List.of(), List.of());
@@ -48,10 +58,11 @@ final class PayoutWatch {
   }
 
   /**
-   * Updates the lists without waiting. They stay as they are while no quorum responds.
+   * Updates the lists of genuine and suspect payouts, without blocking. They stay as they are while
+   * no quorum of endpoints responds.
    *
    * @param verified the number of entries that are known to be genuine
-   * @param isUrgent whether the stream is forged or unchecked
+   * @param isUrgent whether the Inbox holds entries that are forged, or could not be checked
    */
   void poll(long verified, boolean isUrgent) {
     listings.start(
@@ -71,7 +82,8 @@ final class PayoutWatch {
     Predicate<WaitingPayout> isGenuine =
         payout -> genuine.contains(payout) || sent.contains(payout.cause());
     List<WaitingPayout> waiting = stillWaiting(lists);
-    // A lagging endpoint's older list must not undo this one. A future time would block all lists.
+    // Lists older than this time are ignored, so that a lagging endpoint cannot undo this update.
+    // The time is capped at the present, because a future time would exclude all lists.
     Instant time = context.reached(lists.stream().map(ChainView.Payouts::time)).orElseThrow();
     state =
         new Saved(
@@ -89,7 +101,10 @@ final class PayoutWatch {
     }
   }
 
-  /** It takes a quorum to add a payout, and a quorum to remove it. */
+  /**
+   * Returns the payouts that still wait. A payout is added when a quorum of endpoints lists it, and
+   * removed only when a quorum omits it.
+   */
   private List<WaitingPayout> stillWaiting(List<ChainView.Payouts> lists) {
     List<Set<WaitingPayout>> sets = lists.stream().map(list -> Set.copyOf(list.waiting())).toList();
     Stream<WaitingPayout> kept =
@@ -118,13 +133,17 @@ final class PayoutWatch {
   }
 
   /**
-   * Returns whether urgent listings have failed for the grace period, as they may after a flood.
+   * Returns whether the payouts of a stream in doubt could not be listed for the whole grace
+   * period. This may happen after an attacker has created very many payouts.
    */
   boolean isUnknown() {
     return context.hasPassed(context.settings().grace(), lastKnown);
   }
 
-  /** Returns whether listings keep failing, and none has covered the block of this time. */
+  /**
+   * Returns whether listing the payouts keeps failing, and the last successful list is from a block
+   * before this time.
+   */
   boolean isUnlistedSince(Instant time) {
     return isUnknown() && error().isPresent() && state.time().isBefore(time);
   }

@@ -24,7 +24,10 @@ import org.slf4j.LoggerFactory;
 final class Poller<E, T> {
   private static final Logger LOG = LoggerFactory.getLogger(Poller.class);
 
-  /** Long enough for a healthy endpoint. A later poll gets the result of a slower one. */
+  /**
+   * How long {@link #await} waits, which is enough for a healthy endpoint. A later poll gets the
+   * result of a slower endpoint.
+   */
   private static final Duration WAIT = Duration.ofSeconds(1);
 
   static final int ERROR_CHARS_MAX = 500;

@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports a reserve that cannot pay a link's waiting refunds and payouts. One thread polls it. */
+/**
+ * Alerts when a token route holds too little of the native token to pay the refunds and payouts
+ * that wait from one remote chain. One thread polls it.
+ */
 final class ReserveCheck {
   private final WatchContext context;
   private final StreamId stream;
@@ -31,7 +34,10 @@ final class ReserveCheck {
     this.topUps = new Poller<>(context, route.destination(), RouteLane.TIMEOUT);
   }
 
-  /** Returns empty after a forgery, because a top-up must not fund forged payouts. */
+  /**
+   * Returns an alert that asks the route's issuer for a top-up, if the route lacks funds. It
+   * returns empty after a forgery, because a top-up must not fund forged payouts.
+   */
   Optional<Alert> alert(String name, boolean isProven) {
     BigInteger ofLink = backlog.total(one -> !one.payout().awaitsVerifier());
     BigInteger ofAllLinks = context.supplies().putPayable(stream, route.address(), ofLink);
@@ -63,7 +69,7 @@ final class ReserveCheck {
     return new Alert(AlertKind.RESERVE, stream.destination().toString(), subject, detail, remedy);
   }
 
-  /** A failed check matters only once a payout is overdue. */
+  /** Returns an alert if the route's funds could not be read, but only once a payout is overdue. */
   private Optional<Alert> unchecked(String name, List<Tracked> payable) {
     Instant graceStart = context.now().minus(context.settings().grace());
     return topUps

@@ -20,15 +20,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Reads one page of a route's payouts at a time from the destination's endpoints, and has the
- * source's endpoints check their causes. A link has two lanes, so that a long search for an old
- * entry delays no new payout. It never waits. One thread polls it.
+ * Reads a token route's waiting payouts from the destination's endpoints, one batch at a time, and
+ * has the source's endpoints check the entries that caused them. Each {@link RouteWatch} has one
+ * lane for recent payouts and one for old ones, so that a long search for an old entry delays no
+ * new payout. It never blocks. One thread polls it.
  */
 final class RouteLane {
-  /** A search for an old log can take this long. */
+  /** The time limit of a request. It is long because a search for an old log can be slow. */
   static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-  /** How long a quorum's result waits for the other endpoints. */
+  /**
+   * How long a request stays open for slower endpoints, even if a quorum has already decided it.
+   */
   private static final Duration LINGER = Duration.ofSeconds(2);
 
   private final WatchContext context;
@@ -47,7 +50,10 @@ final class RouteLane {
     this.checks = new Round<>(route.source());
   }
 
-  /** One request to all endpoints of a chain. One that is still busy gets it when it is free. */
+  /**
+   * One request that is sent to all endpoints of a chain. An endpoint that is still busy with an
+   * earlier request gets this one afterwards.
+   */
   private final class Round<E, T> {
     private final int size;
     private final Poller<E, Response<T>> poller;
@@ -165,7 +171,10 @@ final class RouteLane {
                 || hasQuorum(payout, found, SourceCheck.Outcome.PENDING::equals));
   }
 
-  /** Two quorums that contradict each other decide nothing. */
+  /**
+   * Returns what a quorum of the source's endpoints says about the entry that caused a payout. If
+   * one quorum confirms the entry and another refutes it, the verdict is undecided.
+   */
   private Verdict verdict(Payout payout, List<Map<Payout, SourceCheck.Outcome>> found) {
     boolean isGenuine = hasQuorum(payout, found, SourceCheck.Outcome.GENUINE::equals);
     if (isGenuine == hasQuorum(payout, found, SourceCheck.Outcome::isProof)) {

@@ -33,8 +33,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Watches a listed route's link with a stream's source. As its verifier it confirms genuine
- * payouts, and as its guardian it pauses the link. It never waits. One thread polls it.
+ * Watches a token route's link with one source chain, that is, the route's payouts from that chain.
+ * If the watcher's key is the route's verifier, it confirms the payouts that the source really
+ * sent. If the key is the guardian, it pauses the link on a forgery. It never blocks. One thread
+ * polls it.
  */
 final class RouteWatch {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -69,15 +71,16 @@ final class RouteWatch {
   private Instant lastComplete;
   private Instant lastConfirmation = Instant.EPOCH;
 
-  /** The endpoint through which confirmations are sent. */
+  /** The index of the RPC endpoint through which confirmations of payouts are sent. */
   private int endpoint;
 
   private volatile Optional<Status> status = Optional.empty();
 
   /**
-   * The link as a quorum last showed it. The counts are lower bounds unless it is {@code complete}.
+   * The route's state for one source chain, as a quorum of endpoints last showed it. The counts of
+   * payouts are lower bounds unless {@code complete} is true.
    *
-   * @param unconfirmed the payouts that await the verifier, and are not refuted
+   * @param unconfirmed the payouts that await the verifier, and that the source has not refuted
    */
   record Status(
       String stream,
@@ -119,7 +122,8 @@ final class RouteWatch {
   }
 
   /**
-   * Returns a watch for each route that is listed now, and ends the alerts of all other routes.
+   * Returns a watch for each token route in the destination's chain file, and ends the alerts of
+   * all other routes.
    *
    * @param running the present watches, which keep their state
    */
@@ -153,12 +157,15 @@ final class RouteWatch {
     return route.address();
   }
 
-  /** Returns empty until a quorum has shown the link. Thread-safe. */
+  /**
+   * Returns the status, or empty until a quorum of endpoints shows the route connected to the
+   * source. Thread-safe.
+   */
   Optional<Status> status() {
     return status;
   }
 
-  /** Reads the link and its payouts. */
+  /** Reads the route's state for the stream's source, and its waiting payouts from that chain. */
   void read() {
     states.start(context.settings().poll(), RouteView::state);
     List<RouteView.State> seen = states.values();
@@ -202,7 +209,7 @@ final class RouteWatch {
     }
   }
 
-  /** Has the source check the payouts beyond an entry again. */
+  /** Has the payouts of all entries after this one checked against the source again. */
   void doubtAfter(long entry) {
     backlog.doubtAfter(entry);
   }
@@ -217,7 +224,8 @@ final class RouteWatch {
       handedOverAt = context.now();
     }
     wasRead = true;
-    // Only a hand-over ends a link, so a lagging quorum undoes neither.
+    // A link ends only when the route hands its token to a successor. Both facts stay set once
+    // seen, so that lagging endpoints cannot undo them.
     successor = successor.or(() -> next);
     isLinked = successor.isEmpty() && (isLinked || shows(seen, RouteView.State::isLinked));
     namesOutbox |= shows(seen, RouteView.State::namesOutbox);
@@ -250,7 +258,10 @@ final class RouteWatch {
     return isKey(roles.flatMap(RouteRoles::verifier));
   }
 
-  /** Returns whether only the verified prefix and the allowance keep a payout unconfirmed. */
+  /**
+   * Returns whether this watcher is the verifier and has a genuine payout to confirm. Only the
+   * recheck of the stream's entries or the daily {@link Allowance} can still delay that payout.
+   */
   boolean wantsToConfirm() {
     return isVerifier() && backlog.hasConfirmable() && proven().isEmpty();
   }
@@ -263,7 +274,7 @@ final class RouteWatch {
     return Stream.concat(Stream.of(stream.source()), linkedChains.stream()).toList();
   }
 
-  /** The issuer can pause too. */
+  /** Returns whether the watcher's key may pause the route, as its guardian or as its issuer. */
   private boolean isGuardian() {
     return isKey(roles.flatMap(RouteRoles::guardian)) || isKey(roles.map(RouteRoles::issuer));
   }
@@ -283,11 +294,11 @@ final class RouteWatch {
   }
 
   /**
-   * Pauses or confirms, and reports.
+   * Pauses the route or confirms its payouts as needed, and updates its alerts and status.
    *
    * @param witnesses the endpoints that show a reason to pause the stream's payouts; empty while no
    *     quorum shows the Inbox
-   * @param isProven whether a proof of a forgery stands on this stream
+   * @param isProven whether this stream has an unresolved proof of a forgery
    * @param prefix how many accepted entries equal the source's finalized ones
    */
   void act(Optional<Witnesses> witnesses, boolean isProven, long prefix) {
@@ -344,7 +355,9 @@ final class RouteWatch {
             .filter(_ -> isLinked);
   }
 
-  /** The other alerts from before a restart stand. */
+  /**
+   * Alerts that the route cannot be read, and keeps its other alerts from before a restart active.
+   */
   private void reportUnreadable() {
     Alert unreadable =
         alert(
@@ -359,8 +372,10 @@ final class RouteWatch {
   }
 
   /**
-   * A route accepts no entry of an expired set. Once its forged payouts are cancelled too, the
-   * issuer can therefore resume, which lets holders leave.
+   * Returns whether the route must be paused because it could pay a forged transfer. A route
+   * accepts no entry that an expired validator set has signed. Once the forgers' set has expired
+   * and their payouts are cancelled, the watcher therefore lets the issuer resume, so that holders
+   * can move their tokens out.
    */
   private boolean isExposed(Witnesses witnesses) {
     return isLinked
@@ -379,7 +394,8 @@ final class RouteWatch {
     if (batch.isEmpty()) {
       return;
     }
-    // An endpoint can also report a success that no quorum shows.
+    // Switch endpoints after a failure, and also for a resend: an endpoint may have reported a
+    // success for a confirmation that no quorum shows.
     if (hasFailed || batch.stream().anyMatch(one -> one.sentAt().isAfter(Instant.EPOCH))) {
       endpoint = (endpoint + 1) % route.destination().size();
     }
@@ -409,7 +425,10 @@ final class RouteWatch {
         .filter(_ -> isVerifier());
   }
 
-  /** The alert lasts while the successor is unwatched. */
+  /**
+   * Returns an alert that the route has handed its token to a successor contract. The alert lasts
+   * for an hour, and beyond that while the chain file does not list the successor.
+   */
   private Optional<Alert> handedOver(BridgeAddress next) {
     return Optional.of(
             alert(
@@ -433,7 +452,10 @@ final class RouteWatch {
         "the route's issuer or guardian pauses that link with `mallard route pause`");
   }
 
-  /** Once there is a proof, payouts that the source has not confirmed count too. */
+  /**
+   * Returns an alert about waiting payouts that the source has refuted. Once a forgery is proven on
+   * the stream, it covers all payouts that the source has not confirmed.
+   */
   private Optional<Alert> forged(boolean isProven) {
     List<Tracked> forged =
         suspects().filter(one -> isProven || one.verdict() == Verdict.REFUTED).toList();
@@ -537,7 +559,8 @@ final class RouteWatch {
     if (!namesOutbox) {
       return Optional.of("the connection does not name the Outbox in the file of " + source());
     }
-    // The last error says nothing about a payout that was never sent.
+    // The last sending error is reported only if a payout is still unconfirmed after an attempt to
+    // confirm it. The error says nothing about payouts without such an attempt.
     boolean isLate =
         backlog.all().stream()
             .anyMatch(one ->

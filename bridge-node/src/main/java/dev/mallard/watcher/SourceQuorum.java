@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks the source's endpoints about the positions that one endpoint of the destination shows, and
- * combines their responses. A position that is slow to check thus delays no other endpoint's.
+ * Checks against the source's endpoints the stream positions that one endpoint of the destination
+ * shows for the Inbox, and combines their responses. Each endpoint of the destination has its own
+ * instance, so a position that is slow to check delays no other endpoint's checks.
  */
 final class SourceQuorum {
   static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -35,7 +36,8 @@ final class SourceQuorum {
     Duration margin = context.settings().clockMargin();
     Map<Sighting, Instant> sentBy = new LinkedHashMap<>();
     for (Sighting sighting : sightings) {
-      // The margin must also really have passed, whatever the source's timestamps say.
+      // The source's lack of an entry counts as a forgery only after the clock margin has passed on
+      // the watcher's own clock, whatever the source's timestamps say.
       sentBy.put(
           sighting,
           context.hasPassed(margin, sighting.seenAt()) ? sighting.sentBy(margin) : Instant.MAX);

@@ -15,11 +15,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Keeps a stream's proofs until a rewind or an operator's dismissal ends them. Nothing that the
- * forgers can do ends one, such as sending the entries later. Used by one thread.
+ * Keeps a stream's proofs of forgery in force until the Inbox is rewound, or an operator dismisses
+ * them. The validators who forged the entries cannot end a proof, not even by having the source
+ * send those entries later. Used by one thread.
  */
 final class StandingProofs {
-  /** Bounds the files, searches and alerts that forgers can cause by repeated early deliveries. */
+  /**
+   * The most proofs per stream. It bounds the files, searches and alerts that Byzantine validators
+   * can cause by repeatedly delivering entries before the source sends them.
+   */
   private static final int STANDING_MAX = 16;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -30,17 +34,23 @@ final class StandingProofs {
   private final List<Standing> standing = new ArrayList<>();
   private final Set<String> rewound = new HashSet<>();
 
-  /** Evidence that the state does not list, because release 0.4.0 had resolved its alert. */
+  /**
+   * Evidence files that the stored list of proofs lacks, because release 0.4.0 had resolved their
+   * alerts.
+   */
   private final List<EvidenceFile> unlisted = new ArrayList<>();
 
-  /** Asks whether proofs are rewound. The keys are the names of their files. */
+  /**
+   * Asks each endpoint whether a rewind of the Inbox has undone the proven forgeries. The keys are
+   * the names of the evidence files.
+   */
   private final Poller<ChainView, Map<String, Boolean>> rewinds;
 
   /**
-   * A proof that stands.
+   * A proof of forgery that is still in force.
    *
    * @param subject distinguishes its alert from those of the stream's other proofs
-   * @param causesPauses false if only an older release or a stale endpoint has shown it
+   * @param causesPauses false if only an older release or a stale endpoint has shown the forgery
    */
   record Standing(EvidenceFile file, String subject, boolean causesPauses) {}
 
@@ -48,7 +58,10 @@ final class StandingProofs {
 
   record Saved(List<SavedProof> standing, Set<String> rewound) {}
 
-  /** Continues from the store, or else from the one proof that release 0.4.0 kept active. */
+  /**
+   * Restores the stored proofs. If there is no such file, it starts with {@code older}, the single
+   * active proof that release 0.4.0 stored.
+   */
   StandingProofs(WatchContext context, WatchedStream stream, Optional<Proof> older)
       throws IOException {
     this.context = context;
@@ -92,7 +105,10 @@ final class StandingProofs {
     return standing.isEmpty();
   }
 
-  /** Returns whether a proof stands, or older evidence is not yet known to be rewound. */
+  /**
+   * Returns whether a proof is in force, or an older evidence file shows a forgery that is not yet
+   * known to be undone.
+   */
   boolean mayStand() {
     return !standing.isEmpty() || !unlisted.isEmpty();
   }
@@ -110,7 +126,11 @@ final class StandingProofs {
     unlisted.removeIf(EvidenceFile::isDismissed);
   }
 
-  /** Applies what a quorum shows now, which includes a proof if the source refutes the Inbox. */
+  /**
+   * Removes the proofs that a rewind of the Inbox has ended, and adds new ones.
+   *
+   * @param current the proof from this poll, if the source contradicts the Inbox
+   */
   void update(InboxQuorum inbox, Optional<Proof> current) {
     removeRewound(inbox);
     boolean hasAllResponses = rewinds.results().size() == stream.destination().size();
@@ -125,7 +145,8 @@ final class StandingProofs {
     current
         .filter(proof -> isNew(proof, inbox))
         .map(proof -> open(withoutDeliveries(proof)))
-        // A name is taken only within the same second, so a later poll adds the proof.
+        // A file's name has the proof's time in seconds. If the name is taken, a poll in a later
+        // second adds the proof.
         .filter(file -> !isListed(file.name()) && !file.isDismissed())
         .ifPresent(this::add);
     if (inbox.isRefuted()) {
@@ -136,7 +157,10 @@ final class StandingProofs {
     }
   }
 
-  /** Deliveries on top of refuted entries, and the steps of their rewind, are the same forgery. */
+  /**
+   * Returns whether a proof shows a further forgery. Deliveries that follow already refuted
+   * entries, and the Inbox's positions while it is being rewound, belong to the known forgery.
+   */
   private boolean isNew(Proof proof, InboxQuorum inbox) {
     return standing.isEmpty()
         || (standing.size() < STANDING_MAX
@@ -176,7 +200,10 @@ final class StandingProofs {
         >= context.quorum();
   }
 
-  /** Writes the state first, because a restart can restore the evidence files from it. */
+  /**
+   * Writes the list of proofs and then their evidence files. The list comes first, because a
+   * restart can restore the evidence files from it.
+   */
   void save() {
     List<SavedProof> proofs =
         standing.stream()

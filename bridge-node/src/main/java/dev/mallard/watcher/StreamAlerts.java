@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Words the alerts about one stream.
+ * Builds the alerts about one stream, with their details and remedies.
  *
  * @param folder the watcher's data folder
  */

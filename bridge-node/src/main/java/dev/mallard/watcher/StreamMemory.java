@@ -16,7 +16,10 @@ final class StreamMemory {
   private final WatchContext context;
   private final String name;
 
-  /** Needed because an idle stream sends no other request to its source. */
+  /**
+   * Reads the source until a quorum of its endpoints has responded once. While a stream is idle,
+   * the watcher sends no other request to its source.
+   */
   private final Poller<ChainView, Long> sourceReads;
 
   private Saved state;
@@ -34,7 +37,7 @@ final class StreamMemory {
             : new Saved(hadReadBothChains(context.store(), stream.id()), Optional.empty());
   }
 
-  /** Infers the answer from the files of release 0.4.0, which did not record it. */
+  /** Infers {@link #hasReadBothChains} from the files of release 0.4.0, which did not record it. */
   private static boolean hadReadBothChains(WatchStore store, StreamId stream) throws IOException {
     List<StreamWatch.Saved> both =
         List.of(
@@ -74,8 +77,8 @@ final class StreamMemory {
   }
 
   /**
-   * Returns the time of the first block in which the watcher saw that the Inbox's set had expired.
-   * Unlike the expiry itself, forgers cannot backdate it.
+   * Returns the time of the first block in which the watcher saw that the Inbox's remote validator
+   * set had expired. Byzantine validators can backdate the expiry itself, but not this time.
    */
   Optional<Instant> expirySeenAt() {
     return state.expirySeenAt();

@@ -19,16 +19,22 @@ import java.util.function.BooleanSupplier;
 /** Watches one stream, and decides when to pause its payouts. One thread polls it. */
 final class StreamWatch {
   /**
-   * How long before an unchecked payout is due the watcher pauses, so that the pause is in time.
+   * How long before a payout of an unverified entry is due the watcher pauses, so that the pause
+   * arrives in time.
    */
   static final Duration PAYOUT_LEAD = Duration.ofMinutes(10);
 
-  /** How often a forgery that needs no pause is checked again, because that can read many logs. */
+  /**
+   * How often the source is asked again about a forgery that needs no pause. The interval is long
+   * because the check can read many logs.
+   */
   private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(30);
 
   /**
-   * Forgers can make their own set expire, so a recent expiry does not show that a recovery runs.
-   * They also choose its date, so what the watcher itself has seen within this time counts too.
+   * For this long after the Inbox's validator set has expired, a forgery still causes a first
+   * pause. The forging validators can make their own set expire, so a recent expiry does not show
+   * that a recovery has begun. They also choose the expiry's date, so the watcher pauses too if it
+   * has itself seen an unexpired set within this time.
    */
   private static final Duration RECENT_EXPIRY = Duration.ofDays(1);
 
@@ -48,16 +54,22 @@ final class StreamWatch {
   private volatile List<RouteWatch> routes;
   private Optional<Alert> unchecked;
 
-  /** The end of a pause that must not run out, as a quorum last showed it. */
+  /**
+   * The end of the current pause, as a quorum of endpoints last showed it. It is empty unless
+   * forged payouts could be paid once the pause runs out.
+   */
   private Optional<Instant> neededPauseEnd = Optional.empty();
 
   /**
-   * Whether the watcher has seen a pause or its cooldown since the stream became forged or
-   * unchecked.
+   * Whether the watcher has seen a pause, or the cooldown that follows one, since the Inbox began
+   * to hold forged or uncheckable entries.
    */
   private boolean wasPaused;
 
-  /** The last hour in which the watcher knew that no recovery had begun. */
+  /**
+   * The last time, rounded down to the hour, at which the watcher knew that no recovery from a
+   * forgery had begun.
+   */
   private Optional<Instant> lastBeforeRecovery;
 
   private long replacements;
@@ -128,12 +140,17 @@ final class StreamWatch {
     publish(proofs.mayStand());
   }
 
-  /** Returns empty until a quorum has responded. Thread-safe. */
+  /**
+   * Returns the stream's status, or empty until a quorum of endpoints has responded. Thread-safe.
+   */
   Optional<Status> status() {
     return status;
   }
 
-  /** Returns the listed routes that link the stream's source. Thread-safe. */
+  /**
+   * Returns the status of each watched token route that is connected to the stream's source.
+   * Thread-safe.
+   */
   List<RouteWatch.Status> routes() {
     return routes.stream().flatMap(route -> route.status().stream()).toList();
   }
@@ -187,7 +204,8 @@ final class StreamWatch {
                 lastBeforeRecovery,
                 wasPaused));
     context.report(name, alerts(needsPause));
-    // Algorand's hold also takes the place of a pause that a cooldown refuses.
+    // On Algorand the administrator can hold payouts without a pause. So prolong also when the
+    // TokenBridge refuses a needed pause because its last one is too recent.
     deadlines.prolong(
         (needsPause && pauses.isCoolingDown())
             || neededPauseEnd
@@ -209,7 +227,8 @@ final class StreamWatch {
     }
     routes.forEach(RouteWatch::read);
     if (inbox.hasQuorum()) {
-      // A route of 0.5.0 still lists a rewound payout, whose index another entry can take.
+      // After a rewind of the Inbox, a route of release 0.5.0 still lists the payouts of the undone
+      // entries. Other entries can take their indexes, so check those payouts again.
       routes.forEach(route -> route.doubtAfter(inbox.accepted()));
     }
     long prefix =
@@ -219,7 +238,10 @@ final class StreamWatch {
     routes.forEach(route -> act(route, prefix));
   }
 
-  /** A route's link has the TokenBridge's reasons for a pause, but payouts of its own. */
+  /**
+   * Lets a token route's watch pause or confirm. A route is paused for the same reasons as the
+   * TokenBridge, but its own waiting payouts decide whether a suspect one is nearly due.
+   */
   private void act(RouteWatch route, long prefix) {
     route.act(
         inbox.hasQuorum()
@@ -282,7 +304,8 @@ final class StreamWatch {
         && !context.hasPassed(CONFIRMATION_TIME, lastProtected)) {
       return false;
     }
-    // An Inbox pause restarts the notice too, so it must have new payouts to prevent.
+    // Pausing the Inbox also restarts the 30 pause-free days that a recovery needs. So fall back to
+    // it only if that prevents new forged payouts.
     pauses.pause(
         witnesses.endpoints(),
         stream.hasInboxSwitch() && !inbox.isInboxPaused() && witnesses.allowsNewPayouts());
@@ -290,8 +313,9 @@ final class StreamWatch {
   }
 
   /**
-   * Returns whether a pause would protect anything. A recovery needs 30 days without one, which
-   * begin once the forgers' set has expired and their payouts are cancelled.
+   * Returns whether a pause would protect any funds. A needless pause does harm, because a recovery
+   * needs 30 days without a pause. Those days begin once the forging validator set has expired and
+   * its payouts are cancelled.
    */
   private boolean isExposed(Witnesses witnesses) {
     return witnesses.isQuorum()
@@ -308,13 +332,19 @@ final class StreamWatch {
         || memory.expirySeenAt().filter(payouts::isUnlistedSince).isPresent();
   }
 
-  /** A recovery begins with a pause, which a watcher without a long outage would have seen. */
+  /**
+   * Returns whether the watcher is sure that no recovery from a forgery has begun. A recovery
+   * begins with a pause, which the watcher would have seen unless it had a long outage.
+   */
   private boolean isBeforeRecovery() {
     return !wasPaused
         && lastBeforeRecovery.filter(time -> !context.hasPassed(RECENT_EXPIRY, time)).isPresent();
   }
 
-  /** After the watcher's own outage, the source first gets the grace period to respond. */
+  /**
+   * Returns whether accepted entries have stayed unverified for so long that they justify a pause.
+   * After the watcher's own outage, the source first gets the grace period to respond.
+   */
   private boolean isUncheckedTooLong(BooleanSupplier isSuspectDue) {
     Duration grace = context.settings().grace();
     Optional<Duration> limit = context.settings().pauseUnchecked();
@@ -335,7 +365,10 @@ final class StreamWatch {
             .anyMatch(payout -> payout.readyAt().minus(PAYOUT_LEAD).isBefore(now));
   }
 
-  /** Returns an alert until a pause for unchecked entries ends. */
+  /**
+   * Returns an alert while the stream is paused because its entries could not be checked, rather
+   * than because a forgery was proven.
+   */
   private Optional<Alert> pauseWithoutProof() {
     Optional<Alert> earlier = context.findAlert(AlertKind.PAUSED, stream.id().destination(), "");
     if (!inbox.hasQuorum()) {

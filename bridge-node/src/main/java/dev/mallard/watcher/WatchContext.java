@@ -31,15 +31,19 @@ record WatchContext(
     RouteSupplies supplies,
     Scope scope) {
   /**
-   * Keeps the files and alerts of one connection apart from those of the others.
+   * Keeps the files and alerts of one pair of connected chains apart from those of other pairs.
    *
-   * @param name empty for the connection of a folder that began with two chains
+   * @param name the prefix of files and subjects; empty for the original connection of a data
+   *     folder that began with only two chains
    * @param title begins the detail of each alert; empty if the watcher has only two chains
    */
   record Scope(String name, String title) {
     static final Scope NONE = new Scope("", "");
 
-    /** Returns a file's name, or an alert's owner or subject, that no other connection has. */
+    /**
+     * Prefixes a file's name, or an alert's owner or subject, so that it differs from those of all
+     * other connections.
+     */
     String qualify(String local) {
       return name.isEmpty() || local.isEmpty() ? name + local : name + "_" + local;
     }
@@ -90,12 +94,18 @@ record WatchContext(
     alerts.update(scope.qualify(owner), found.stream().map(scope::qualify).toList());
   }
 
-  /** Returns an active alert of this connection, as it was reported. */
+  /**
+   * Returns an active alert of this connection, without the prefixes that its {@link Scope} has
+   * added.
+   */
   Optional<Alert> findAlert(AlertKind kind, RsmId chain, String subject) {
     return alerts.find(kind, chain, scope.qualify(subject)).map(scope::unqualify);
   }
 
-  /** Returns this connection's active alerts of a kind whose subjects have a non-empty prefix. */
+  /**
+   * Returns this connection's active alerts of a kind whose subjects begin with a prefix. The
+   * prefix must not be empty.
+   */
   List<Alert> findAlerts(AlertKind kind, String subjectPrefix) {
     return alerts.active().stream()
         .filter(one -> one.kind() == kind && one.subject().startsWith(scope.qualify(subjectPrefix)))
@@ -115,12 +125,18 @@ record WatchContext(
     return !now().isBefore(since.plus(time));
   }
 
-  /** Returns the highest value that a quorum has reached, or empty without a quorum. */
+  /**
+   * Returns the highest value that at least a quorum of the values reaches or exceeds, or empty if
+   * there are fewer values than the quorum.
+   */
   <T extends Comparable<? super T>> Optional<T> reached(Stream<T> values) {
     return values.sorted(Comparator.reverseOrder()).skip(quorum() - 1L).findFirst();
   }
 
-  /** Returns the values that at least a quorum of the collections contain, in their first order. */
+  /**
+   * Returns the values that at least a quorum of the collections contain, in the order of their
+   * first appearance.
+   */
   <T> List<T> agreed(List<? extends Collection<T>> reports) {
     Map<T, Integer> counts = new LinkedHashMap<>();
     reports.forEach(report ->

@@ -27,10 +27,16 @@ import java.util.stream.Collectors;
 public final class WatchService implements AutoCloseable {
   private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofSeconds(1);
 
-  /** Twice what the loops and pollers of one connection need with eight endpoints on each chain. */
+  /**
+   * The threads allowed for each pair of chains: twice what its loops and pollers need with eight
+   * endpoints on each chain.
+   */
   private static final int CONNECTION_THREADS_MAX = 512;
 
-  /** Covers the pollers of one route's link, so that slow routes leave threads for the pauses. */
+  /**
+   * The further threads allowed for each token route and source chain, so that slow routes leave
+   * threads for sending pauses.
+   */
   private static final int LINK_THREADS_MAX = 64;
 
   private final ThreadPoolExecutor threads;
@@ -61,7 +67,10 @@ public final class WatchService implements AutoCloseable {
     return Math.clamp(needed, 1, Integer.MAX_VALUE);
   }
 
-  /** The bound never falls, because a dropped route's tasks may still run. */
+  /**
+   * Raises the thread pool's size for this many token routes. It never lowers it, because the tasks
+   * of a removed route may still run.
+   */
   private void allowThreadsFor(int routeCount) {
     threads.setMaximumPoolSize(
         Math.max(threads.getMaximumPoolSize(), threadsMax(chainCount, routeCount)));

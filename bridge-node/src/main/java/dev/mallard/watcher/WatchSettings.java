@@ -16,10 +16,12 @@ import java.util.Set;
  *
  * @param quorum how many RPC endpoints of a chain must agree
  * @param clockMargin how far a chain's timestamps may be ahead of this machine's clock
- * @param grace how long an entry may stay unchecked, or an endpoint may fail, without an alert
- * @param pauseUnchecked how long an entry may stay unchecked without a pause; empty for no limit
+ * @param grace how long an accepted entry may stay unverified, or an endpoint may fail, without an
+ *     alert
+ * @param pauseUnchecked how long an entry may stay unverified without a pause; empty for no limit
  * @param headAgeMax the age of its newest block from which an endpoint is stalled; zero for none
- * @param acknowledged the shortfalls that the audits expect, by the chains of their connection
+ * @param acknowledged the known shortfalls of locked tokens that the audits accept, for each pair
+ *     of chains
  * @param ignored the connected chains that the watcher leaves out without an alert
  */
 public record WatchSettings(
@@ -39,7 +41,9 @@ public record WatchSettings(
     ignored = Set.copyOf(ignored);
   }
 
-  /** Creates settings that acknowledge no shortfall, and ignore no chain. */
+  /**
+   * Creates settings whose audits accept no shortfall of locked tokens, and that ignore no chain.
+   */
   public WatchSettings(
       int quorum,
       Duration poll,

@@ -37,8 +37,9 @@ final class WatchStore implements AutoCloseable {
   }
 
   /**
-   * Opens or creates a folder. Fails if it is in use, belongs to a newer release, or holds a
-   * connection of an Inbox that is not given: its proofs and alerts would be abandoned.
+   * Opens or creates a data folder. It fails if the folder is in use, or belongs to a newer
+   * release. It also fails if the folder has watched a connection of an Inbox that is not in {@code
+   * inboxes}, because that connection's proofs and alerts would be abandoned.
    */
   static WatchStore open(Path folder, Set<String> inboxes) throws IOException {
     Path absolute = Files.createDirectories(folder.toAbsolutePath().normalize());
@@ -74,7 +75,8 @@ final class WatchStore implements AutoCloseable {
               + (" give the file of its deployment on " + String.join(" and ", missing))
               + ", or choose another --data-dir");
     }
-    // The new identity may no longer imply them, so the connections are stored first.
+    // Without a file of their own, the connections are inferred from the identity's Inboxes. If the
+    // new identity implies other ones, store the connections before replacing it.
     if (!connections.equals(Connections.impliedBy(own.inboxes()))) {
       replace(Connections.FILE, connections);
     }

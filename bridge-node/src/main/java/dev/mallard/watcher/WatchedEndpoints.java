@@ -40,10 +40,10 @@ import java.util.stream.Stream;
 /**
  * One chain to watch.
  *
- * @param files the chain's file, once for each RPC endpoint
- * @param guardian the key with which to pause this chain, and to confirm its routes' payouts
+ * @param files a copy of the chain file for each RPC endpoint
+ * @param guardian the key with which to pause this chain, and to confirm its token routes' payouts
  * @param hasPausePolicy whether the operator has given a guardian's options with that key
- * @param path the chain's file, whose later listings of routes the watcher follows
+ * @param path where the chain file is, so that the watcher can follow changes to its list of routes
  */
 public record WatchedEndpoints(
     List<ChainDescriptor> files,
@@ -67,17 +67,17 @@ public record WatchedEndpoints(
     return files.getFirst().label();
   }
 
-  /** Identifies the deployment. */
+  /** Returns the chain's id and its Inbox's address, which together identify the deployment. */
   String inbox() {
     return DataFolder.inboxOf(files.getFirst());
   }
 
   /**
-   * What the streams to a chain share.
+   * The objects that all streams to one destination chain share.
    *
-   * @param key the key on that chain
+   * @param key the watcher's key on that chain
    * @param watched all of the watcher's chains
-   * @param listing that chain's routes
+   * @param listing that chain's token routes
    */
   record Shared(
       Chains chains,

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One direction of a watched connection.
+ * One direction between two connected chains, with the endpoints and keys that watch it.
  *
- * @param administrators the key on each of the two chains that has one
- * @param hasRecovery whether {@code mallard recover} serves it
- * @param routes the token routes that the destination's file lists
+ * @param administrators the watcher's key on each of the two chains on which it has one
+ * @param hasRecovery whether {@code mallard recover} supports both chains
+ * @param routes the token routes that the destination's chain file lists
  */
 record WatchedStream(
     StreamId id,

@@ -23,7 +23,10 @@ final class Webhook {
   /** How long Alertmanager keeps an alert, so that a watcher's restart does not resolve it. */
   private static final Duration LIFETIME = Duration.ofHours(1);
 
-  /** Twice the time for which Alertmanager holds back a group's new alert by default. */
+  /**
+   * How long the test alert fires: twice the time for which Alertmanager holds back a group's new
+   * alert by default.
+   */
   private static final Duration TEST_LIFETIME = Duration.ofMinutes(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
@@ -54,7 +57,10 @@ final class Webhook {
       String remedy,
       String text) {}
 
-  /** Continues from the store. A new watcher's name begins with {@code bridge}. */
+  /**
+   * Restores the watcher's stored name, or else creates one from {@code bridge} and a random
+   * suffix.
+   */
   Webhook(WatchContext context, Receiver receiver, String bridge) throws IOException {
     this.context = context;
     this.alerts = context.alerts();
@@ -70,7 +76,10 @@ final class Webhook {
     return Integer.toHexString(UUID.randomUUID().hashCode());
   }
 
-  /** Posts a new critical alert. It is not resolved, because that could cancel the page. */
+  /**
+   * Posts a critical test alert. No resolution follows, because that could cancel the notification
+   * before it reaches a person.
+   */
   static void sendTest(Receiver receiver, Instant now) throws IOException {
     Alert alert =
         new Alert(
@@ -117,7 +126,10 @@ final class Webhook {
     return Optional.empty();
   }
 
-  /** An empty list is sent too, so that a broken Alertmanager is noticed before it is needed. */
+  /**
+   * Sends all active alerts to Alertmanager again, when that is due. An empty list is sent too, so
+   * that a broken Alertmanager is noticed before it is needed.
+   */
   private Optional<IOException> refresh() {
     if (receiver.format() == Receiver.Format.ALERTMANAGER
         && context.hasPassed(REFRESH_INTERVAL, refreshedAt)) {
@@ -142,7 +154,10 @@ final class Webhook {
     alerts.update(OWNER, List.of());
   }
 
-  /** The alert omits the response's text, which may quote what the receiver refuses. */
+  /**
+   * Logs a failed post, and raises an alert on a client error or a lasting failure. That alert
+   * omits the response's text, which may quote the content that the receiver refuses.
+   */
   private void onFailure(IOException failure) {
     if (failingSince.isEmpty()) {
       LOG.warn(

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The connections whose state a data folder holds. Each is the set of its two Inboxes, named by
- * {@link DataFolder#inboxOf}.
+ * The pairs of bridged chains whose state a watcher's data folder holds. Each such connection is
+ * the set of its two Inboxes, named by {@link DataFolder#inboxOf}.
  *
  * @param original the connection of a folder that began with two chains, and otherwise empty. Its
  *     files and alerts have the names that release 0.4.0 gave them
@@ -19,7 +19,10 @@ public record Connections(Set<String> original, Set<Set<String>> later) {
     later = Set.copyOf(later);
   }
 
-  /** Returns the connections of a folder that has these Inboxes, and no record of connections. */
+  /**
+   * Infers the connections of a folder that does not record them: two Inboxes form one connection,
+   * and more Inboxes imply none.
+   */
   public static Connections impliedBy(Set<String> inboxes) {
     return new Connections(inboxes.size() <= 2 ? inboxes : Set.of(), Set.of());
   }

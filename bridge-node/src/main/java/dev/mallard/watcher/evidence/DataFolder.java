@@ -25,8 +25,9 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads a watcher's data folder, and dismisses its proofs. It needs no lock: the watcher replaces
- * its files atomically, and a dismissal is a separate file that the watcher never writes.
+ * Reads a watcher's data folder, and lets an operator dismiss the proofs of forgery in it. It needs
+ * no lock: the watcher replaces its files atomically, and a dismissal is a separate file that the
+ * watcher never writes.
  */
 public record DataFolder(Path root) {
   public static final JsonMapper JSON =
@@ -109,10 +110,10 @@ public record DataFolder(Path root) {
   }
 
   /**
-   * Returns whether the folder's watcher has both of two chains. It returns false if that has only
-   * one of them, or only other known ones.
+   * Returns whether the watcher that owns this folder watches both given chains. It returns false
+   * if the watcher has only one of the two, or only other chains among {@code known}.
    *
-   * @throws IOException if it is no watcher's folder, or that of another bridge
+   * @throws IOException if the folder is no watcher's, or belongs to another bridge
    */
   public boolean covers(ChainDescriptor first, ChainDescriptor second, List<ChainDescriptor> known)
       throws IOException {
@@ -162,7 +163,10 @@ public record DataFolder(Path root) {
         .toList();
   }
 
-  /** Returns a stream's evidence that is neither dismissed nor ended by a rewind, oldest first. */
+  /**
+   * Returns a stream's evidence of forgeries, oldest first. It omits those that an operator has
+   * dismissed, or that a rewind of the Inbox has undone.
+   */
   public List<Evidence> standing(RsmId source, Deployment destination) throws IOException {
     List<Evidence> standing = new ArrayList<>();
     for (Evidence one : evidence(new StreamId(source, destination.id()))) {
@@ -173,12 +177,18 @@ public record DataFolder(Path root) {
     return standing;
   }
 
-  /** Checks only that the file exists, because another user may own it. */
+  /**
+   * Returns whether an operator has dismissed the evidence. The dismissal's file is not read,
+   * because another user may own it.
+   */
   public boolean isDismissed(Evidence evidence) {
     return Files.exists(dismissal(evidence));
   }
 
-  /** Ends a proof, and keeps its evidence file. */
+  /**
+   * Marks a proof of forgery as dismissed, so that the watcher stops acting on it. Its evidence
+   * file stays.
+   */
   public void dismiss(Evidence evidence, Instant now) throws IOException {
     if (!isDismissed(evidence)) {
       SecretFile.write(dismissal(evidence), JSON.writeValueAsString(new Dismissal(now)) + "\n");

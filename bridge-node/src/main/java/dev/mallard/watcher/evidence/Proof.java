@@ -29,13 +29,19 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
     }
   }
 
-  /** A position that an endpoint of the destination has shown, and the responses that refute it. */
+  /**
+   * A stream position that one endpoint of the destination has shown for the Inbox, and the
+   * responses of the source's endpoints that contradict it.
+   */
   public record Finding(String endpoint, Sighting sighting, List<Response> source) {}
 
   /** One source endpoint's result for a position. */
   public record Response(String endpoint, SourceCheck.Result result) {}
 
-  /** Returns the Inbox's state when it showed the entries; the latest one, if endpoints differ. */
+  /**
+   * Returns the state of the Inbox's trust in the remote validator set when it showed the forged
+   * entries. If endpoints differ, it returns the latest state.
+   */
   public InboxTrust trust() {
     return findings.stream()
         .map(finding -> finding.sighting().trust())
@@ -46,8 +52,9 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
   }
 
   /**
-   * Returns whether the destination has completed a rewind since it showed the entries. Any rewind
-   * counts, even one that removes no entry, because it also replaces the signers' validator set.
+   * Returns whether the Inbox has completed a rewind, which sets it back to a genuine delivery,
+   * since it showed the forged entries. Any rewind counts, even one that removes no entry, because
+   * it also replaces the signers' validator set.
    */
   public boolean isRewound(Deployment destination, RsmId source) throws IOException {
     InboxTrust then = trust();
@@ -65,7 +72,10 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
         && now.replacements() >= then.replacements();
   }
 
-  /** Returns whether this proof is about a sighting's position, with no replacement in between. */
+  /**
+   * Returns whether a sighting shows the same stream position as this proof, and the Inbox's
+   * validator set was not replaced between the two.
+   */
   public boolean refutes(Sighting other) {
     return findings.stream()
         .map(Finding::sighting)
@@ -73,7 +83,7 @@ public record Proof(Instant provenAt, long block, List<Finding> findings) {
             own.accepted().equals(other.accepted()) && own.trust().hasSameHistory(other.trust()));
   }
 
-  /** Returns this proof as commands take it, given its evidence file. */
+  /** Converts this proof to the form that the recovery commands use, given its evidence file. */
   public StandingProof asStanding(StreamId stream, Path file) {
     Sighting seen = findings.getFirst().sighting();
     return new StandingProof(stream, seen.accepted(), seen.block(), provenAt, file);

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The first time that an endpoint showed the Inbox at a position.
+ * Records when an endpoint first showed that the Inbox had accepted the entries up to a stream
+ * position.
  *
  * @param block the endpoint's newest block then, whose timestamp is {@code blockTime}
  * @param seenAt by the watcher's clock, after the response had arrived

@@ -6,10 +6,11 @@ import java.io.IOException;
 @FunctionalInterface
 public interface Administrator {
   /**
-   * Keeps the payouts from the stream's other chain held, through the endpoint with this index. It
-   * does nothing if the key is not the administrator, or the pause still lasts long enough. Blocks.
+   * Prolongs the pause of the payouts from the stream's other chain, through the endpoint with this
+   * index. It does nothing if the key is not the administrator, or the pause still lasts long
+   * enough. Blocks.
    *
-   * @return false if it had to give way to a pause
+   * @return false if nothing was sent, because a new pause needed the key's nonce
    */
   boolean prolong(int endpoint) throws IOException;
 }

@@ -40,18 +40,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watcher's key on one chain, whose nonces the pauses and confirmations of all connections
- * share. At most one confirmation is in flight, and a pause stops it and takes its nonce. It opens
- * the chain for each attempt, because the nonce and the fee rules change while a watcher runs.
- * Thread-safe; calls block.
+ * Sends the watcher's transactions on one chain: pauses, and confirmations of token routes'
+ * payouts. They all share one account's nonces. At most one confirmation is in flight, and a pause
+ * interrupts it and takes its nonce. Each attempt connects to the chain again, because the nonce
+ * and the fee rules change while a watcher runs. Thread-safe; calls block.
  */
 public final class ChainKey {
   private static final Logger LOG = LoggerFactory.getLogger(ChainKey.class);
 
-  /** How long a pause that is still pending keeps its nonce for the next attempt. */
+  /**
+   * After an attempt has left a pause pending, no confirmation is sent for this long, so that the
+   * next attempt can use the pause's nonce.
+   */
   private static final Duration PAUSE_RETRY_TIME = Duration.ofMinutes(1);
 
-  /** Bounds the immediate repeats of a pause that other pauses keep displacing. */
+  /** Bounds how often a pause is tried again at once after other pauses have taken its place. */
   private static final int PAUSE_RUNS_MAX = 8;
 
   private final UrgentQueue pauses = new UrgentQueue(InstantSource.system());
@@ -59,7 +62,10 @@ public final class ChainKey {
   private final List<ChainDescriptor> endpoints;
   private final Path confirmations;
 
-  /** Is fair, so that a flood in one route does not starve another. */
+  /**
+   * Lets one confirmation run at a time. It is fair, so that a flood of payouts in one token route
+   * does not starve another route.
+   */
   private final Semaphore turn = new Semaphore(1, /* fair= */ true);
 
   /** The running attempts to pause a route, oldest first. */
@@ -69,13 +75,16 @@ public final class ChainKey {
   private int pausesInFlight;
   private Instant reservedUntil = Instant.EPOCH;
 
-  /** Whether a pool may hold a confirmation, or an earlier process's pause of a route. */
+  /**
+   * Whether the mempool may hold this key's confirmation of payouts, or a token route's pause that
+   * an earlier process sent.
+   */
   private boolean mayHaveRouteTransaction;
 
   /**
-   * Creates the key without a request.
+   * Creates the key without an RPC request.
    *
-   * @param endpoints the chain's file, once for each RPC endpoint
+   * @param endpoints a copy of the chain file for each RPC endpoint
    * @param confirmations the folder of the confirmations' transaction records
    */
   public ChainKey(AccountKey key, List<ChainDescriptor> endpoints, Path confirmations) {
@@ -85,7 +94,10 @@ public final class ChainKey {
     this.mayHaveRouteTransaction = Files.isDirectory(confirmations);
   }
 
-  /** Has an identity, because several endpoints' attempts share one request. */
+  /**
+   * One attempt to pause a token route. It is compared by identity, because the attempts through
+   * different endpoints have the same request string.
+   */
   private static final class Attempt {
     final String request;
 
@@ -120,7 +132,7 @@ public final class ChainKey {
     }
   }
 
-  /** Notes that an earlier process may have left a route's pause in a pool. */
+  /** Records that an earlier process may have left a token route's pause in the mempool. */
   public synchronized void onEarlierRoutePause() {
     mayHaveRouteTransaction = true;
   }
@@ -143,7 +155,10 @@ public final class ChainKey {
     }
   }
 
-  /** Counts the routes' pauses that began before a running one, and that the balance must pay. */
+  /**
+   * Counts the running pauses of token routes that began before the given one. The account's
+   * balance must pay for these too.
+   */
   long countRoutePausesBefore(String request) {
     return routePauses.stream()
         .map(attempt -> attempt.request)
@@ -166,7 +181,8 @@ public final class ChainKey {
       boolean hasSucceeded = false;
       try (Executor executor = new Executor(folder, invocation, InstantSource.system(), ticket);
           Chains chains = new Chains(Access.COMMAND, executor.earlierRuns())) {
-        // A pause that cannot be planned, as in a cooldown, must not hold up confirmations.
+        // Plan first, and only then interrupt confirmations. A pause that the contract would
+        // refuse, as when its last pause is too recent, must not hold them up.
         sendPause(executor, planning.apply(chains.open(endpoints.get(endpoint)).as(key)));
         hasSucceeded = true;
         return;
@@ -200,7 +216,11 @@ public final class ChainKey {
     }
   }
 
-  /** Returns whether the pause must replace a transaction that is no other pause at once. */
+  /**
+   * Registers a pause as in flight, and interrupts the running confirmation if the pause needs a
+   * nonce. Returns whether a token route's transaction may be pending, which the pause must then
+   * replace without waiting.
+   */
   private synchronized boolean beginPause(boolean takesNonce) {
     pausesInFlight++;
     if (takesNonce) {
@@ -226,12 +246,16 @@ public final class ChainKey {
           return true;
         }
       }
-      // A prolongation has days to spare, so it ranks with the confirmations.
+      // Prolonging a pause is not urgent, since days remain. It therefore has the low priority of a
+      // confirmation of payouts.
       return confirm(endpoint, new CompletableFuture<>(), planner -> planner.prolongPause(remote));
     };
   }
 
-  /** Sends a confirmation until it is stopped. Returns false if it had to give way to a pause. */
+  /**
+   * Sends a confirmation of a token route's payouts, and stops trying once {@code stop} completes.
+   * Returns false if nothing was sent, because a pause needed the nonce.
+   */
   boolean confirm(int endpoint, CompletionStage<?> stop, IoFunction<Planner, Plan> planning)
       throws IOException {
     try {
@@ -303,8 +327,8 @@ public final class ChainKey {
           problems.add(stuck.get() + ", which a pause would have to outbid");
           break; // Another endpoint may not show it, although the block producers hold it.
         }
-        // The plan runs at an unknown later time, so today's estimate would be too low before a
-        // fork.
+        // The plan will run at an unknown later time, perhaps after a hard fork has raised gas
+        // costs. So require funds for those costs, not only for today's estimate.
         long usual = plan.steps().stream().mapToLong(Step::cost).sum();
         requireFunds(plan.payer(), plan.payer().reserve(usual + furtherGas));
         return;
@@ -350,7 +374,10 @@ public final class ChainKey {
     return false;
   }
 
-  /** Asks for no signature, which would prompt a wallet's user at every check. */
+  /**
+   * Fails unless the key's remote signer or wallet is available. It asks for no signature, which
+   * would prompt a wallet's user at every check.
+   */
   private void requireSigner(AccountKey account) throws IOException {
     switch (account) {
       case RemoteKey remote -> remote.requireListed();

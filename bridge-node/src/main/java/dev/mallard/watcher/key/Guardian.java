@@ -4,7 +4,10 @@ import dev.mallard.operations.family.model.pause.CooldownException;
 import dev.mallard.operations.family.model.pause.Part;
 import java.io.IOException;
 
-/** The guardian's key on the destination of one stream. It cannot resume. Calls block. */
+/**
+ * Pauses one stream's payouts with the guardian's key on the destination. It cannot resume them.
+ * Calls block.
+ */
 public interface Guardian {
   /**
    * Pauses a contract for the stream through the endpoint with this index, unless it is paused.
@@ -19,7 +22,10 @@ public interface Guardian {
    */
   void requireReady() throws IOException;
 
-  /** Returns false for a key that serves token routes, and has never been this guardian. */
+  /**
+   * Returns whether a failure to pause is a problem. It is not for a key that serves token routes,
+   * and has never been the TokenBridge's guardian.
+   */
   default boolean isExpectedToPause() {
     return true;
   }

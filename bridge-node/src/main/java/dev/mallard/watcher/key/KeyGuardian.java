@@ -29,7 +29,10 @@ public record KeyGuardian(
     return roles.guardsTokenBridge(key) || !roles.mayServeOnlyRoutes();
   }
 
-  /** A key that serves token routes need not be this guardian, unless it has been. */
+  /**
+   * Fails unless the key could pause the TokenBridge. A key that serves token routes passes without
+   * being the TokenBridge's guardian, unless it has been that before.
+   */
   @Override
   public void requireReady() throws IOException {
     if (!isExpectedToPause()) {

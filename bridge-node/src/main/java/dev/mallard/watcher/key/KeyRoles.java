@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class KeyRoles {
   private final boolean hasPausePolicy;
 
-  /** Whether the key guards each chain's TokenBridge, or has done so since the start. */
+  /**
+   * For each chain, whether the key is the TokenBridge's guardian, or has been at any time since
+   * the watcher started.
+   */
   private final Map<ChainKey, Boolean> tokenBridges = new ConcurrentHashMap<>();
 
   /** The listed routes in which the key has a role, or may have one. */
@@ -22,10 +25,10 @@ public final class KeyRoles {
   }
 
   /**
-   * Creates an empty record.
+   * Creates a record without any role.
    *
-   * @param hasPausePolicy whether the operator has chosen what a guardian does with unchecked
-   *     entries, and so expects pauses
+   * @param hasPausePolicy whether the operator has chosen if unverifiable entries cause a pause,
+   *     and so expects the key to act as a guardian
    */
   public KeyRoles(boolean hasPausePolicy) {
     this.hasPausePolicy = hasPausePolicy;
@@ -63,13 +66,19 @@ public final class KeyRoles {
     return !hasPausePolicy || !routes.isEmpty();
   }
 
-  /** Returns whether the key is a guardian, although the operator has made no guardian's choice. */
+  /**
+   * Returns whether the key is a guardian, although the operator has not chosen with {@code
+   * --pause-unchecked} whether unverifiable entries cause a pause.
+   */
   public boolean lacksPausePolicy() {
     return !hasPausePolicy
         && (tokenBridges.containsValue(true) || routes.containsValue(RouteRole.GUARDIAN));
   }
 
-  /** Returns whether a key that was given as a verifier's is known to have no role at all. */
+  /**
+   * Returns whether a key that the operator gave without a guardian's options, and so meant as a
+   * token route's verifier, is known to have no role at all.
+   */
   public boolean isUnused() {
     return !hasPausePolicy
         && !tokenBridges.isEmpty()

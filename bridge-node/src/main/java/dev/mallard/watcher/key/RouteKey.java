@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Pauses a route's link with one source, and confirms its payouts.
+ * Pauses and confirms a token route's payouts from one source chain, with the watcher's key.
  *
  * @param records the folder of the pauses' transaction records
  */
@@ -26,14 +26,18 @@ public record RouteKey(
     KeyRoles roles)
     implements RouteSigner {
 
-  // These figures are for Prague's costs, and Plan.Payer.reserve converts them.
+  // These amounts of gas assume the costs of Ethereum's Prague fork. Plan.Payer.reserve converts
+  // them for the chain.
 
-  /** The gas that a guardian's confirmations leave unspent, for several pauses. */
+  /**
+   * If the key is also a guardian, confirmations of payouts must leave it the funds for this much
+   * gas, which covers several pauses.
+   */
   private static final long PAUSE_RESERVE_GAS = 1_000_000;
 
   /**
-   * The gas that a route's pauses leave for the TokenBridge's. An issuer that keeps resuming could
-   * otherwise empty the account.
+   * A token route's pauses must leave the funds for this much gas, to pause the TokenBridge. An
+   * issuer that keeps resuming its route could otherwise empty the account.
    */
   private static final long TOKEN_BRIDGE_RESERVE_GAS = 250_000;
 
@@ -66,7 +70,10 @@ public record RouteKey(
         });
   }
 
-  /** Fails if this pause and those ahead of it would spend what the TokenBridge's may need. */
+  /**
+   * Fails if this pause of a route, and those ahead of it, would spend the funds that a pause of
+   * the TokenBridge may need.
+   */
   private static void requireReserve(Plan plan, long pausesAhead) throws IOException {
     ChainKey.requireFunds(
         plan.payer(),
@@ -82,7 +89,8 @@ public record RouteKey(
         planner -> {
           Plan plan = planner.confirmPayouts(route, source, genuine);
           ChainKey.requireFunds(plan.payer(), plan.cost() + plan.payer().reserve(reserve()));
-          // A later run replaces a guarded step's open transaction, and never sends it again.
+          // With GUARDED, a later run replaces this transaction if it is still pending, and never
+          // broadcasts it again.
           return plan.handled(Plan.Handling.GUARDED);
         });
   }

@@ -1,4 +1,7 @@
-/** The transactions of the watcher's key: pauses, and a route verifier's confirmations. */
+/**
+ * The transactions that the watcher sends with its key: pauses, and confirmations that a token
+ * route's payouts are genuine.
+ */
 @NullMarked
 package dev.mallard.watcher.key;
 

@@ -23,15 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds what a verifier confirms on one link within any 24 hours. A payout is charged before its
- * confirmation is sent. A larger one than the allowance is charged a whole allowance a day, until
- * the rest fits. Not thread-safe.
+ * Limits the amount of a token route's payouts from one source chain that the watcher confirms
+ * within any 24 hours. A payout is charged to this daily allowance before its confirmation is sent.
+ * A payout that exceeds the allowance is charged one full allowance each day, and is confirmed once
+ * the remainder fits. Not thread-safe.
  */
 public final class Allowance {
   private static final Logger LOG = LoggerFactory.getLogger(Allowance.class);
   private static final Duration DAY = Duration.ofDays(1);
 
-  /** Bounds the file. Older charges are summed by the hour. */
+  /**
+   * The most charges that are stored one by one, which bounds the file's size. Older charges are
+   * summed by the hour.
+   */
   private static final int CHARGES_MAX = 4 * PayoutBacklog.PAGE;
 
   private final String link;
@@ -39,7 +43,7 @@ public final class Allowance {
   private Saved state;
   private TokenMetadata unit = TokenMetadata.UNKNOWN;
 
-  /** Zero while it is unknown. */
+  /** The daily allowance in the token's smallest units, or zero while it is unknown. */
   private BigInteger daily = BigInteger.ZERO;
 
   /** Why the operator must choose the allowance, while none is chosen. */
@@ -49,10 +53,10 @@ public final class Allowance {
   private boolean isDecided;
 
   /**
-   * What a payout takes from the allowance for the day after {@code time}.
+   * An amount that a payout takes from the daily allowance for the 24 hours after {@code time}.
    *
-   * @param id zero for a sum of charges
-   * @param gathered what it has taken on earlier days
+   * @param id the payout's id, or zero for a sum of charges
+   * @param gathered what the payout was charged on earlier days
    * @param isLast whether this completes the payout's amount
    */
   public record Charge(
@@ -73,8 +77,8 @@ public final class Allowance {
   /**
    * The state that survives a restart.
    *
-   * @param standard the default allowance; zero until the supply was seen
-   * @param nextId no older payout waited for the allowance; zero if that is not known
+   * @param standard the default allowance; zero until the token's supply was seen
+   * @param nextId no payout with a lower id waited for the allowance; zero if that is not known
    */
   public record Saved(BigInteger standard, long nextId, List<Charge> charges) {
     public static final Saved NONE = new Saved(BigInteger.ZERO, 0, List.of());
@@ -83,8 +87,8 @@ public final class Allowance {
   /**
    * Continues from a stored state.
    *
-   * @param link names the link in the log
-   * @param store returns whether the state is durable
+   * @param link names the route and its source chain in the log
+   * @param store saves a state, and returns whether it is durable
    */
   public Allowance(String link, Saved saved, Predicate<Saved> store) {
     this.link = link;
@@ -93,8 +97,8 @@ public final class Allowance {
   }
 
   /**
-   * Sets the allowance to the chosen one, or else to a tenth of the supply. The first supply above
-   * zero stays, so that forgers cannot raise the allowance by minting.
+   * Sets the daily allowance to the operator's choice, or else to a tenth of the token's supply.
+   * That default is fixed by the first supply above zero, so that forged mints cannot raise it.
    */
   public void resize(
       BridgeAddress contract,
@@ -109,7 +113,8 @@ public final class Allowance {
     if (chosen.isEmpty()
         && !given.named().isEmpty()
         && all.stream().anyMatch(RouteView.Token::isSuccessor)) {
-      // A name may be that of any earlier contract, on any chain, and those are no longer listed.
+      // The route has replaced an earlier one. An amount that the operator gave by address may be
+      // meant for any of the earlier contracts, on any chain, and the chain files omit those.
       noDefault =
           Optional.of(
               "the route is a successor, which an amount for its predecessor does not cover");
@@ -148,7 +153,8 @@ public final class Allowance {
   }
 
   /**
-   * Charges the oldest payouts that may be confirmed, and returns those that are paid for.
+   * Charges the oldest confirmable payouts to the daily allowance, and returns those that are
+   * charged in full, and so may be confirmed.
    *
    * @param prefix how many of the stream's entries are verified
    */
@@ -178,13 +184,19 @@ public final class Allowance {
         : List.of();
   }
 
-  /** A payout that ends while it gathers has never been sent, so its charge is given back. */
+  /**
+   * Returns whether a charge can be forgotten. If a large payout ends while it is still being
+   * charged day by day, no confirmation was sent for it, so its charge is given back at once.
+   */
   private static boolean isObsolete(Charge charge, PayoutBacklog backlog, Instant now) {
     return !(charge.isLast() && charge.counts(now))
         && (charge.isSimple() || backlog.needsNoConfirmation(charge.id(), charge.cause()));
   }
 
-  /** Returns whether a payout is paid for. Each further attempt to send it renews its charge. */
+  /**
+   * Charges a payout to the allowance as far as possible, and returns whether it is charged in
+   * full. Each further attempt to confirm the payout restarts its charge's 24 hours.
+   */
   private boolean charge(Payout payout, List<Charge> charges, Instant now) {
     Optional<Charge> before = charges.stream().filter(one -> one.isOf(payout)).findFirst();
     Optional<Charge> current = before.filter(one -> one.counts(now));
@@ -251,7 +263,9 @@ public final class Allowance {
     return Optional.of(daily).filter(known -> known.signum() > 0).map(this::tokens);
   }
 
-  /** Returns the whole tokens that count against the allowance. */
+  /**
+   * Returns the amount, in whole tokens, that was charged to the allowance in the last 24 hours.
+   */
   public Optional<String> used(Instant now) {
     return daily().map(_ -> tokens(used(state.charges(), now)));
   }

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The daily allowances that the operator has chosen, in whole tokens.
+ * The operator's limits on how many whole tokens the watcher confirms per day for a token route.
  *
- * @param general for the routes that are not named
- * @param named by the address of any of a route's contracts
+ * @param general the limit for the routes that are not in {@code named}
+ * @param named the limits of single routes, by the address of any of a route's contracts
  */
 public record ChosenAllowances(Optional<BigDecimal> general, Map<BridgeAddress, BigDecimal> named) {
   public static final String OPTION = "--daily-allowance";
@@ -21,7 +21,10 @@ public record ChosenAllowances(Optional<BigDecimal> general, Map<BridgeAddress, 
     named = Map.copyOf(named);
   }
 
-  /** Returns a contract's own allowance, or else the lowest of its peers'. */
+  /**
+   * Returns the allowance that was given for a contract's address, or else the lowest one given for
+   * its counterparts on other chains.
+   */
   public Optional<BigDecimal> namedFor(BridgeAddress contract, Collection<BridgeAddress> peers) {
     return Optional.ofNullable(named.get(contract))
         .or(() ->

@@ -7,6 +7,8 @@ import java.util.List;
 public interface ListedRoutes {
   List<BridgeAddress> addresses();
 
-  /** Returns a route that is or was listed, without a request. */
+  /**
+   * Returns the means to watch a route that the file lists or has listed. It sends no RPC request.
+   */
   WatchedRoute open(BridgeAddress address);
 }

@@ -22,25 +22,36 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The waiting payouts of one link, and the order in which their ids are read. New ids are read
- * first. A sweep through all older ids finds those that waited before the start, and those that a
- * flood has pushed out of memory. Nothing is stored, because the chain holds it all. Not
- * thread-safe.
+ * Tracks the payouts from one source chain that wait in a token route, and chooses which payout ids
+ * to read next. New ids are read first. A sweep through all older ids finds the payouts that waited
+ * before the watcher started, and those that a flood of payouts has pushed out of memory. Nothing
+ * is stored, because the chain holds it all. Not thread-safe.
  */
 public final class PayoutBacklog {
-  /** Bounds the memory during a flood. The sweeps come back to the payouts beyond it. */
+  /**
+   * The most payouts that are held in memory. Later sweeps through all ids find the others again.
+   */
   public static final int TRACKED_MAX = 1_024;
 
-  /** The ids of one request, and the payouts of one confirmation: about a million gas. */
+  /**
+   * The most ids in one read request, and the most payouts in one confirming transaction, which
+   * then costs about a million gas.
+   */
   public static final int PAGE = 64;
 
-  /** How long a payout is read at every poll, unless it is settled. */
+  /**
+   * How long after it was first seen, or its confirmation was sent, a payout is read at every poll.
+   * This ends early once the payout is refuted, or is genuine and needs no confirmation.
+   */
   private static final Duration RECENT = Duration.ofMinutes(2);
 
   /** How often all ids are read again, in case an RPC had hidden one. */
   private static final Duration SWEEP_INTERVAL = Duration.ofDays(1);
 
-  /** How long a confirmation gets to appear at a quorum before it is sent again. */
+  /**
+   * How long the watcher waits for a quorum of endpoints to show a payout as confirmed, before it
+   * sends the confirmation again.
+   */
   private static final Duration RESEND_INTERVAL = Duration.ofSeconds(10);
 
   /** How long new ids may stay unread while the list counts as complete. */
@@ -50,7 +61,10 @@ public final class PayoutBacklog {
 
   private final Duration reviewInterval;
 
-  /** In the order of their last read. Endpoints may disagree on an id's cause. */
+  /**
+   * The tracked payouts, in the order of their last read. The key includes the hash of the causing
+   * entry, because endpoints may disagree on which entry caused an id.
+   */
   private final SequencedMap<Key, Tracked> tracked = new LinkedHashMap<>();
 
   /** The ids on which no quorum has agreed yet, and since when. */
@@ -59,7 +73,10 @@ public final class PayoutBacklog {
   private final Deque<Long> review = new ArrayDeque<>();
   private Instant reviewedAt = Instant.EPOCH;
 
-  /** Higher ids are new; negative before the first count. */
+  /**
+   * The highest payout id that is not new any more. It is negative until the route's count of
+   * payouts is known.
+   */
   private long top = -1;
 
   private long count;
@@ -68,7 +85,10 @@ public final class PayoutBacklog {
   /** When new ids were last read, or there were none. */
   private Instant advancedAt = Instant.MIN;
 
-  /** The next id of the sweep, which runs down to 1, and a block that has it. */
+  /**
+   * The next id of the sweep, which reads all older ids down to 1. {@code sweepBlock} is a block in
+   * which that payout already exists.
+   */
   private long sweep;
 
   private long sweepBlock = Long.MAX_VALUE;
@@ -76,7 +96,10 @@ public final class PayoutBacklog {
   private long lowestSwept = Long.MAX_VALUE;
   private Instant sweptAt = Instant.EPOCH;
 
-  /** Whether a payout was lost since the last sweep began, or during the one before. */
+  /**
+   * Whether a payout was dropped for lack of memory since the last sweep began. {@code hadLost}
+   * says the same of the time before, until that sweep ends.
+   */
   private boolean hasLost;
 
   private boolean hadLost = true;
@@ -84,7 +107,9 @@ public final class PayoutBacklog {
   /** The source's verdict on the entry that caused a payout. */
   public enum Verdict {
     GENUINE,
-    /** It was genuine, and must be checked again before it is confirmed. */
+    /**
+     * The entry was found to be genuine, but must be checked again before its payout is confirmed.
+     */
     DOUBTED,
     REFUTED,
     UNDECIDED;
@@ -94,7 +119,10 @@ public final class PayoutBacklog {
     }
   }
 
-  /** The three reasons to read ids. */
+  /**
+   * Why payout ids are read: they are new, they are tracked and due for a review, or the sweep
+   * through all older ids has reached them.
+   */
   public enum Purpose {
     NEW,
     REVIEW,
@@ -105,12 +133,15 @@ public final class PayoutBacklog {
   public record Task(Purpose purpose, RouteView.Query query) {}
 
   /**
-   * A payout that a quorum has shown.
+   * A waiting payout that a quorum of endpoints has shown.
    *
    * @param sentAt when the watcher last sent its confirmation
    */
   public record Tracked(Payout payout, Verdict verdict, Instant seenAt, Instant sentAt) {
-    /** Returns since when it waits. */
+    /**
+     * Returns when the payout began to wait: at its delivery, or when the watcher first saw it if
+     * that is earlier.
+     */
     public Instant since() {
       return payout.delivery().map(Payout.Delivery::time).filter(seenAt::isAfter).orElse(seenAt);
     }
@@ -139,7 +170,7 @@ public final class PayoutBacklog {
     this.reviewInterval = reviewInterval;
   }
 
-  /** Notes the id of the route's newest payout, which a reorg can lower. */
+  /** Records the id of the route's newest payout, which a reorg can lower. */
   public void onCount(long newest, Instant now) {
     if (top < 0) {
       top = Math.max(0, newest - PAGE);
@@ -160,8 +191,8 @@ public final class PayoutBacklog {
   }
 
   /**
-   * Returns the new ids, and recent payouts that are neither confirmed nor refuted. A count must be
-   * known.
+   * Returns the task of reading the new ids, and the recent payouts that are neither confirmed nor
+   * refuted. {@link #onCount} must have been called before.
    */
   public Optional<Task> nextRecent(Instant now) {
     Stream<Long> fresh = LongStream.rangeClosed(top + 1, count).limit(PAGE).boxed();
@@ -180,7 +211,10 @@ public final class PayoutBacklog {
         Purpose.NEW, Stream.of(fresh, unsettled, retried).flatMap(ids -> ids), Long.MAX_VALUE);
   }
 
-  /** Returns the next ids of a review or a sweep, which take turns. */
+  /**
+   * Returns the next older ids to read. It alternates between reviewing the tracked payouts and
+   * sweeping through all ids.
+   */
   public Optional<Task> nextOld(Instant now) {
     if (review.isEmpty() && hasPassed(reviewInterval, reviewedAt, now)) {
       reviewedAt = now;
@@ -234,10 +268,10 @@ public final class PayoutBacklog {
   }
 
   /**
-   * Takes the result of a task.
+   * Records the result of reading a task's ids.
    *
-   * @param waiting the payouts that a quorum has shown
-   * @param ended the ids of which a quorum has shown that they do not wait for this link
+   * @param waiting the payouts that a quorum of endpoints has shown
+   * @param ended the ids for which a quorum has shown no waiting payout from this source chain
    */
   public void onRead(Task task, Map<Payout, Verdict> waiting, Set<Long> ended, Instant now) {
     Set<Long> shown = waiting.keySet().stream().map(Payout::id).collect(Collectors.toSet());
@@ -272,8 +306,8 @@ public final class PayoutBacklog {
   }
 
   /**
-   * Notes that no quorum has served a task. Its ids are read again later, so that a page whose logs
-   * are pruned blocks no other.
+   * Records that too few endpoints have responded to a task. Its ids are read again later, so that
+   * a batch whose logs are pruned blocks no other batch.
    */
   public void onFailure(Task task, Instant now) {
     onRead(task, Map.of(), Set.of(), now);
@@ -293,7 +327,8 @@ public final class PayoutBacklog {
                 before.seenAt(),
                 before.sentAt()));
     if (tracked.size() > TRACKED_MAX) {
-      // Payouts that can be confirmed keep their place, oldest first, so no flood starves them.
+      // Evict the payouts that can be confirmed last, and among them the newest, so that a flood of
+      // payouts cannot keep older ones from being confirmed.
       Tracked evicted =
           Stream.<Predicate<Tracked>>of(Tracked::isSettled, one -> !one.isConfirmable())
               .flatMap(isEvictable -> tracked.values().stream().filter(isEvictable))
@@ -335,7 +370,10 @@ public final class PayoutBacklog {
         .reduce(BigInteger.ZERO, BigInteger::add);
   }
 
-  /** Returns the payouts to confirm among a stream's first entries, oldest first. */
+  /**
+   * Returns the payouts to confirm that the stream's first {@code entries} entries have caused,
+   * oldest first.
+   */
   List<Tracked> confirmable(long entries, Instant now) {
     return all().stream()
         .filter(one -> one.isConfirmable() && hasPassed(RESEND_INTERVAL, one.sentAt(), now))
@@ -357,7 +395,7 @@ public final class PayoutBacklog {
         .orElse(top + 1);
   }
 
-  /** Returns whether the first sweep has reached an id. */
+  /** Returns whether the first sweep, which reads the payout ids downwards, has reached this id. */
   boolean hasReadFrom(long id) {
     return lowestSwept <= id;
   }
@@ -369,7 +407,8 @@ public final class PayoutBacklog {
   }
 
   /**
-   * Has the source check the payouts beyond an entry again, because it may replace their entries.
+   * Has the payouts of all entries after this one checked against the source again, because those
+   * entries may be replaced.
    */
   public void doubtAfter(long entry) {
     tracked.replaceAll((_, one) ->
@@ -378,7 +417,7 @@ public final class PayoutBacklog {
             : one);
   }
 
-  /** Names the first of some payouts, and counts the others. */
+  /** Lists the first few of the payouts for an alert, and says how many more there are. */
   public String describe(List<Tracked> payouts) {
     return payouts.stream()
             .limit(NAMES_MAX)
@@ -389,7 +428,7 @@ public final class PayoutBacklog {
             : "");
   }
 
-  /** Notes an attempt to confirm these payouts. */
+  /** Records an attempt to confirm these payouts. */
   public void onSent(List<Tracked> batch, Instant now) {
     for (Tracked sent : batch) {
       tracked.computeIfPresent(

@@ -14,21 +14,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The streams on which a proof of a forgery stands, across all of a watcher's connections. A proof
- * stops the confirmations of a whole route: forged tokens travel on in genuine entries, and a
- * source that has replaced finalized blocks can do so on each of its streams. Thread-safe.
+ * The streams with an unresolved proof of a forgery, among all that the watcher watches. One proof
+ * stops the confirmation of a token route's payouts on all of the route's chains. That is because
+ * forged tokens can travel on in genuine entries, and a source that has replaced finalized blocks
+ * can do so on each of its streams. Thread-safe.
  */
 public final class ProvenStreams {
   private final Set<StreamId> proven = new LinkedHashSet<>();
   private final Set<RsmId> listingRoutes = new HashSet<>();
 
-  /** The confirmations that are being sent, each with the chains that its contract links. */
+  /**
+   * The stop signal of each confirmation that is being sent, with the chains to which its route
+   * contract is connected.
+   */
   private final IdentityHashMap<CompletableFuture<StreamId>, List<RsmId>> running =
       new IdentityHashMap<>();
 
-  /** Notes whether a stream has a proof, and whether its destination's file lists any route. */
+  /**
+   * Records whether a stream has a proof of forgery, and whether its destination's chain file lists
+   * any token route.
+   */
   public synchronized void update(StreamId stream, boolean isProven, boolean listsRoutes) {
-    // Unlisting a route must not hide a proof against its chain.
+    // A chain is never removed from this set, so that deleting a route from its file cannot hide a
+    // proof against that chain.
     if (listsRoutes) {
       listingRoutes.add(stream.destination());
     }
@@ -41,8 +49,9 @@ public final class ProvenStreams {
   }
 
   /**
-   * Returns a stream whose proof stops the confirmations of a contract with these links. A route
-   * can reach further than one contract's links, so only a source without any route is harmless.
+   * Returns a stream whose proven forgery forbids confirming the payouts of a route contract that
+   * is connected to the {@code linked} chains. A route can also span chains to which this contract
+   * is not connected, so a forgery is harmless only if its source has no route at all.
    */
   public synchronized Optional<StreamId> against(List<RsmId> linked) {
     return proven.stream()
@@ -50,7 +59,10 @@ public final class ProvenStreams {
         .findFirst();
   }
 
-  /** Runs a confirmation, whose argument completes as soon as a proof stands against it. */
+  /**
+   * Runs a confirmation of payouts, unless a proven forgery forbids it. The function gets a stop
+   * signal, which completes as soon as such a proof appears.
+   */
   public boolean confirm(List<RsmId> linked, IoFunction<CompletionStage<?>, Boolean> confirmation)
       throws IOException {
     CompletableFuture<StreamId> stop = new CompletableFuture<>();

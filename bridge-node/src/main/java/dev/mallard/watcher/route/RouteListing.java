@@ -15,41 +15,50 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows the routes that a chain's file lists. The file's other settings stay as they were at the
- * start. One thread polls it.
+ * Reloads the list of token routes from a chain file when that changes. The file's other settings
+ * stay as they were at the start. One thread polls it.
  */
 public final class RouteListing {
-  /** How long a changed file must stay the same, because an editor may write it in parts. */
+  /**
+   * How long a changed file must stay the same before it is used, because an editor may write it in
+   * parts.
+   */
   public static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
   private final ChainDescriptor original;
   private final Optional<Path> path;
   private volatile List<BridgeAddress> routes;
 
-  /** The last text whose listing was adopted; empty before the first poll. */
+  /** The last complete text of the file whose routes were accepted; empty before the first poll. */
   private String adopted = "";
 
   private String seen = "";
   private Instant seenSince = Instant.EPOCH;
 
-  /** Begins with the listing of {@code original}, which stays unless it has a path. */
+  /**
+   * Begins with the routes that {@code original} lists. Without a path to reload, they never
+   * change.
+   */
   public RouteListing(ChainDescriptor original, Optional<Path> path) {
     this.original = original;
     this.path = path;
     this.routes = original.applications().routes();
   }
 
-  /** Thread-safe. */
+  /** Returns the addresses of the token routes that are listed at present. Thread-safe. */
   public List<BridgeAddress> routes() {
     return routes;
   }
 
-  /** Returns one of the chain's files with the present listing. Thread-safe. */
+  /** Returns a copy of a chain file with the routes that are listed at present. Thread-safe. */
   public ChainDescriptor applyTo(ChainDescriptor file) {
     return file.with(new ListedApplications(routes, file.applications().gasPools()));
   }
 
-  /** Returns whether a file is an endpoint's, with neither its first listing nor the present. */
+  /**
+   * Returns whether {@code file} is a copy of {@code endpoint} with an outdated list of routes,
+   * which is neither the original list nor the present one.
+   */
   public boolean isOutdated(ChainDescriptor file, ChainDescriptor endpoint) {
     return file.id().equals(endpoint.id())
         && !file.equals(endpoint)
@@ -58,9 +67,9 @@ public final class RouteListing {
   }
 
   /**
-   * Adopts the file's listing once it has settled.
+   * Reads the file, and accepts its list of routes once the text has stopped changing.
    *
-   * @throws IOException if the file cannot be used; the listing then stays as it is
+   * @throws IOException if the file cannot be used; the list then stays as it is
    */
   public void poll(Instant now) throws IOException {
     if (path.isEmpty()) {
@@ -83,7 +92,8 @@ public final class RouteListing {
     boolean hasSettled = Duration.between(seenSince, now).abs().compareTo(SETTLE_TIME) >= 0;
     // The parser reads the file itself, and so may have seen a later text.
     if ((hasSettled || listed.equals(routes)) && text.equals(TextFile.read(file))) {
-      // A file that is still growing must not become the measure of a complete one.
+      // Keep the earlier text while the file may still be growing, because parse() compares with
+      // this text to detect a truncated file.
       adopted = hasSettled || adopted.isEmpty() ? text : adopted;
       routes = listed;
     }
@@ -95,7 +105,8 @@ public final class RouteListing {
       throw new IOException(file + " now describes another chain or other contracts");
     }
     List<BridgeAddress> listed = read.applications().routes();
-    // A file that ends before its listing can be valid. Unlisting removes no other text.
+    // A file that is truncated before its routes can still parse. Unlike a deliberate removal of
+    // routes, the truncation also removes other text.
     if (!listed.containsAll(routes)
         && adopted.startsWith(text)
         && !ListingFile.otherText(text).equals(ListingFile.otherText(adopted))) {

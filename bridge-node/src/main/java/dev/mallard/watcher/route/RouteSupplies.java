@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The amounts that a quorum has last shown at each listed route's contract. Thread-safe. */
+/**
+ * The token supply and the waiting payouts of each token route's contract, as a quorum of endpoints
+ * last showed them. Thread-safe.
+ */
 public final class RouteSupplies {
   private final Map<Contract, Supply> known = new ConcurrentHashMap<>();
   private final Map<Link, BigInteger> waiting = new ConcurrentHashMap<>();
@@ -40,7 +43,10 @@ public final class RouteSupplies {
    */
   public record Route(List<RouteView.Token> contracts, Optional<BigDecimal> supply) {}
 
-  /** Notes that the watcher verifies a link, which needs the supplies of other contracts too. */
+  /**
+   * Records that the watcher is a route's verifier. It must then read the supplies of all route
+   * contracts, because the default daily allowance depends on a route's total supply.
+   */
   public void need() {
     isNeeded = true;
   }
@@ -49,17 +55,23 @@ public final class RouteSupplies {
     return isNeeded;
   }
 
-  /** Notes a contract's {@link RouteView.Funds#supply}. */
+  /** Records the {@link RouteView.Funds#supply} of a route's contract. */
   public void put(RsmId chain, BridgeAddress address, RouteView.Token token, BigInteger units) {
     known.put(new Contract(chain, address), new Supply(token, units));
   }
 
-  /** Notes a link's {@link PayoutBacklog#genuineTotal}. */
+  /**
+   * Records the sum of a contract's genuine waiting payouts from one source chain: its {@link
+   * PayoutBacklog#genuineTotal}.
+   */
   public void putWaiting(StreamId stream, BridgeAddress address, BigInteger units) {
     waiting.put(new Link(stream, address), units);
   }
 
-  /** Notes the waiting payouts of a link that need no verifier, and returns those of all links. */
+  /**
+   * Records the sum of a contract's waiting payouts from one source chain that need no verifier.
+   * Returns that sum over all of the contract's source chains.
+   */
   public BigInteger putPayable(StreamId stream, BridgeAddress address, BigInteger units) {
     Link link = new Link(stream, address);
     payable.put(link, units);
@@ -70,8 +82,9 @@ public final class RouteSupplies {
   }
 
   /**
-   * Returns a contract's route. Its supply is the one at its lock or, without a lock, the sum over
-   * its chains and its waiting payouts, whose tokens are burned and not yet minted.
+   * Returns the totals of the token route to which a contract belongs. If one of the route's
+   * contracts locks the token, the supply is the one on that chain. Otherwise it is the sum over
+   * all chains, plus the waiting payouts, whose tokens are burned and not yet minted.
    */
   public Route routeOf(RsmId chain, BridgeAddress address) {
     List<Contract> contracts = new ArrayList<>(List.of(new Contract(chain, address)));

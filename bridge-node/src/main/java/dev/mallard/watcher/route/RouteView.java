@@ -17,13 +17,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A route's link with one source, as one RPC endpoint serves it. All reads block. */
+/**
+ * Reads a token route's state and payouts for one source chain, through one RPC endpoint. All reads
+ * block.
+ */
 public interface RouteView {
   /**
-   * The link at the newest block.
+   * The route's state for the source chain, at the newest block.
    *
-   * @param isLinked whether the contract has a release's code, and links the source
-   * @param namesOutbox whether the connection names the Outbox in the source's file
+   * @param isLinked whether the contract has the code of a Mallard release, and is connected to the
+   *     source
+   * @param namesOutbox whether this chain's bridge names the same remote Outbox as the source's
+   *     chain file
    * @param payouts the id of the route's newest payout, from any chain
    * @param successor the contract to which this one has handed its token
    */
@@ -40,20 +45,24 @@ public interface RouteView {
   }
 
   /**
-   * A request for payouts.
+   * A request for the payouts with these ids.
    *
-   * @param genuine the causes that are known to be genuine, whose deliveries are not needed
+   * @param genuine the hashes of the entries that are known to be genuine, whose deliveries need
+   *     not be looked up
    * @param lastBlock a block that has all of these payouts
    */
   record Query(List<Long> ids, Set<Hash32> genuine, long lastBlock) {}
 
-  /** Those requested payouts that wait. The endpoint knows no id above {@code count}. */
+  /**
+   * The response to a {@link Query}: those requested payouts that still wait. The endpoint knows no
+   * payout id above {@code count}.
+   */
   record Page(long count, List<Payout> waiting) {}
 
   /**
-   * A contract's token, and the contracts that it links.
+   * The token of a route's contract, and that contract's counterparts on other chains.
    *
-   * @param isOpen whether the link with the source has been opened
+   * @param isOpen whether the contract's connection to the source chain has been opened
    * @param isSuccessor whether the contract names a predecessor
    */
   record Token(
@@ -66,23 +75,32 @@ public interface RouteView {
   /**
    * A token, and its supply on this chain.
    *
-   * @param supply zero for a native lock; empty if it cannot be read
+   * @param supply zero if the contract locks the chain's native token; empty if it cannot be read
    */
   record Funds(Token token, Optional<BigInteger> supply) {}
 
   State state() throws IOException;
 
-  /** Reads the funds of a contract whose {@link #state} is linked. */
+  /**
+   * Reads the contract's token and supply. Call it only if {@link #state} shows that the contract
+   * is connected to the source.
+   */
   Funds funds() throws IOException;
 
-  /** Runs {@link RoutePort#topUp}, which needs the logs, unless the balance covers an amount. */
+  /**
+   * Returns the top-up that a route which pays in the native token needs, if any. It skips {@link
+   * RoutePort#topUp}, which reads logs, if the route's balance covers {@code payable}.
+   */
   Optional<ReserveTopUp> topUp(BigInteger payable) throws IOException;
 
   Page read(Query query) throws IOException;
 
   /** One RPC endpoint of the source. */
   interface Source {
-    /** Runs {@link SourceCheck#checkCauses}. */
+    /**
+     * Checks whether the source has sent the entries that caused the payouts, with {@link
+     * SourceCheck#checkCauses}.
+     */
     Map<Payout, SourceCheck.Outcome> check(List<Payout> payouts) throws IOException;
   }
 }

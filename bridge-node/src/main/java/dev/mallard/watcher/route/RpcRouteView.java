@@ -23,9 +23,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Reads a route's link through one RPC endpoint, which it opens at the first use.
+ * Reads a token route's state and payouts for one source chain through one RPC endpoint, which it
+ * opens at the first use.
  *
- * @param file gives the endpoint's file with the routes that are listed now
+ * @param file supplies the chain file with that endpoint's URL, and the routes that are listed at
+ *     present
  */
 public record RpcRouteView(
     Chains chains, Supplier<ChainDescriptor> file, BridgeAddress address, ChainDescriptor source)
@@ -66,7 +68,8 @@ public record RpcRouteView(
       return new Funds(
           token, Optional.of(custody.isNativeLock() ? BigInteger.ZERO : route.supply()));
     } catch (IOException unread) {
-      // A chosen allowance needs no supply.
+      // Return the token anyway: only the default daily allowance depends on the supply, and the
+      // operator may have chosen another.
       return new Funds(token, Optional.empty());
     }
   }
@@ -104,7 +107,7 @@ public record RpcRouteView(
 
   private Deployment open() throws IOException {
     ChainDescriptor listed = file.get();
-    // Another thread may have dropped the route meanwhile.
+    // Add the route, because another thread may have removed it from the list meanwhile.
     return chains.open(listed.with(listed.applications().withRoute(address)));
   }
 

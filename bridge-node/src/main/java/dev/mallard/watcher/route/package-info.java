@@ -1,4 +1,7 @@
-/** Reads a token route's link for the watcher, and tracks its waiting payouts. */
+/**
+ * Reads token routes for the watcher, and tracks the payouts that wait in them from each source
+ * chain.
+ */
 @NullMarked
 package dev.mallard.watcher.route;
 

@@ -17,13 +17,14 @@ import java.util.Set;
 /** One chain of a watched connection, as one RPC endpoint serves it. All reads block. */
 public interface ChainView {
   /**
-   * The incoming stream at the newest block.
+   * The state of the incoming stream at the newest block.
    *
-   * @param isPaused whether a pause or a hold stops its payouts
-   * @param pausedUntil when both have ended, if one is running and the contract says so
-   * @param isInboxPaused whether the Inbox has a switch of its own, which is paused
-   * @param paysAfterExpiry whether the set has expired on contracts that still pay the transfers
-   *     and claims that forgers have stored, and the administrator has announced no replacement
+   * @param isPaused whether the guardian's pause or the administrator's hold stops its payouts
+   * @param pausedUntil when both pause and hold end, if one is running and the contract says so
+   * @param isInboxPaused whether the Inbox can be paused separately, and is paused
+   * @param paysAfterExpiry whether the remote validator set has expired, the contracts still pay
+   *     the transfers and refunds that forged entries have stored, and the administrator has
+   *     announced no replacement of the set
    */
   record Observation(
       StreamPosition accepted,
@@ -36,7 +37,10 @@ public interface ChainView {
       boolean paysAfterExpiry) {
     private static final Instant TIME_MAX = Instant.parse("9999-01-01T00:00:00Z");
 
-    /** Rejects a time that would overflow later, outside the endpoint's own task. */
+    /**
+     * Rejects an absurd timestamp here, where it fails only this endpoint's task. It would
+     * otherwise overflow in later arithmetic, outside that task.
+     */
     public Observation {
       if (time.isAfter(TIME_MAX)) {
         throw new IllegalArgumentException("it returned an impossible timestamp");
@@ -62,8 +66,8 @@ public interface ChainView {
   boolean isRewound(Proof proof) throws IOException;
 
   /**
-   * Reads the recovery of the incoming stream, or returns empty if {@code mallard recover} does not
-   * serve it.
+   * Reads the progress of the incoming stream's recovery from a forgery, or returns empty if {@code
+   * mallard recover} does not support these chains.
    */
   Optional<RecoveryFacts> recovery(ChainView source, List<StandingProof> proofs) throws IOException;
 
@@ -76,9 +80,15 @@ public interface ChainView {
   /** Finds the incoming delivery that ended at a position, or fails. */
   RawDelivery delivery(StreamPosition end) throws IOException;
 
-  /** Runs {@link SourceCheck#check} for the outgoing stream. */
+  /**
+   * Checks whether this chain has sent the entries that the other chain's Inbox has accepted, with
+   * {@link SourceCheck#check}.
+   */
   SourceCheck.Result check(StreamPosition accepted, Instant sentBy) throws IOException;
 
-  /** Runs {@link SourceCheck#findSent} for the outgoing stream. */
+  /**
+   * Returns those entry hashes that occur in the outgoing stream, with {@link
+   * SourceCheck#findSent}.
+   */
   Set<Hash32> findSent(Set<Hash32> hashes) throws IOException;
 }

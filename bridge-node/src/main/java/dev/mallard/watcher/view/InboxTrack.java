@@ -10,9 +10,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The positions that one endpoint has shown of an Inbox, and that are not verified yet. An
- * accumulator covers all entries before it, so two suffice: the newest, and an older one whose
- * first sight forgers cannot postpone by delivering more.
+ * The stream positions that one endpoint has shown for an Inbox, and that are not yet verified
+ * against the source. A position's running hash covers all earlier entries, so two positions
+ * suffice: the newest, and an older one. The older one keeps the time at which it was first seen,
+ * so that an attacker cannot postpone the verdict by delivering more entries.
  */
 public final class InboxTrack {
   private StreamPosition verified;
@@ -40,13 +41,15 @@ public final class InboxTrack {
 
   public void see(ChainView.Observation seen, Instant now) {
     StreamPosition accepted = seen.accepted();
-    // A lagging RPC can return a block from before the sighting.
+    // Ignore a block from before the oldest unverified position was seen, as a lagging RPC can
+    // return.
     if (oldest
         .filter(one -> seen.block() < one.block() && seen.time().isBefore(one.seenAt()))
         .isPresent()) {
       return;
     }
-    // After a rewind, the Inbox may have passed a forged position with genuine entries.
+    // Forget the unverified positions once the validator set was replaced. After a rewind, the
+    // Inbox may have advanced beyond a forged position with genuine entries.
     if (oldest.filter(one -> !one.trust().hasSameHistory(seen.trust())).isPresent()) {
       verifyAll(verified);
     }
@@ -57,7 +60,8 @@ public final class InboxTrack {
       verifyAll(accepted);
       return;
     }
-    // Positions that the Inbox has not passed were undone by a reorg or a rewind.
+    // The Inbox is not beyond the verified position, and differs from it. So a reorg or a rewind
+    // has undone that position, and verification starts again.
     if (accepted.count() <= verified.count()) {
       verified = StreamPosition.START;
     }
@@ -99,7 +103,10 @@ public final class InboxTrack {
     return Stream.concat(oldest.stream(), newest.stream()).distinct().toList();
   }
 
-  /** Has the Inbox's next position checked from the start, as after a reorg of the source. */
+  /**
+   * Marks all entries as unverified, so that the Inbox's position is checked again, as after a
+   * reorg of the source.
+   */
   public void forgetVerified() {
     verified = StreamPosition.START;
   }

@@ -12,19 +12,31 @@ import java.util.Optional;
 
 /** A fact that one chain's contracts show about their connection with another chain. */
 public record Link(BigInteger remote, Fact fact) {
-  /** Several facts can hold at once, so that endpoints at different blocks agree on the older. */
+  /**
+   * The kinds of fact. Several can hold at once, so endpoints at different blocks still agree on
+   * the fact that became true first.
+   */
   public enum Fact {
-    /** The Outbox sends to that chain. An Inbox cannot register a source without this. */
+    /**
+     * The Outbox has the remote chain as a destination. The Inbox cannot register that chain as a
+     * source before this holds.
+     */
     LISTED,
-    /** The Outbox names no other contracts there than that chain's file does. */
+    /**
+     * The remote Inbox and Outbox that this chain's Outbox names are unset, or equal those in the
+     * remote chain's file.
+     */
     MATCHING,
-    /** It names other contracts. */
+    /** The Outbox names other remote contracts than the remote chain's file does. */
     FOREIGN,
     /** The contracts match, and the Inbox has accepted entries. */
     USED
   }
 
-  /** Lists a chain's connections, and compares those with the given chains with their files. */
+  /**
+   * Returns the facts about all of a chain's connections. For the remote chains in {@code
+   * compared}, it also checks whether the Outbox names the same contracts as their chain files.
+   */
   public static List<Link> read(Deployment chain, List<ChainDescriptor> compared)
       throws IOException {
     List<BigInteger> remotes = chain.outbox().destinations();

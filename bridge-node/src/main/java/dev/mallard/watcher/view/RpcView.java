@@ -46,7 +46,10 @@ public final class RpcView implements ChainView {
     return HttpEndpoint.name(file.rpc());
   }
 
-  /** The newest block need not be final: a certificate that it accepted was signed either way. */
+  /**
+   * Reads the incoming stream at the newest block. That block need not be final: a forged
+   * certificate in it proves misbehaviour even if a reorg removes the block.
+   */
   @Override
   public Observation observe() throws IOException {
     Snapshot newest = chains.open(file).pin(remote, Snapshot.Scope.STREAMS);

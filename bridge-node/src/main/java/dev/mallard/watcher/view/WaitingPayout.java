@@ -4,9 +4,10 @@ import dev.mallard.stake.Hash32;
 import java.time.Instant;
 
 /**
- * What the watcher compares between endpoints, and stores, of a TokenBridge's waiting payout.
+ * A delayed payout of the TokenBridge, reduced to the fields that the watcher stores and compares
+ * between endpoints.
  *
- * @param name the name by which commands take it
+ * @param name the name by which commands identify the payout
  * @param cause the hash of the incoming entry that caused it; zero on version 1 contracts
  * @param readyAt the time from which any account can release it, unless payouts are paused
  */

@@ -21,8 +21,8 @@ public record Witnesses(Map<Integer, ChainView.Observation> observations, int qu
   }
 
   /**
-   * Returns whether the Inbox trusts its validator set, or did so {@code recently}. It trusts none
-   * during a rewind.
+   * Returns whether the Inbox still trusts the remote validator set, or that set expired at most
+   * {@code recently} ago. It returns false while the Inbox is being rewound.
    */
   public boolean isOpen(Duration recently) {
     return agree(seen ->
@@ -30,7 +30,7 @@ public record Witnesses(Map<Integer, ChainView.Observation> observations, int qu
             && Duration.between(seen.trust().trustedUntil(), seen.time()).compareTo(recently) <= 0);
   }
 
-  /** Returns whether the signers can still cause new payouts. */
+  /** Returns whether the validators who signed the suspect entries can still cause new payouts. */
   public boolean allowsNewPayouts() {
     return isOpen(Duration.ZERO) || agree(ChainView.Observation::paysAfterExpiry);
   }

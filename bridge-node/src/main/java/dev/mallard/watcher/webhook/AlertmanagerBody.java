@@ -14,7 +14,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class AlertmanagerBody {
   /**
-   * Alertmanager ignores an earlier end of a firing alert unless it has passed by its own clock.
+   * How far the end of a resolved alert is backdated. Alertmanager ignores an earlier end of a
+   * firing alert unless that time has passed by its own clock.
    */
   private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
 

@@ -13,7 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PagerDutyBody {
   public static final int ROUTING_KEY_CHARS = 32;
 
-  /** The API's limit is in characters. Counting bytes meets it however those are counted. */
+  /**
+   * The limit of an event's summary. PagerDuty states it in characters, and counting UTF-8 bytes
+   * stays within it however PagerDuty counts those.
+   */
   private static final int SUMMARY_BYTES_MAX = 1_024;
 
   private PagerDutyBody() {}

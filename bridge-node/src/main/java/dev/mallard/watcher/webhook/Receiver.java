@@ -34,7 +34,8 @@ public final class Receiver {
   /** Creates a receiver without connecting to it. Only PagerDuty's format needs a routing key. */
   public Receiver(URI url, Format format, Optional<ApiToken> routingKey) {
     HttpEndpoint plain = new HttpEndpoint(url, TIMEOUT, RESPONSE_BYTES_MAX).throttled(TIMEOUT);
-    // The endpoint masks its headers' values wherever it quotes a response, which may echo the key.
+    // A response may echo the routing key. Passing the key as a header keeps it out of errors,
+    // because the endpoint masks its headers' values wherever it quotes a response.
     this.endpoint =
         routingKey.map(key -> plain.withHeader("x-routing-key", key.text())).orElse(plain);
     boolean isBaseUrl =
@@ -76,7 +77,10 @@ public final class Receiver {
     }
   }
 
-  /** Returns whether the receiver calls the request wrong, so that waiting is unlikely to help. */
+  /**
+   * Returns whether the receiver has rejected the request with a 4xx status other than a timeout or
+   * a rate limit, so that waiting is unlikely to help.
+   */
   public static boolean isClientError(IOException failure) {
     return failure instanceof HttpStatusException response
         && response.status() / 100 == 4

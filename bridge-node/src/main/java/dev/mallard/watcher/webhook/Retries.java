@@ -16,14 +16,20 @@ import java.util.Set;
  * @param <T> a notification
  */
 public final class Retries<T> {
-  /** How long a refused notification is retried after the receiver has accepted another. */
+  /**
+   * How long a refused notification is still retried, counted from when the receiver has shown that
+   * it works by accepting another notification.
+   */
   public static final Duration REFUSED_MAX = Duration.ofMinutes(10);
 
   private final Set<T> tried = new HashSet<>();
   private final Set<T> refused = new HashSet<>();
   private final Map<T, Instant> deadlines = new HashMap<>();
 
-  /** Returns the first notification that has not failed in this round, or starts a new round. */
+  /**
+   * Returns the first notification that has not failed in the current pass through the list. Once
+   * all have failed, a new pass begins.
+   */
   public Optional<T> next(List<T> byPriority) {
     tried.retainAll(byPriority);
     refused.retainAll(byPriority);
@@ -34,7 +40,10 @@ public final class Retries<T> {
     return byPriority.stream().filter(one -> !tried.contains(one)).findFirst();
   }
 
-  /** Starts a new round, because the receiver may now accept a more urgent notification too. */
+  /**
+   * Records that the receiver has accepted a notification. The next choice starts at the top of the
+   * list, because a more urgent notification that failed earlier may succeed too.
+   */
   public void onAccepted(Instant now) {
     tried.clear();
     refused.forEach(one -> deadlines.putIfAbsent(one, now.plus(REFUSED_MAX)));
