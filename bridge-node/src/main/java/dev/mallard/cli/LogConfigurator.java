@@ -55,7 +55,8 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
     if (!level.isBlank()) {
       loggers.getLogger("dev.mallard").setLevel(Level.toLevel(level));
     }
-    // It warns of each connection to etcd that closes; the failed call tells the cause.
+    // Vert.x warns of each connection to etcd that closes. That is noise, because the failed call
+    // reports the cause.
     loggers.getLogger("io.vertx.core.http.impl.HttpClientConnection").setLevel(Level.OFF);
     // Netty warns of a missing name server or hardware address, which would clutter every
     // command's output. A failed look-up is still reported.

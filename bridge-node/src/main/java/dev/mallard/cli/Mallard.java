@@ -114,7 +114,8 @@ public final class Mallard extends CommandGroup {
     try {
       System.exit(commandLineFor(args).execute(args));
     } catch (RuntimeException | Error bug) {
-      // The JVM would exit with 1, which reports a failed check.
+      // On an uncaught exception the JVM would exit with 1, which scripts would take for a failed
+      // check.
       System.exit(onBug(bug, new CommandLine(CommandSpec.create()).getErr()));
     }
   }
@@ -287,7 +288,8 @@ public final class Mallard extends CommandGroup {
    */
   private static int onUsageError(ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();
-    // The error may quote only some of a phrase's words.
+    // Search all arguments for an Algorand recovery phrase, not the error's text. That text may
+    // quote only some of the phrase's words, which redaction would miss.
     String message =
         AlgorandMnemonic.appearsIn(String.join(" ", arguments))
             ? PrivateKeys.PHRASE_IN_ARGUMENTS
@@ -308,7 +310,7 @@ public final class Mallard extends CommandGroup {
   /**
    * Prints an I/O error or an unavailable signer as a message without a stack trace, because the
    * operator can fix it. Any other exception is a bug. It gets its stack trace, and an exit code
-   * that no script can mistake for a verdict.
+   * that no script can mistake for the result of a check.
    */
   private static int onFailure(Exception failure, CommandLine command, ParseResult parsed) {
     if (failure instanceof UncheckedIOException wrapped) {

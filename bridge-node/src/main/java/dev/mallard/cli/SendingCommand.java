@@ -27,12 +27,19 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Gives each command that has {@link TransactionOptions} its executor. */
+/**
+ * Runs a command that can send transactions, which is one with {@link TransactionOptions}. It sets
+ * up the {@link Executor} that shows, signs, records and sends them.
+ */
 public final class SendingCommand {
   /** The system property that names the state folder, and overrides the environment. */
   public static final String STATE_PROPERTY = "mallard.state";
 
-  /** The options that do not change what is sent. The executor compares the account itself. */
+  /**
+   * The options that do not change what is sent, and so are ignored when a run is matched with an
+   * earlier run of the same command. The key's options are among them, because the executor
+   * compares the signing account itself.
+   */
   private static final Set<String> INCIDENTAL =
       Set.of(
           TransactionOptions.Payment.KEY,
@@ -117,13 +124,15 @@ public final class SendingCommand {
       options.get().use(executor);
       CommandChains.open(command, executor.earlierRuns());
       int code = body.getAsInt();
-      // Even if another account must still act, this one has done all that it can.
+      // The run is complete even if another account must still act, because this account has sent
+      // all that it can.
       if (code == ExitCode.OK || options.get().isRefunded()) {
         executor.markComplete();
       }
       Optional<JsonOption> json = mixin(command.getCommandSpec(), JsonOption.class);
       if (json.isPresent() && executor.exportedFile().isPresent()) {
-        // The command has returned no report, and has chosen its exit code.
+        // A command that exports its transactions prints no report, so print the exported file's
+        // JSON here. The exit code stays the one that the command has returned.
         int _ = json.get().render(Report.of(List.of(), executor.exportedFile().get()));
       }
       return code == ExitCode.OK && options.get().isUnfinished() ? ExitCode.UNFINISHED : code;
@@ -143,12 +152,16 @@ public final class SendingCommand {
       return new UserPath().convert(named);
     }
     Path states = Path.of(System.getenv().getOrDefault("XDG_STATE_HOME", ""));
-    // An account without a home has "?". Records must not depend on the working folder.
+    // For an account without a home folder, user.home is "?". Resolve it against the root, so that
+    // the records' location does not depend on the working folder.
     Path home = Path.of("/").resolve(System.getProperty("user.home", ""));
     return (states.isAbsolute() ? states : home.resolve(".local", "state")).resolve("mallard");
   }
 
-  /** Lists the command and its arguments, whatever the order and spelling of the options. */
+  /**
+   * Returns the text by which the executor recognizes a repeated run: the command and its
+   * arguments, independent of the order and spelling of the options.
+   */
   private static String request(CommandLine command) {
     Map<String, List<String>> arguments = new TreeMap<>();
     for (ArgSpec argument : command.getParseResult().matchedArgs()) {
@@ -156,7 +169,8 @@ public final class SendingCommand {
           argument instanceof OptionSpec option
               ? option.longestName()
               : ((CommandLine.Model.PositionalParamSpec) argument).index().toString();
-      // With a keystore, the same EVM account needs no option.
+      // Ignore an EVM --account, because a run that signs for the same account with a keystore has
+      // no such option, and must still match.
       boolean isEvmAccount =
           name.equals("--account")
               && argument.getValue() instanceof AccountAddress account

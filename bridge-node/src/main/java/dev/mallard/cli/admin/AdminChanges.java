@@ -21,9 +21,9 @@ import java.util.OptionalLong;
 import picocli.CommandLine.Mixin;
 
 /**
- * Carries out the administrator calls of {@code mallard token} and {@code role set}. It makes,
- * proposes or approves each call as far as the signing account's role allows, and reports who must
- * act next.
+ * Carries out the administrator calls of {@code mallard token} and {@code role set}. The signing
+ * account makes each call directly if it is the administrator, or proposes or approves it as a
+ * validator on the chain's council. The command then reports who must act next.
  */
 final class AdminChanges {
   @Mixin private JsonOption output = new JsonOption();
@@ -55,7 +55,10 @@ final class AdminChanges {
     options.progressWriter().println(line);
   }
 
-  /** Returns the channels through which a use case reports while it plans the changes. */
+  /**
+   * Returns the callbacks through which the planning code prints progress and warnings, and raises
+   * usage errors.
+   */
   Feedback feedback() {
     return new Feedback(this::println, options::warn, output.feedback().usageErrors());
   }

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The amount and the destination of every {@code arrival-gas} command. */
+/**
+ * The arguments of every {@code arrival-gas} command: the gas that a transfer gets for its
+ * execution on the destination, and that destination.
+ */
 public final class ArrivalGasOptions extends CommandSupport {
   @Parameters(
       paramLabel = "GAS",
@@ -31,7 +34,10 @@ public final class ArrivalGasOptions extends CommandSupport {
     return to;
   }
 
-  /** Returns the amount that the user has chosen, if any, after checking it for this carrier. */
+  /**
+   * Returns the amount of gas that the user has chosen, if any. An amount outside the range of this
+   * kind of sending contract is a usage error.
+   */
   public Optional<ArrivalTarget> chosen(Carrier.Kind carrier) {
     if (gas == null) {
       return Optional.empty();

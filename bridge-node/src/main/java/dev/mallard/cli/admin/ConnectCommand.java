@@ -247,7 +247,10 @@ public final class ConnectCommand extends BaseCommand {
     return address("--admit", admission.substring(admission.lastIndexOf('=') + 1));
   }
 
-  /** Opens a chain. The comparison of the chains reports a wrong chain id. */
+  /**
+   * Opens a chain without verifying its chain id, because the later comparison of the two chains
+   * reports a wrong id.
+   */
   private Deployment open(ChainDescriptor file) throws IOException {
     return openChains().openUnchecked(file);
   }

@@ -249,7 +249,7 @@ public final class DeployCommand extends BaseCommand {
               + "; "
               + file
               + " lists their addresses.");
-      // A dry run has not written the file that its options describe.
+      // Skip this in a dry run, which has not written the chain file that would be published.
       if (!options.isDryRun()) {
         publication.publish();
         publication.describeSharing().forEach(this::println);

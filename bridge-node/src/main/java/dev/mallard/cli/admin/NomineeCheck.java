@@ -23,7 +23,8 @@ public final class NomineeCheck extends CommandSupport {
   private boolean allowsUnverified;
 
   /**
-   * Fails unless the account is verified or the user vouches for it, which returns a warning.
+   * Fails unless the chain shows that an account can use a role, or the user has given {@code
+   * --allow-unverified}. In the second case it returns a warning.
    *
    * @param address a valid address, as the user has typed it
    */
@@ -46,7 +47,8 @@ public final class NomineeCheck extends CommandSupport {
 
   private Optional<String> allow(ChainDescriptor file, String role, String address, Nominee nominee)
       throws IOException {
-    // An error must not supply the checksum of a mistyped address.
+    // Quote the address as typed. An error with the checksummed form would give a mistyped address
+    // a valid checksum, which the user might then paste.
     String typed = PastedText.trim(address);
     String finding = nominee.describe(typed, file.label());
     if (nominee.evidence() == Evidence.UNABLE) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Copies a deployment's chain file to a web server, and explains how to share it. The fingerprint
- * is always that of the original, which the server cannot change.
+ * that it prints is always the hash of the original file, which the server cannot change.
  */
 final class Publication {
   private final Path file;
@@ -45,7 +45,10 @@ final class Publication {
             .orElse(Urls.withoutSecrets(rpc));
   }
 
-  /** Refuses a web root that is not writable, would serve a secret, or would lose another file. */
+  /**
+   * Fails if the web server's folder is not writable, holds the keystore or the original chain
+   * file, or has an unrelated file that the copy would overwrite.
+   */
   void requireSafeWebRoot(Optional<Path> keystore) throws IOException {
     if (copy.isEmpty()) {
       return;
@@ -105,7 +108,10 @@ final class Publication {
             : note + " Never let a web server serve that folder: use --publish FOLDER instead.");
   }
 
-  /** Warns if the file lists contracts that its readers will trust. */
+  /**
+   * Returns a warning if the chain file lists token routes or gas pools, because all who use the
+   * file will trust those contracts.
+   */
   Optional<String> listingNote() {
     return existing
         .filter(chain -> !chain.applications().equals(ListedApplications.NONE))
@@ -123,7 +129,10 @@ final class Publication {
     }
   }
 
-  /** Returns the finished file's fingerprint, with instructions. */
+  /**
+   * Returns the lines that show the finished chain file's fingerprint, and tell how to share the
+   * file.
+   */
   List<String> describeSharing() throws IOException {
     Fingerprint fingerprint = Fingerprint.of(file);
     String name =

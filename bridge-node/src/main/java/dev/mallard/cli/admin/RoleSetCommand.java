@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code mallard role set}: gives a role to another account. The contracts ask for no acceptance,
- * so this command's checks are the only guard against a wrong address.
+ * {@code mallard role set}: gives a role to another account. The contracts do not require the new
+ * holder to accept the role, so this command's checks are the only guard against a wrong address.
  */
 @Command(
     name = "set",
@@ -106,7 +106,10 @@ final class RoleSetCommand extends BaseCommand {
     }
   }
 
-  /** A Safe on one chain may not exist on another, so one run changes one chain. */
+  /**
+   * Returns the one chain on which to change the role. A run never changes several, because a Safe
+   * on one chain may not exist on another.
+   */
   private ChainDescriptor chainOf(AccountAddress account) throws IOException {
     List<ChainDescriptor> files = bridge.descriptorsAt(at);
     List<ChainDescriptor> matching =

@@ -77,7 +77,10 @@ final class StakeOptions extends CommandSupport {
       description = "With --test-network: the minimum length of an epoch (default: 6 hours).")
   private @Nullable Integer epochSeconds;
 
-  /** Parses a place. Picocli's own error would list the constants' names beside the values. */
+  /**
+   * Parses the value of {@code --stake}. Picocli's own error would list the enum constants' names
+   * beside the values.
+   */
   static final class PlaceConverter implements ITypeConverter<Place> {
     @Override
     public Place convert(String text) {

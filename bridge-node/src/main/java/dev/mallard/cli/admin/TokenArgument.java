@@ -8,9 +8,15 @@ import dev.mallard.stake.BridgeAddress;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 
-/** A token as a user has written it: its address in hex, or its ID in a family's own notation. */
+/**
+ * A token as a user has written it: its address in hex, or its ID in the notation of its kind of
+ * chain, such as an Algorand asset ID.
+ */
 record TokenArgument(String text, BridgeAddress address) {
-  /** Parses an ID in the notation of any family. */
+  /**
+   * Parses a token's ID in the notation of any kind of chain, or returns empty if the text is no
+   * such ID.
+   */
   static Optional<TokenArgument> parseId(String text) {
     return Families.all().stream()
         .flatMap(family -> family.traits().notation().parseContract(text.strip()).stream())
@@ -18,7 +24,7 @@ record TokenArgument(String text, BridgeAddress address) {
         .map(address -> new TokenArgument(text.strip(), address));
   }
 
-  /** Returns whether a family's users write tokens in this form. */
+  /** Returns whether this token is written in the form that the given kind of chain uses. */
   boolean suits(Family family) {
     Notation notation = family.traits().notation();
     return notation.contractForm().isPresent()

@@ -26,7 +26,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard token opt-in}: lets an account hold one of a bridge's tokens. */
+/**
+ * {@code mallard token opt-in}: opts an Algorand account in to one of the bridge's assets, so that
+ * it can hold that asset.
+ */
 @Command(
     name = "opt-in",
     description =

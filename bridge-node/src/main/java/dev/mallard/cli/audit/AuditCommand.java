@@ -69,7 +69,8 @@ public final class AuditCommand extends BaseCommand {
       err().println("mallard: nothing was audited: " + unreadable.getMessage());
       return ExitCode.UNAVAILABLE;
     } catch (OutOfMemoryError full) {
-      // The JVM would exit with 1, which reports a mismatch.
+      // On an uncaught error the JVM would exit with 1, which scripts would take for a failed
+      // audit.
       err()
           .println(
               "mallard: nothing was audited: the bridge's history needs a larger heap, such as MALLARD_JAVA_OPTIONS=-Xmx4g");

@@ -61,7 +61,8 @@ final class AuditText {
             + " ("
             + chain.time()
             + ")"
-            // A family without contract versions reports its name instead.
+            // A kind of chain without contract versions reports its own name as the version, so
+            // show only a numeric one.
             + (version.matches("[0-9].*") ? ", contracts version " + version : ""));
     boolean isBonded = chain.validatorSource().trust().isEmpty();
     Function<BigInteger, String> stake =

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The audit of two chains together with their nodes' reports of halts, for {@code mallard audit}.
+ * The result of {@code mallard audit}: the audit of two chains, together with their bridge nodes'
+ * reports of halted streams.
  *
  * @param chainsWithoutStatus the chains of which no node was asked, so that a reorg may be
  *     unnoticed

@@ -17,7 +17,10 @@ public final class RouteBoundsOption extends CommandSupport {
               + " Only audit accepts all, and reads more than 1024 waiting payouts.")
   private @Nullable String typed;
 
-  /** Returns the bounds for a watcher, whose heap and requests no sender may grow at will. */
+  /**
+   * Returns how many of a route's records a watcher checks. The bounds must be finite, because any
+   * sender could otherwise grow the watcher's heap and requests at will.
+   */
   public RouteBounds watcherBounds() {
     RouteBounds chosen = bounds();
     require(
@@ -30,7 +33,9 @@ public final class RouteBoundsOption extends CommandSupport {
         chosen.records(), Math.min(chosen.waiting(), RouteBounds.DEFAULT.waiting()));
   }
 
-  /** Returns the chosen bounds. An invalid value is a usage error. */
+  /**
+   * Returns how many of a token route's records an audit checks. An invalid value is a usage error.
+   */
   public RouteBounds bounds() {
     if (typed == null) {
       return RouteBounds.DEFAULT;

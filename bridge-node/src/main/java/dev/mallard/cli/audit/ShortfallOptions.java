@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** The option by which {@code audit} and {@code watch} accept a known shortfall. */
+/**
+ * The option by which {@code audit} and {@code watch} accept a known shortfall: an amount by which
+ * a token's locked balance is below what the bridge owes.
+ */
 public final class ShortfallOptions extends CommandSupport {
   @Option(
       names = Acknowledgement.OPTION,
@@ -23,14 +26,14 @@ public final class ShortfallOptions extends CommandSupport {
               + " With over two chains, append @ID of the connection's other chain.")
   private List<String> values = new ArrayList<>();
 
-  /** Returns the acknowledgements for the connection between two chains. */
+  /** Returns the shortfalls that the user accepts for the bridge between two chains. */
   public List<Acknowledgement> acknowledged(List<ChainDescriptor> chains) {
     return byConnection(chains).values().stream().flatMap(List::stream).toList();
   }
 
   /**
-   * Returns at most one acknowledgement for each token of a connection, by the connection's two
-   * chains. An invalid one is a usage error.
+   * Returns the shortfalls that the user accepts, by pair of connected chains, with at most one for
+   * each token. An invalid value is a usage error.
    */
   public Map<Set<RsmId>, List<Acknowledgement>> byConnection(List<ChainDescriptor> chains) {
     Map<Set<RsmId>, List<Acknowledgement>> found = new LinkedHashMap<>();

@@ -1,4 +1,6 @@
-/** {@code mallard audit}, which checks that a bridge's escrows back its wrapped tokens. */
+/**
+ * {@code mallard audit}, which checks that the tokens locked in a bridge back its wrapped tokens.
+ */
 @NullMarked
 package dev.mallard.cli.audit;
 

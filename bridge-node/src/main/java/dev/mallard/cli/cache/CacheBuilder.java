@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Builds caches for this JVM and its class path from the recorded {@link ClassList}s. It runs no
- * node and no command, so it needs no chain, key or port.
+ * Builds the JVM's ahead-of-time caches, which speed up startup, for this JVM and its class path
+ * from the recorded {@link ClassList}s. It runs no node and no command, so it needs no chain, key
+ * or port.
  */
 public final class CacheBuilder {
   private CacheBuilder() {}
@@ -74,7 +75,8 @@ public final class CacheBuilder {
                 "-XX:+AOTClassLinking",
                 "-XX:SharedClassListFile=" + list,
                 "-XX:SharedArchiveFile=" + cache,
-                // By default a dump only interprets, which takes longer.
+                // By default the JVM that dumps a cache runs without its JIT compiler, which takes
+                // longer.
                 "-Xmixed",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

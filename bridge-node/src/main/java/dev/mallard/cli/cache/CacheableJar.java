@@ -28,7 +28,10 @@ import java.util.zip.ZipOutputStream;
 final class CacheableJar {
   private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]+\\.(SF|RSA|DSA|EC)");
 
-  /** Other libraries lack stack maps too, but Mallard does not load them when it starts. */
+  /**
+   * The prefix of the classes that get stack maps. Other libraries lack them too, but Mallard does
+   * not load those when it starts.
+   */
   private static final String WITHOUT_STACK_MAPS = "picocli/";
 
   private CacheableJar() {}
@@ -43,13 +46,15 @@ final class CacheableJar {
     Path partial = folder.resolve("jar.tmp");
     try (JarFile source = new JarFile(jar.toFile(), /* verify= */ true)) {
       if (source.stream().noneMatch(entry -> isSignature(entry) || lacksStackMaps(entry))) {
-        // The launcher would prefer the copy of an earlier jar with this name.
+        // Delete a copy left by an earlier jar of this name, because the launcher would use it in
+        // place of this jar.
         Files.deleteIfExists(copy);
         return jar;
       }
       write(source, partial);
     }
-    // The cache records each jar's time, and the package's archive gives all files the same one.
+    // Keep the original's modification time. The cache is valid only while each jar's time is
+    // unchanged, and the release archive gives all files the same time.
     Files.setLastModifiedTime(partial, Files.getLastModifiedTime(jar));
     return Files.move(partial, copy, StandardCopyOption.ATOMIC_MOVE);
   }
@@ -78,7 +83,8 @@ final class CacheableJar {
   }
 
   private static byte[] withoutDigests(Manifest manifest) throws IOException {
-    // A section for a file holds its digest. Sections for packages end with a slash.
+    // Drop the manifest's sections for files, which hold their digests. Keep those for packages,
+    // whose names end with a slash.
     manifest.getEntries().keySet().removeIf(name -> !name.endsWith("/"));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     manifest.write(bytes);

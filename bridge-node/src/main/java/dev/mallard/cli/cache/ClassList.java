@@ -21,11 +21,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The classes that a cache holds, and the methods whose lambdas and string concatenations it links.
+ * The classes that a JVM's ahead-of-time cache holds, and the methods whose lambdas and string
+ * concatenations it links.
  *
  * <p>The JVM's own class list refers to constant pool indexes, which change with each edit of a
  * class. This list has only names, so it can be kept with the sources. A line is a class and its
- * methods. A name that no longer exists is ignored.
+ * methods. A name that does not exist is ignored.
  */
 public final class ClassList {
   private static final String CONSTANTS = "@cp";

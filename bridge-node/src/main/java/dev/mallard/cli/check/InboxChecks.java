@@ -109,8 +109,8 @@ record InboxChecks(
   }
 
   /**
-   * Repeats a failed read once. A node's connector does not, because it reads again in its next
-   * poll.
+   * Runs a read, and repeats it once if it fails. The connector does not retry by itself, because a
+   * running node simply reads again in its next poll.
    */
   static <T> T confirmingFailure(ReadLimit.Read<T> read) throws IOException {
     try {

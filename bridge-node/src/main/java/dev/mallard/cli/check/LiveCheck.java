@@ -68,7 +68,7 @@ final class LiveCheck {
     List<Finding> results = new ArrayList<>();
     family.ifPresent(own -> results.addAll(own.checkEndpoints(config.chain())));
     for (HealthCheck check : config.chain().familyConfig().liveChecks()) {
-      // A connector warns with a check that passes and has a remedy.
+      // A connector reports a warning as a check that passes but has a remedy.
       Severity passed = check.remedy().isEmpty() ? Severity.OK : Severity.WARNING;
       Severity severity = check.ok() ? passed : Severity.ERROR;
       results.add(
@@ -128,7 +128,8 @@ final class LiveCheck {
   private List<Finding> contractFacts(List<ChainDescriptor> files) {
     ContractFacts facts = ContractFacts.NONE;
     try {
-      // The second pass opens the TokenBridge that the first has found.
+      // Read twice: the first pass learns the TokenBridge's address, and the second reads that
+      // contract.
       for (int pass = 0; pass < 2 && family.isPresent(); pass++) {
         NodeConfig.Chain own = facts.applyTo(config, files, Map.of()).chain();
         facts = facts.update(NodeChain.requireLocal(own, files).openUnchecked(chains), config);
@@ -159,7 +160,10 @@ final class LiveCheck {
     return results;
   }
 
-  /** An unusable feed is only a warning, because the node delivers messages without it. */
+  /**
+   * Checks that a price feed contract gives a usable value. An unusable feed is only a warning,
+   * because the node delivers messages without it.
+   */
   private Finding priceFeed(String name, BridgeAddress feed, List<ChainDescriptor> files) {
     try {
       Deployment chain = NodeChain.requireLocal(config.chain(), files).openUnchecked(chains);
@@ -327,7 +331,10 @@ final class LiveCheck {
             + (" if they are ok, correct " + texts.configKey("registry")));
   }
 
-  /** Returns the advice for a failed read of a registry, given the advice for a wrong setting. */
+  /**
+   * Returns the advice for a failed read of a StakeRegistry: to wait if its first epoch has not
+   * begun, and otherwise {@code correction}.
+   */
   private static String registryRemedy(IOException failure, String correction) {
     return FailureKind.of(failure) == FailureKind.NO_EPOCH
         ? "wait until the administrators have run `mallard connect`"

@@ -33,7 +33,10 @@ record PeerChecks(PeerProbe probe, SetupStage stage) {
    * @param endpoint empty if the registry entry has no valid host and port
    */
   record Target(String name, RsmId rsm, Optional<BridgeAddress> key, Optional<Endpoint> endpoint) {
-    /** Adds the chain to the name of a contact, which has no key by which to name it. */
+    /**
+     * Adds the peer's chain to a check's title if the peer is known only by a configured address,
+     * and so has no key that names it.
+     */
     Finding complete(Finding row) {
       return key.isEmpty() ? row.about(rsm) : row;
     }

@@ -40,7 +40,8 @@ public record SetupChecks(
   public List<Finding> beforeJoining(BigDecimal fund) throws IOException {
     List<Finding> endpoints = new LiveCheck(config, dependencies, chains).endpoints();
     if (endpoints.stream().anyMatch(Finding::fails)) {
-      // On the wrong chain, the missing contracts are only a consequence.
+      // If an RPC serves the wrong chain, report only that. Other failures, such as missing
+      // contracts, are its consequence.
       List<Finding> wrongChain =
           endpoints.stream().filter(row -> row.fails() && row.is(Code.RPC_CHAIN_ID)).toList();
       return wrongChain.isEmpty() ? endpoints : wrongChain;
@@ -58,7 +59,10 @@ public record SetupChecks(
     return new LiveCheck(config, dependencies, chains, readStage()).run(Optional.of(key));
   }
 
-  /** Fails if a chain is unreachable, or does not have the deployment that its file describes. */
+  /**
+   * Reads which steps of the bridge's set-up are outstanding. It fails if a chain is unreachable,
+   * or does not have the deployment that its file describes.
+   */
   private SetupStage readStage() throws IOException {
     Set<RsmId> withoutEpoch = new HashSet<>();
     Set<RsmId> unconnected = new HashSet<>();
@@ -105,7 +109,8 @@ public record SetupChecks(
   }
 
   /**
-   * A stream opens only after the first epoch has begun, so a final stream implies a final epoch.
+   * Returns whether a chain's first epoch has begun in a finalized block. A stream opens only after
+   * that epoch has begun, so a stream that is open in a finalized block proves it.
    */
   private static boolean hasFinalEpoch(Deployment chain, RsmId other) throws IOException {
     BigInteger epoch = chain.registry().epoch();

@@ -37,7 +37,9 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
         && (kind == FailureKind.NO_EPOCH || kind == FailureKind.NOT_DEPLOYED);
   }
 
-  /** Returns the row for a failing health check of the running node. */
+  /**
+   * Converts a failing health check of the running node into a finding of {@code mallard check}.
+   */
   Finding failingHealth(RsmId local, JsonNode health) {
     return Json.read(health, Health.class)
         .map(check -> row(local, check))
@@ -57,7 +59,10 @@ record SetupStage(boolean isSetup, Set<RsmId> withoutEpoch, Set<RsmId> unconnect
         "node, " + Printable.of(check.title()));
   }
 
-  /** Returns whether a failing health check of the running node only waits for a later step. */
+  /**
+   * Returns whether a health check of the running node fails only because a step of the set-up is
+   * outstanding.
+   */
   private boolean explains(RsmId local, Health check) {
     if (check.is(HealthCode.START_NO_EPOCH, HealthCode.START_NOT_DEPLOYED)) {
       return withoutEpoch.contains(local);

@@ -66,8 +66,8 @@ public final class Diagnosis {
   }
 
   /**
-   * Returns whether a health check is shown as a warning. Overdue messages and endpoints have their
-   * own.
+   * Returns whether a health check is shown as a warning. The checks of overdue messages and RPC
+   * endpoints are not, because more detailed warnings are built for those.
    */
   static boolean isShownAsWarning(Health check) {
     return check.isNotice() && !check.is(HealthCode.OVERDUE, HealthCode.RPC);
@@ -172,7 +172,8 @@ public final class Diagnosis {
             : "From " + chainLabel(stream.source());
     long oldest = overdue.map(OverdueJson::waitedSeconds).or(stream::oldestSeconds).orElse(0L);
     String cause = overdue.map(OverdueJson::summary).orElse(stream.waitsOn());
-    // A node learns of incoming messages only from the source's nodes, which may be down.
+    // Word the incoming case cautiously: a node learns of incoming messages only from the source's
+    // nodes, which may be down.
     String none = isOutgoing ? "no message is pending" : "no pending message has reached this node";
     String idle = isChainRead ? none : "messages that this node has not seen may be pending";
     String waits =

@@ -51,11 +51,14 @@ public final class MessageLifecycle {
           "bundle",
           "epoch");
 
-  /** The fields that a retry changes. */
+  /** The fields that change when a failed message is executed again. */
   private static final List<String> RESULT_FIELDS =
       List.of("outcome", "reason", "deliveryTransaction");
 
-  /** The line that explains a system entry. */
+  /**
+   * The output line that marks an entry as one of the bridge's own messages, rather than an
+   * application's.
+   */
   public static final String SYSTEM_LINE =
       "  a system entry: the bridge's own message, such as a validator set update or a response";
 
@@ -72,7 +75,10 @@ public final class MessageLifecycle {
   private final Map<String, String> fields = new TreeMap<>();
   private final Map<String, JsonNode> values = new TreeMap<>();
 
-  /** The fields that a chain writes in a notation other than hex. */
+  /**
+   * The text of those fields that their chain writes in a notation other than hex, such as Algorand
+   * addresses.
+   */
   private final Map<String, String> display = new TreeMap<>();
 
   private final MessageWaits waits = new MessageWaits();
@@ -87,7 +93,7 @@ public final class MessageLifecycle {
     this.id = id;
   }
 
-  /** A node's report of a stage. */
+  /** A node's report of when a message reached a stage. */
   private record Reached(long millis, String node, Optional<String> clock) {
     boolean isBlockTime() {
       return clock.equals(Optional.of("block"));
@@ -145,7 +151,8 @@ public final class MessageLifecycle {
     if (reports.isEmpty()) {
       return Optional.empty();
     }
-    // A read makes a node ask the other chain's nodes, so a later read usually has the answer.
+    // A request for a message makes the node ask the other chain's nodes for its status. So repeat
+    // the request briefly, because a later response usually has that status.
     while (reports.values().stream().allMatch(MessageLifecycle::isAskingRemote)
         && waiting.pause("")) {
       reports.replaceAll(
@@ -154,7 +161,8 @@ public final class MessageLifecycle {
     MessageLifecycle lifecycle = of(id, reports);
     if (lifecycle.display.containsKey("sourceTransaction")
         && !lifecycle.display.containsKey("sender")) {
-      // The entry holds only a hash of the sending account, whose address is in the transaction.
+      // The entry holds only a hash of the sending account. Fetch the message's details, which take
+      // the address from the source transaction.
       nodes.values().stream()
           .flatMap(node -> node.details(id).stream())
           .findFirst()
@@ -170,16 +178,17 @@ public final class MessageLifecycle {
   }
 
   /**
-   * Merges the nodes' reports. A node that does not know the status may have outdated facts, so it
-   * supplies only the facts that never change if another node knows the status. A node that has
-   * found a divergence overrides the others.
+   * Merges the nodes' reports of a message. If any node knows the message's status, the nodes that
+   * do not may be outdated, and supply only the facts that never change. A node that reports that
+   * the outcome may be a forged message's overrides the others.
    */
   static MessageLifecycle of(String id, Map<String, JsonNode> reports) {
     MessageLifecycle lifecycle = new MessageLifecycle(id);
     boolean isRouted = reports.values().stream().anyMatch(MessageLifecycle::hasRoute);
     boolean hasDiverged =
         reports.values().stream().anyMatch(json -> new ReportedMessage(json).hasDiverged());
-    // A node that does not list a route takes the execution of its transfer for a payment.
+    // Prefer the nodes that know the message's token route. Any other node mistakes the message's
+    // execution for the payment of the transfer.
     Predicate<JsonNode> isInformed =
         json -> hasDiverged ? new ReportedMessage(json).hasDiverged() : !isRouted || hasRoute(json);
     boolean isKnown =
@@ -193,7 +202,8 @@ public final class MessageLifecycle {
 
     reports.forEach((node, json) -> {
       Optional<Unknown> reported = new ReportedMessage(json).gap();
-      // A destination node learns of a response's retry only after the next read.
+      // The source's report of the receipt wins over a destination node's report that the response
+      // failed, because that node learns of a retry only after the next request.
       boolean isSuperseded = isReceiptKnown && json.has("untakenAnswer") && !hasReceipt(json);
       if (isSuperseded || !isInformed.test(json) || (isKnown && reported.isPresent())) {
         lifecycle.addHistory(node, json);
@@ -213,7 +223,10 @@ public final class MessageLifecycle {
     return new ReportedMessage(message).facts().has(MessageStage.RECEIPT);
   }
 
-  /** Takes a transfer's symbol and decimals from the first deployment that lists its token. */
+  /**
+   * Adds the token's symbol and decimals to the transfer's description, from the first {@code
+   * /v1/deployment} response that lists the token.
+   */
   void nameToken(Stream<JsonNode> deployments) {
     JsonNode transfer = values.get("transfer");
     if (transfer != null) {
@@ -286,7 +299,10 @@ public final class MessageLifecycle {
     }
   }
 
-  /** Records that a route has sent the message, although no node lists that route. */
+  /**
+   * Records that a token route has sent the message, although no node knows that route. The nodes
+   * then cannot tell whether the transfer was paid.
+   */
   public void markAsUnlistedRoute() {
     facts =
         facts
@@ -307,7 +323,10 @@ public final class MessageLifecycle {
     return gap.filter(why -> !why.resolvesItself()).isPresent();
   }
 
-  /** Returns whether the source has paid or delayed a refund, so that no claim is needed. */
+  /**
+   * Returns whether the source has already paid the refund, or holds it as a delayed payout, so
+   * that {@code mallard claim} is not needed.
+   */
   public boolean hasRefund() {
     MessageVerdict verdict = verdict();
     return verdict.claim().isPresent()
@@ -332,7 +351,10 @@ public final class MessageLifecycle {
     return gap.isEmpty() && new MessageVerdict(facts, MessageGaps.NONE).isSettled();
   }
 
-  /** A response that needs a retry explains the delay better than another node's wait for it. */
+  /**
+   * Returns whether to show what the nodes say that the message waits for. That is omitted if the
+   * sending contract failed to handle the response, which explains the delay better.
+   */
   private boolean showsWaits() {
     return !isSettled() && untakenAnswer.isEmpty();
   }
@@ -385,7 +407,7 @@ public final class MessageLifecycle {
         + (" source chain. If it does not arrive, run `mallard claim " + id + "`");
   }
 
-  /** Returns the line for a route's transfer that is neither paid nor refunded. */
+  /** Returns the line for a token route's transfer that is neither paid nor refunded. */
   public static String unrequestedRefundLine(String id) {
     return "  refund: a route refunds only on request; run `mallard claim " + id + "`";
   }
@@ -401,7 +423,10 @@ public final class MessageLifecycle {
         + verdict.unknown().map(gap -> " (" + gap.detail() + ")").orElse("");
   }
 
-  /** Returns whether a node observed a stage only after a later one's block, as after an outage. */
+  /**
+   * Returns whether a node observed a stage only after the block of a later stage, as happens after
+   * the node's outage.
+   */
   private boolean wasSeenLate(int stageIndex, Reached reached) {
     return !reached.isBlockTime()
         && stages.entrySet().stream()
@@ -416,7 +441,8 @@ public final class MessageLifecycle {
     lines.add("message " + id + ": " + state());
     MessageVerdict verdict = verdict();
     lines.add(statusLine(verdict));
-    // Only the nodes know whether the result's block is finalized.
+    // Only the nodes know whether the block with the outcome is finalized, so say if none of them
+    // reports that.
     if (verdict.isFinal() && !isReportedFinal) {
       lines.add("  no node reports this result as final yet");
     }

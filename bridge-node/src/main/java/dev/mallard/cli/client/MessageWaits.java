@@ -13,7 +13,10 @@ final class MessageWaits {
 
   private record Report(String text, Cause cause, boolean hasSeenExecution) {}
 
-  /** A wait for display. Reports of the same wait have the same key. */
+  /**
+   * A reason for which a message waits, with its text for display. Reports of the same reason have
+   * the same key.
+   */
   private record Cause(String key, String text) {}
 
   void add(String node, JsonNode message) {
@@ -30,7 +33,8 @@ final class MessageWaits {
     if (wait.has("error") || kind.equals(Wait.Kind.NODE.word())) {
       return new Cause(attributed, attributed);
     }
-    // Nodes name the same submitter differently.
+    // Identify a wait for a delivery by its bundle, because nodes name the same submitter
+    // differently in their texts.
     String key =
         kind.equals(Wait.Kind.SUBMISSION.word()) ? kind + wait.path("bundle").asLong(0) : text;
     return new Cause(key, wait.has("replicas") ? attributed : text);

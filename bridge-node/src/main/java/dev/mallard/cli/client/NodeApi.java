@@ -36,12 +36,16 @@ import tools.jackson.databind.json.JsonMapper;
 public final class NodeApi implements BundleSource {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** Also covers a name's look-up and a new JVM's first TLS handshake. */
+  /**
+   * The timeout for a node on another machine. It also covers the DNS look-up and a new JVM's first
+   * TLS handshake.
+   */
   private static final Duration REMOTE_TIMEOUT = Duration.ofSeconds(20);
 
   /**
-   * How long a request waits for a busy node, which asks for a pause of one second. A node that is
-   * not ready asks for five, and that response is returned at once.
+   * How long a request is retried while a busy node asks for a pause, usually of one second. A node
+   * that is not ready asks for five seconds, which exceeds this limit, so its response is returned
+   * at once.
    */
   private static final Duration THROTTLED_MAX = Duration.ofSeconds(4);
 
@@ -341,7 +345,10 @@ public final class NodeApi implements BundleSource {
         });
   }
 
-  /** Each request has its own throttle, because a node's refusal concerns only one route. */
+  /**
+   * Sends a GET request, and returns the response's body. Each request has its own back-off,
+   * because a node's rate limit concerns only one REST path.
+   */
   private String send(HttpEndpoint endpoint, String path, String accept) throws IOException {
     try {
       byte[] body = endpoint.withHeader("accept", accept).throttled(throttledMax).getOrThrow(path);

@@ -50,8 +50,9 @@ record ReportedMessage(JsonNode json) {
   }
 
   /**
-   * A destination node that shows no delayed payout overrides other nodes' reports of a delay,
-   * because destination nodes are the first to learn that a payout has been released.
+   * Returns whether this node reports the transfer's payout as delayed, cancelled or released. A
+   * destination node that shows no delay counts as reporting a release. That overrides other nodes'
+   * reports of a delay, because destination nodes learn of a release first.
    */
   private Delay delay(boolean isExecutedAtDestination) {
     JsonNode transfer = json.path("transfer");
@@ -64,7 +65,8 @@ record ReportedMessage(JsonNode json) {
     if ("Cancelled".equals(json.at("/error/name").asString(""))) {
       return Delay.CANCELLED;
     }
-    // A route's refund follows a rejection, and not the receipt.
+    // A token route refunds only after the destination has rejected the transfer, whatever the
+    // receipt says. So a refund shows that the payout does not wait any more.
     boolean isRouteRefunded =
         transfer.has("route") && Claim.REFUNDED.word().equals(transfer.path("claim").asString(""));
     return isExecutedAtDestination
@@ -87,7 +89,10 @@ record ReportedMessage(JsonNode json) {
     return gap().filter(why -> why.reason().equals(Unknown.DIVERGED_REASON)).isPresent();
   }
 
-  /** Reads the field {@code unknown} of a message or an error response. */
+  /**
+   * Reads the field {@code unknown} of a message or an error response, which says why the node does
+   * not know the message's status.
+   */
   static Optional<Unknown> unknownIn(JsonNode response) {
     return response
         .optional("unknown")

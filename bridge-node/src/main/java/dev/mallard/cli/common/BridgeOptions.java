@@ -66,7 +66,7 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
 
   /**
    * Returns the EVM chains in the order of their files, and fails if there are fewer than two. It
-   * warns of each chain of another family.
+   * warns of each skipped chain that is not an EVM chain.
    */
   public List<ChainFile> chains() throws IOException {
     List<ChainFile> chains = twoOrMore();
@@ -75,8 +75,8 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
   }
 
   /**
-   * Returns {@link #chains()} for a command whose options name chains, and refuses those of another
-   * family.
+   * Like {@link #chains()}, for a command whose options can name a source and a destination. It
+   * fails if either is not an EVM chain.
    */
   public List<ChainFile> chains(@Nullable Long from, @Nullable Long to) throws IOException {
     requireEvm(from);
@@ -91,7 +91,7 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
         .toList();
   }
 
-  /** Fails if the id is that of a known chain of another family. */
+  /** Fails if the id is that of a known chain that is not an EVM chain. */
   public void requireEvm(@Nullable Long id) throws IOException {
     refuseSkipped(chain -> id != null && chain.id().value() == id);
   }
@@ -158,8 +158,8 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
   /**
    * Reads the chain files given with {@code --chain}, or else those in the folder; the result may
    * be empty. A second file for the same deployment is skipped, because {@code mallard init} copies
-   * chain files; but if its URL has an API token, it replaces a public URL. A second file with
-   * different contracts on the same chain is an error.
+   * chain files. Only its RPC URL is used, if that has an API token and the first file has just a
+   * public URL. A second file with different contracts on the same chain is an error.
    */
   @Override
   public List<ChainDescriptor> findDescriptors() throws IOException {
@@ -256,12 +256,15 @@ public final class BridgeOptions extends CommandSupport implements ChainName.Dir
     return List.of(descriptor(id.stream().source()), descriptor(id.stream().destination()));
   }
 
-  /** Returns the file of a chain that a message ID refers to, and fails if there is none. */
+  /** Returns the file of an EVM chain that a message ID refers to, and fails if there is none. */
   public ChainFile named(RsmId id) throws IOException {
     return at(descriptor(id).id().value()).getFirst();
   }
 
-  /** Returns {@link #named} for a chain of any family. */
+  /**
+   * Returns the file of a chain of any kind that a message ID refers to, and fails if there is
+   * none.
+   */
   public ChainDescriptor descriptor(RsmId id) throws IOException {
     return ChainDescriptor.find(findDescriptors(), id)
         .orElseThrow(() ->

@@ -32,7 +32,10 @@ public final class ChainArguments {
   private final CommandLine command;
   private final Terminal terminal;
 
-  /** The files that the command was given, with their fingerprints before it ran. */
+  /**
+   * The chain files that the command was given, each with its SHA-256 fingerprint from before the
+   * command ran.
+   */
   private final Map<Path, Optional<Fingerprint>> files = new LinkedHashMap<>();
 
   public ChainArguments(CommandLine command, Terminal terminal) {
@@ -110,7 +113,7 @@ public final class ChainArguments {
   private Path file(ArgSpec argument, String text, Path folder) throws IOException {
     if (!ChainFileUrl.isUrl(text)) {
       Path file = new UserPath().convert(text);
-      // Picocli passes on the name of an argument file that it cannot read.
+      // An @FILE argument reaches this point unexpanded if that file cannot be read.
       if (text.startsWith("@") && !Files.exists(file)) {
         throw usageError("the argument file " + file + " cannot be read");
       }

@@ -29,7 +29,7 @@ record ChainFileStore(Path folder) {
         .findFirst();
   }
 
-  /** Returns a regular file's fingerprint, if it is readable. A pipe is left unread. */
+  /** Returns a regular file's SHA-256 fingerprint, if it is readable. A pipe is left unread. */
   static Optional<Fingerprint> fingerprintOf(Path file) {
     try {
       return Files.isRegularFile(file) ? Optional.of(Fingerprint.of(file)) : Optional.empty();
@@ -73,8 +73,9 @@ record ChainFileStore(Path folder) {
   }
 
   /**
-   * Records the fingerprint of a download that has listings. Without it, a listing that a later
-   * download withdraws would pass for an addition by the copy's owner.
+   * Records the fingerprint of a downloaded file that lists token routes or gas pools. Without that
+   * record, a route that a later download omits would look like one that the user had added to the
+   * stored copy.
    */
   private void recordOrigin(RsmId id, Path download) throws IOException {
     if (new ListingFile(download).hasLists()) {
@@ -88,7 +89,10 @@ record ChainFileStore(Path folder) {
     return folder.resolve(".chain-" + id + ".toml.origin");
   }
 
-  /** Returns the stored copy of a download, if its owner has only added to its listings. */
+  /**
+   * Returns the stored copy of a downloaded file, if the two differ only by token routes or gas
+   * pools that the user has added to the copy.
+   */
   private Optional<Path> findExtended(Path download) {
     try {
       RsmId id = idOf(download);

@@ -14,7 +14,7 @@ import picocli.CommandLine.ITypeConverter;
  * before the command runs. A number is always an id.
  */
 public final class ChainName implements ITypeConverter<Long> {
-  /** No chain has this id. */
+  /** The placeholder for a name until it is resolved. No chain has this id. */
   private static final long UNRESOLVED = -1;
 
   /** A mixin that finds the chains of a command that was given no chain file. */

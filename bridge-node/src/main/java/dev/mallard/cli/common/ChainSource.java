@@ -11,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
  * argument to the stored file's path before the command runs.
  */
 public final class ChainSource implements ITypeConverter<Path> {
-  /** The sentence that ends the description of such an argument. */
+  /** The sentence that ends the help text of every argument that uses this converter. */
   public static final String HELP = " A path, or https://HOST/FILE#sha256=HEX.";
 
   private static final Path UNRESOLVED = Path.of("unresolved URL");
@@ -21,7 +21,10 @@ public final class ChainSource implements ITypeConverter<Path> {
     return ChainFileUrl.isUrl(text) ? UNRESOLVED : new UserPath().convert(text);
   }
 
-  /** For a file of a second bridge between the same chains, which is stored in a subfolder. */
+  /**
+   * The converter for the chain file of a second bridge between the same chains. Its download is
+   * stored in a subfolder.
+   */
   public static final class Successor implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {
@@ -29,7 +32,10 @@ public final class ChainSource implements ITypeConverter<Path> {
     }
   }
 
-  /** For a file that the command rewrites. A download would then differ from the published file. */
+  /**
+   * The converter for a chain file that the command rewrites. It refuses a URL, because the
+   * downloaded copy would then differ from the published file.
+   */
   public static final class Rewritten implements ITypeConverter<Path> {
     @Override
     public Path convert(String text) {
@@ -41,7 +47,10 @@ public final class ChainSource implements ITypeConverter<Path> {
     }
   }
 
-  /** For a string argument that may also be something other than a file. */
+  /**
+   * The converter for a string argument that may be a chain file's URL, or something other than a
+   * file.
+   */
   public static final class OrText implements ITypeConverter<String> {
     @Override
     public String convert(String text) {

@@ -14,7 +14,10 @@ public final class CommandChains {
 
   private CommandChains() {}
 
-  /** Gives a command that sends its chains, before it runs. */
+  /**
+   * Sets up the chains of a command that sends transactions, before it runs. They finish the
+   * pending transactions of earlier runs when an account is opened.
+   */
   public static void open(CommandLine command, EarlierRuns earlier) {
     close(command);
     RUNNING.put(command, new Chains(Access.COMMAND, earlier));

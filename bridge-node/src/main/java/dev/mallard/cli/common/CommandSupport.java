@@ -87,7 +87,7 @@ public abstract class CommandSupport {
     return units("--amount", amount, decimals);
   }
 
-  /** Parses another option's amount in the same way. */
+  /** Like {@link #units(String, int)}, for the amount of any option. */
   public final BigInteger units(String option, String amount, int decimals) {
     try {
       BigInteger units = Amounts.units(Amounts.parse(amount), decimals);
@@ -123,7 +123,10 @@ public abstract class CommandSupport {
     }
   }
 
-  /** Returns the channels through which a use case prints text and warnings while it works. */
+  /**
+   * Returns the callbacks through which an operation prints text and warnings, and raises usage
+   * errors, while it works.
+   */
   public Feedback feedback() {
     return new Feedback(this::println, this::warn, this::usageError);
   }

@@ -57,7 +57,10 @@ public final class ConfigOptions extends CommandSupport {
         .or(() -> loadQuietly().map(NodeConfig::dataFolder));
   }
 
-  /** Validates a text that is about to replace the file, except for its chain files. */
+  /**
+   * Validates a text that is about to replace the configuration file. It does not read the chain
+   * files that the text names.
+   */
   public ConfigResult readDraft(String text) {
     return ConfigFile.readDraft(file, text, System.getenv(), flags);
   }

@@ -161,7 +161,7 @@ public record HaltReports(List<StreamFault> faults, List<String> failures, List<
     }
     String reason = Printable.cut(row.path("halted").asString(""), REASON_CHARS_MAX);
     if (!reason.isEmpty()) {
-      // A halt whose cause the node does not state may be a reorg.
+      // If the node does not state the halt's cause, assume a reorg.
       String code = row.path("haltCode").asString(StreamJson.REORG);
       addHalt(node, stream, reason, isSource && code.equals(StreamJson.REORG));
     }

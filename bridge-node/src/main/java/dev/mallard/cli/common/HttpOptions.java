@@ -131,14 +131,17 @@ public final class HttpOptions {
     }
   }
 
-  /** Applies the flags again, because they take precedence over a configuration file. */
+  /**
+   * Applies {@code --proxy} and {@code --headers-file} again after a configuration file was
+   * applied, because the flags take precedence over the file.
+   */
   static void applyFlags(CommandLine command) {
     applyHttpTable(command, Map.of(), System.getenv());
   }
 
   /**
-   * Replaces the process's settings by those of a configuration and of the command's options. If a
-   * file of an option is unusable, it changes nothing.
+   * Replaces the process's certificate authorities, proxy and headers by those of a configuration
+   * and of the command's options. If a file that an option names is unusable, it changes nothing.
    */
   static void replace(CommandLine command, Optional<CaFile> rpcCa, HttpSettings http)
       throws IOException {
@@ -166,7 +169,10 @@ public final class HttpOptions {
     HEADERS_FILE.apply(command, defaults, file -> HeadersFile.read(path(file)).apply());
   }
 
-  /** Returns the flag on the command line that overrides a configuration key's variable, if any. */
+  /**
+   * Returns the given command-line flag, if any, that overrides the HTTP setting with this
+   * environment variable.
+   */
   public static Optional<String> flagOverriding(CommandLine command, String variable) {
     return Stream.of(PROXY, HEADERS_FILE)
         .filter(

@@ -40,7 +40,10 @@ public record TokenChoice(CommandSupport command) {
         : Optional.empty();
   }
 
-  /** Also accepts the notation of the given chain, such as an asset's id. */
+  /**
+   * Like {@link #address(String, String)}, but also accepts the notation of the given chain, such
+   * as an Algorand asset's id.
+   */
   public Optional<BridgeAddress> address(String option, String text, Deployment chain) {
     return chain
         .family()
@@ -54,7 +57,7 @@ public record TokenChoice(CommandSupport command) {
    * Returns the registered token that a text names. No match, or more than one, is a usage error.
    *
    * @param preferred the chain on which an address, an id or {@code native} is looked up first.
-   *     Another chain's native token never stands in for its own.
+   *     With it, {@code native} never matches another chain's native token
    */
   public TokenCatalog.Entry resolve(
       String option, String text, TokenCatalog catalog, Optional<RsmId> preferred)
@@ -142,8 +145,8 @@ public record TokenChoice(CommandSupport command) {
   }
 
   /**
-   * Returns the address of one of the bridge's tokens on a chain. An id is looked up on its own
-   * chain alone, so that it needs no other chain's file or RPC.
+   * Returns the address of one of the bridge's tokens on a chain. An Algorand asset's id is looked
+   * up on that chain alone, so that it needs no other chain's file or RPC.
    */
   public BridgeAddress registeredOn(
       String option, String text, Deployment deployment, List<ChainDescriptor> chains)

@@ -68,7 +68,10 @@ public final class TransactionOptions extends CommandSupport {
 
   /** The options that select the account and its key. */
   public static final class AccountOptions extends CommandSupport {
-    /** The options that each say how the account signs. Only a sending command has the last. */
+    /**
+     * The mutually exclusive options that say how the account signs. Only a command that sends
+     * transactions has {@code --export}.
+     */
     private static final List<String> SOURCES =
         List.of("--key", "--signer", "--wallet", ExportOptions.EXPORT);
 
@@ -153,7 +156,10 @@ public final class TransactionOptions extends CommandSupport {
     }
   }
 
-  /** The option of a command that pays again when it is repeated after its success. */
+  /**
+   * The idempotency key option, for a command that would otherwise pay again when it is repeated
+   * after its success.
+   */
   public static final class Payment {
     public static final String KEY = "--idempotency-key";
 
@@ -182,7 +188,10 @@ public final class TransactionOptions extends CommandSupport {
     return Objects.requireNonNull(executor);
   }
 
-  /** Notes whether the command's payment goes back to its payer, so that a repeat is a new one. */
+  /**
+   * Records whether the command's payment is refunded to its payer. If so, repeating the command
+   * makes a new payment.
+   */
   public void setRefunded(boolean goesBack) {
     isRefunded = goesBack;
   }
@@ -205,8 +214,9 @@ public final class TransactionOptions extends CommandSupport {
   }
 
   /**
-   * Notes that another account must still act, so that the command does not exit with 0. A dry run
-   * changes nothing anyway, and an export is repeated for as long as it reports unfinished work.
+   * Records that another account must still act, so that the command does not exit with 0. This is
+   * ignored in a dry run, which changes nothing anyway. It is also ignored with {@code --export},
+   * because the user repeats that for as long as the exit code reports unfinished work.
    */
   public void markUnfinished() {
     isUnfinished = !dryRun && !isExporting();
@@ -239,7 +249,7 @@ public final class TransactionOptions extends CommandSupport {
     return openKeystore(terminal, key, file).secp256k1();
   }
 
-  /** Opens the account that the options select, for any family. */
+  /** Opens the account that the options select, for any kind of chain. */
   public AccountKey openAccount() throws IOException {
     return openAccount(Optional.empty());
   }
@@ -303,7 +313,8 @@ public final class TransactionOptions extends CommandSupport {
 
   /** Asks a question on the terminal, unless {@code --yes} has answered it. */
   public boolean confirms(String question) throws IOException {
-    // Only the default key needs no confirmation, because it belongs to a test network.
+    // If no option names a signer, the command uses a local test network's default key, which needs
+    // no confirmation.
     if (yes || !account.isChosen()) {
       return true;
     }
@@ -315,7 +326,9 @@ public final class TransactionOptions extends CommandSupport {
         .startsWith("y");
   }
 
-  /** Asks one question in place of all later ones, and returns the answer. */
+  /**
+   * Asks for one confirmation that also covers all later ones of this run, and returns the answer.
+   */
   public boolean confirmsAll(String question) throws IOException {
     yes = confirms(question);
     return yes;

@@ -27,7 +27,10 @@ public final class UserPath implements ITypeConverter<Path> {
     }
   }
 
-  /** Warns of each path argument whose shell syntax is not expanded. A converter cannot print. */
+  /**
+   * Warns of each path argument that contains shell syntax which is not expanded. This is separate
+   * from {@link #convert}, because a converter cannot print.
+   */
   public static void warnOfLiterals(CommandLine command) {
     command.getParseResult().matchedArgs().stream()
         .filter(argument -> List.of(argument.auxiliaryTypes()).contains(Path.class))

@@ -18,8 +18,8 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 
 /**
- * Gives a raw contract call the guard of the command that usually makes it: {@code resume}, {@code
- * role set} or {@code token limit}.
+ * Applies to a raw contract call of {@code mallard council} the safety checks of the command that
+ * usually makes that call: {@code resume}, {@code role set} or {@code token limit}.
  */
 final class CallGuards extends CommandSupport {
   @Mixin private ResumeGuard resumption = new ResumeGuard();
@@ -51,7 +51,10 @@ final class CallGuards extends CommandSupport {
     }
   }
 
-  /** Checks a proposal's call, whose addresses were decoded without their checksums. */
+  /**
+   * Checks the call in a council proposal. An address decoded from it has no EIP-55 checksum, so
+   * this adds the checksum that the check of a new role holder requires.
+   */
   void check(Deployment chain, CouncilCall.Invocation proposed, List<ChainDescriptor> files)
       throws IOException {
     List<String> arguments = proposed.arguments();
@@ -70,7 +73,8 @@ final class CallGuards extends CommandSupport {
       throws IOException {
     String token = arguments.getFirst();
     long remote = Long.parseUnsignedLong(arguments.get(1));
-    // No other id can be that of a connected chain.
+    // Skip an id that cannot be a connected chain's: zero, one beyond the signed range, or this
+    // chain's own.
     if (remote > 0 && remote != chain.id().value()) {
       new ForgeryCheck(openChains(), files)
           .requireSafeLimit(

@@ -4,7 +4,10 @@ import dev.mallard.operations.family.model.recover.RecoveryStep.Action;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The kinds of recovery steps that need a person's decision, because they cannot be undone. */
+/**
+ * The kinds of steps in a recovery from a forgery that need a person's decision, because they
+ * cannot be undone.
+ */
 enum Consent {
   SLASH,
   CANCEL,

@@ -60,7 +60,7 @@ import picocli.CommandLine.Parameters;
 public final class CouncilCommand extends CommandGroup {
   private static final String REFUND_LOST = "refund-lost";
 
-  /** The calls that chains of every family have. */
+  /** The calls that replace a remote validator set, which every kind of chain supports. */
   private static final List<String> REPLACEMENT_CALLS =
       List.of(
           CouncilCall.ANNOUNCE_REPLACEMENT,
@@ -191,7 +191,8 @@ public final class CouncilCommand extends CommandGroup {
       throws IOException {
     List<String> what = withChainId(words, at);
     if (options.isExporting()) {
-      // This finds an exported call that has executed, which the checks of a new call may refuse.
+      // Opening the account detects whether a call that an earlier run exported has executed. That
+      // must come first, because the checks of a new call may refuse it by now.
       var _ = openChains().open(at.descriptor()).as(options.openAccount());
       if (options.executor().hasEnded()) {
         return ExitCode.of(options.executor().ending());
@@ -386,7 +387,10 @@ public final class CouncilCommand extends CommandGroup {
     Plan plan(EvmDeployment chain, CouncilVotes votes, Wallet wallet) throws IOException;
   }
 
-  /** Runs an action; {@code proposal} is the number of the proposal that it may execute. */
+  /**
+   * Plans and sends one validator's transactions in the council, and returns the exit code. {@code
+   * proposal} is the number of the proposal that they may execute.
+   */
   private int runAction(
       ChainSelection at, TransactionOptions options, OptionalLong proposal, CouncilAction action)
       throws IOException {

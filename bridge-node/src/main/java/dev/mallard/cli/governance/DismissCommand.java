@@ -24,7 +24,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code mallard recover dismiss}: ends a watcher's proof of a forgery without a rewind. */
+/**
+ * {@code mallard recover dismiss}: marks a watcher's proof of a forgery as dismissed, so that it
+ * stops counting although the Inbox was not rewound.
+ */
 @Command(
     name = "dismiss",
     description = "Dismiss a watcher's proof of a forgery, such as one that a faulty RPC caused.",
@@ -110,7 +113,8 @@ public final class DismissCommand extends BaseCommand {
     StreamId stream = new StreamId(source.id(), destination.id());
     List<Found> found = new ArrayList<>();
     for (DataFolder folder : evidence.covering(source, destination, bridge.descriptors())) {
-      // A chain without proofs need not be reachable.
+      // Open the destination only if the folder has evidence for this stream, so that other chains
+      // need not be reachable.
       if (!folder.evidence(stream).isEmpty()) {
         folder
             .standing(source.id(), openChains().open(destination))

@@ -34,8 +34,9 @@ public final class EvidenceOptions {
   }
 
   /**
-   * Returns a stream's proofs that are neither dismissed nor ended by a completed rewind, oldest
-   * first. It sends requests only to the destination.
+   * Returns the watchers' proofs of forgery for a stream, oldest first. It omits those that an
+   * operator has dismissed, or that a completed rewind of the Inbox has ended. It sends requests
+   * only to the destination.
    *
    * @param known all chains of the command, whose other connections may have watchers too
    * @throws IOException if a folder is missing, is damaged or belongs to another bridge
@@ -61,7 +62,7 @@ public final class EvidenceOptions {
     }
   }
 
-  /** Returns the folders of the connection between two chains. */
+  /** Returns the data folders of those watchers that watch both given chains. */
   List<DataFolder> covering(
       ChainDescriptor first, ChainDescriptor second, List<ChainDescriptor> known)
       throws IOException {

@@ -121,7 +121,8 @@ final class PauseOptions extends CommandSupport {
         fail(file.label() + ": " + failure.getMessage());
       }
     }
-    // A file has ended this account's pauses, so only those of other guardians are left.
+    // An exported transaction has already ended this account's pauses. That counts as success, even
+    // if the only pauses left are other guardians'.
     isAnyGuarded |= !pauses && options.executor().hasExecutedExport();
     boolean lacksRole = hasOtherGuardian && (at != null || !isAnyGuarded);
     if (hasFailed || lacksRole) {
@@ -202,7 +203,10 @@ final class PauseOptions extends CommandSupport {
     }
   }
 
-  /** Reports and returns the pauses that must not end. Those for one remote chain stay together. */
+  /**
+   * Returns the pauses that must not end because they may hold back a forgery, and prints why. The
+   * pauses for one remote chain are refused or allowed together.
+   */
   private List<PauseSwitch> refused(Deployment chain, List<PauseSwitch> ending) {
     List<PauseSwitch> refused = new ArrayList<>();
     for (BigInteger remote : ending.stream().map(PauseSwitch::remote).distinct().toList()) {
@@ -219,8 +223,8 @@ final class PauseOptions extends CommandSupport {
   }
 
   /**
-   * Warns of the payouts that the end of a pause sets free. It reads only the paying chain, and a
-   * failure to list them does not keep the guardian from resuming.
+   * Warns of the delayed payouts that can be released once a pause ends. It reads only the paying
+   * chain, and a failure to list them does not keep the guardian from resuming.
    */
   private void warnOfPayouts(ChainDescriptor file, List<PauseSwitch> resumed) {
     if (resumed.isEmpty()) {

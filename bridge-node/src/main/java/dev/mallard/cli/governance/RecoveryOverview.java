@@ -14,7 +14,7 @@ final class RecoveryOverview {
   private final List<RouteAttention> tokenRoutes = new ArrayList<>();
 
   /**
-   * Adds a stream, and reads its token routes.
+   * Adds a stream's status, and reads the token routes that need action because of that stream.
    *
    * @param text receives the lines about the stream; without it, the requests that only the text
    *     needs are not made
@@ -35,7 +35,7 @@ final class RecoveryOverview {
   /**
    * Returns the report, which fails while a stream has steps left or a token route is unsafe.
    *
-   * @param skipped the chains of other families, which were left out
+   * @param skipped the non-EVM chains, which were left out
    */
   Report report(List<RsmId> skipped) {
     boolean isRecovered = streams.stream().allMatch(StreamStatus::isHealthy);

@@ -35,14 +35,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Takes the due steps of recoveries with one key, until none is left for it. A failure of one step
- * or stream does not keep it from the others.
+ * One pass of {@code mallard recover run} over the streams. It takes the due steps of their
+ * recoveries from a forgery, until none is left that its key can take. A failure of one step or
+ * stream does not keep it from the others.
  */
 final class RecoveryRound {
   static final String PROLONGING_KEY =
       ": it must have funds there, and be the administrator's or a council member's";
 
-  /** Bounds the round, because forgers can keep adding payouts to cancel. */
+  /**
+   * Bounds how often a stream is read again for further steps, because the forging validators can
+   * keep adding payouts to cancel.
+   */
   private static final int PASSES_MAX = 20;
 
   /** How many cancellations the user sees and confirms at a time. */
@@ -56,13 +60,19 @@ final class RecoveryRound {
 
   private final List<RouteAttention> tokenRoutes = new ArrayList<>();
 
-  /** A step that is unchanged after its attempt is not taken again, in case the RPC lags. */
+  /**
+   * The steps that were already attempted. One that the chain still shows as open is not taken
+   * again, because the RPC may lag.
+   */
   private final Set<RecoveryStep> attempted = new HashSet<>();
 
   /** The kinds of steps that the user has declined, or that this key must leave to others. */
   private final Set<Kind> skipped = new HashSet<>();
 
-  /** The chains on which a pending transaction would delay any later one. */
+  /**
+   * The chains on which this account has a stuck transaction. Later ones would only queue behind
+   * it, so their steps are skipped.
+   */
   private final Set<RsmId> blocked = new HashSet<>();
 
   private final Set<String> notes = new LinkedHashSet<>();
@@ -74,7 +84,7 @@ final class RecoveryRound {
    * What the user has allowed.
    *
    * @param nodes supply the bundles of the reverse stream
-   * @param consents the steps that the user has confirmed, or will be asked to confirm
+   * @param consents the irreversible steps that the user has confirmed, or will be asked to confirm
    */
   record Permissions(
       AccountKey key,
@@ -104,14 +114,14 @@ final class RecoveryRound {
     this.permissions = permissions;
   }
 
-  /** Returns the streams that could be read, as they are after this round. */
+  /** Returns the status of each stream that could be read, after all steps were taken. */
   List<StreamStatus> statuses() {
     return statuses;
   }
 
   /**
-   * Returns the token routes that need their issuers. Of protective rounds, only the last reads
-   * them.
+   * Returns the token routes whose issuers must act. With {@code --wait}, they are read only once
+   * all recoveries are finished.
    */
   List<RouteAttention> tokenRoutes() {
     return tokenRoutes;
@@ -140,7 +150,10 @@ final class RecoveryRound {
     return hasUnfinishedPlan;
   }
 
-  /** Returns whether a step waits in a file, which has ended the round. */
+  /**
+   * Returns whether a step's transactions were exported to a file for signing, after which no
+   * further step is taken.
+   */
   boolean hasExported() {
     return executor.exportedFile().isPresent();
   }
@@ -164,13 +177,17 @@ final class RecoveryRound {
     if (permissions.isProtectiveOnly()) {
       statuses.forEach(this::keepPaused);
     }
-    // Forgers can make this read long, so it must not delay a protective round's successor.
+    // An attacker can make reading the token routes slow. With --wait that must not delay the next
+    // prolongation of a pause, so they are read only at the end.
     if (!permissions.isProtectiveOnly() || isFinished()) {
       statuses.forEach(status -> tokenRoutes.addAll(status.tokenRoutes()));
     }
   }
 
-  /** The first exported step ends the command, so the user must learn of these steps before it. */
+  /**
+   * With {@code --export}, warns of the steps that any account can take, and skips them. This comes
+   * first, because the first exported step ends the command.
+   */
   private void skipStepsOfAnyAccount(Route route) {
     try {
       StreamStatus.read(chains, route, permissions.evidence()).stream()
@@ -182,7 +199,10 @@ final class RecoveryRound {
     }
   }
 
-  /** A Safe signs only for its roles, and may not exist on the other chain. */
+  /**
+   * Skips a step that any account can take, because a Safe should sign only the steps that need its
+   * roles, and may not exist on the other chain.
+   */
   private void skipInExport(RecoveryStep step) {
     skip(
         step,
@@ -191,8 +211,9 @@ final class RecoveryRound {
   }
 
   /**
-   * Forgers can make the chains agree by sending what they have delivered early. So an unattended
-   * round keeps a pause that has no visible reason, and leaves its end to the guardian.
+   * Prolongs a pause even though the two chains show no forgery. Validators who have delivered
+   * entries early can make the chains agree by sending those entries later. An unattended run
+   * therefore keeps the pause, and leaves its end to the guardian.
    */
   private void keepPaused(StreamStatus status) {
     Route route = status.route();
@@ -200,7 +221,8 @@ final class RecoveryRound {
     if (!status.isPaused() || !facts.acceptsDeliveries() || facts.history().isForged()) {
       return;
     }
-    // The pause may be for the opposite stream's refunds, and that recovery's steps let it run out.
+    // If the opposite stream is forged, this pause may be holding back the refunds that its forgery
+    // causes. That stream's recovery steps then decide when the pause may run out.
     boolean isOppositeForged =
         statuses.stream()
             .filter(one -> one.route().joinsSameChains(route))
@@ -218,7 +240,10 @@ final class RecoveryRound {
     }
   }
 
-  /** Opening the account finishes an interrupted run's transactions, which change the facts. */
+  /**
+   * Finishes the pending transactions of an interrupted run, by opening the account. This precedes
+   * reading the chain, because those transactions change its state.
+   */
   private void finishEarlierRuns(ChainFile file) {
     try {
       StepPlanner _ = planner(file);
@@ -243,7 +268,10 @@ final class RecoveryRound {
     return Optional.empty();
   }
 
-  /** Prolongs a chain's pause for a remote chain, if one is running, without any comparison. */
+  /**
+   * Prolongs a chain's running pause of the payouts from a remote chain, if it has one. It reads
+   * only that chain, and does not check for a forgery.
+   */
   void takePrecautions(ChainFile file, RsmId remote) {
     try {
       for (int pass = 0; pass < PASSES_MAX && !hasExported(); pass++) {
@@ -290,7 +318,10 @@ final class RecoveryRound {
     }
   }
 
-  /** An operator who runs this unattended must not rely on a key that has no say. */
+  /**
+   * Warns if an unattended run must prolong a pause with a key that cannot do so, so that the
+   * operator does not rely on it.
+   */
   private void noteMissingRole(List<RecoveryStep> steps, ChainFile file) {
     Kind prolongation = new Kind(Action.PROLONG, file.id());
     if (permissions.isProtectiveOnly()
@@ -396,7 +427,10 @@ final class RecoveryRound {
     options.warn(name(step) + " was left out: " + reason);
   }
 
-  /** The cause may be unchecked, because decoders report a malformed response that way. */
+  /**
+   * Prints a failure as a warning, and marks the run as failed. The cause may be an unchecked
+   * exception, because decoders report a malformed response that way.
+   */
   private void fail(String problem, Exception cause) {
     hasFailed = true;
     options.warn(problem + ": " + Objects.requireNonNullElse(cause.getMessage(), cause.toString()));

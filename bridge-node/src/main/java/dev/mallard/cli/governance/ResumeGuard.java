@@ -73,12 +73,16 @@ public final class ResumeGuard extends CommandSupport {
     if (parts.contains(Part.TOKEN_BRIDGE)) {
       new Check(chain, source, Target.TOKEN_BRIDGE, files).run(Optional.empty());
     } else if (parts.contains(Part.INBOX) && !chain.pause(Part.TOKEN_BRIDGE, remote).isActive()) {
-      // An Inbox's pause holds back payouts only while the TokenBridge has no pause of its own.
+      // Resuming the Inbox needs the check only if the TokenBridge is not paused, because that
+      // pause would hold back the payouts anyway.
       new Check(chain, source, Target.INBOX, files).run(Optional.empty());
     }
   }
 
-  /** Fails unless a gas pool may pay for a remote chain's messages again. */
+  /**
+   * Fails unless it is safe for a gas pool, which sells the native token to recipients, to resume
+   * paying for a remote chain's messages.
+   */
   public void checkApplication(
       Deployment chain, RsmId remote, List<? extends ChainDescriptor> files) throws IOException {
     new Check(chain, remote, Target.APPLICATION, List.copyOf(files)).run(Optional.empty());
@@ -91,7 +95,7 @@ public final class ResumeGuard extends CommandSupport {
     new Check(chain, remote, Target.APPLICATION, List.copyOf(files)).run(Optional.of(route));
   }
 
-  /** The check of one stream. */
+  /** Checks one incoming stream for a forgery before its pause ends. */
   private final class Check {
     private final Deployment chain;
     private final RsmId remote;
@@ -112,7 +116,8 @@ public final class ResumeGuard extends CommandSupport {
       if (!chain.inbox().stream(remote).isConnected()) {
         return;
       }
-      // Without the source's chain file, only the destination's Inbox identifies a folder's bridge.
+      // Without the source's chain file, match the watchers' folders by the destination's Inbox
+      // alone.
       List<DataFolder> folders =
           evidence.covering(source.orElse(chain.file()), chain.file(), files);
       Containment containment = new Containment(chain, remote, openSource(), unchecked::add);
@@ -136,7 +141,8 @@ public final class ResumeGuard extends CommandSupport {
         onForgery(remote, chain.id(), reasons);
         return;
       }
-      // The Inbox must resume before these refunds can be delivered and cancelled.
+      // Refunds that a forgery in the opposite stream has caused block only the TokenBridge's
+      // resumption. The Inbox must resume first, so that they can be delivered and cancelled.
       Optional<String> refunds =
           target == Target.TOKEN_BRIDGE ? containment.provokedRefunds() : Optional.empty();
       if (refunds.isPresent()) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
  * show their signatures exactly as they show a forgery. Only a node of their chain sees the reorg.
  */
 final class SlashGuard extends CommandSupport {
-  /** The code that accepts the risk of slashing honest signers. */
+  /** The {@code --accept} code with which the user accepts the risk of slashing honest signers. */
   private static final String REORG = "reorg";
 
   @Mixin private AcceptOption risks = new AcceptOption();

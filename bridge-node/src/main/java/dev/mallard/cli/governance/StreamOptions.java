@@ -28,12 +28,13 @@ final class StreamOptions {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
 
   /**
-   * Two EVM chains, which need not be connected.
+   * A direction from one EVM chain to another, which need not be connected. It is not a token
+   * route.
    *
    * @param known the files of all chains that the command has found
    */
   record Route(ChainFile source, ChainFile destination, List<ChainDescriptor> known) {
-    /** Returns whether another route is this one, or its opposite. */
+    /** Returns whether another direction is between the same two chains, either way. */
     boolean joinsSameChains(Route other) {
       return Set.of(source.id(), destination.id())
           .equals(Set.of(other.source.id(), other.destination.id()));
@@ -44,7 +45,9 @@ final class StreamOptions {
     }
   }
 
-  /** Returns the selected routes, without a request to a chain. */
+  /**
+   * Returns the selected pairs of a source and a destination chain, without a request to a chain.
+   */
   List<Route> routes() throws IOException {
     Long only = from;
     List<ChainFile> chains = bridge.chains(only, null);
@@ -60,7 +63,7 @@ final class StreamOptions {
     return routes;
   }
 
-  /** Returns the error for routes of which none is connected. */
+  /** Returns the error to throw if none of the selected pairs of chains is connected. */
   IOException notConnected() {
     Long only = from;
     return new IOException(
@@ -69,7 +72,7 @@ final class StreamOptions {
             : "none of these chains receives from " + chainLabel(only));
   }
 
-  /** Returns the chains of other families, which the commands leave out. */
+  /** Returns the non-EVM chains, which the commands leave out. */
   List<RsmId> skipped() throws IOException {
     return bridge.skipped().stream().map(ChainDescriptor::id).toList();
   }

@@ -20,7 +20,10 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** One reading of a stream's recovery, with the steps that follow from it. */
+/**
+ * The state of a stream's recovery from a forgery as read from both chains, with the steps that
+ * remain.
+ */
 record StreamStatus(
     Route route, FactsReader reader, RecoveryFacts facts, List<RecoveryStep> steps) {
 
@@ -31,7 +34,10 @@ record StreamStatus(
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RsmId> skippedChains,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RouteAttention> routes) {}
 
-  /** Reads a route's stream, or returns empty if its chains are not connected. */
+  /**
+   * Reads the status of the stream from one chain to another, or returns empty if they are not
+   * connected.
+   */
   static Optional<StreamStatus> read(Chains chains, Route route, EvidenceOptions evidence)
       throws IOException {
     EvmDeployment destination = EvmDeployment.in(chains, route.destination());
@@ -57,7 +63,7 @@ record StreamStatus(
     return facts.destination().payouts().isPaused();
   }
 
-  /** Reads the token routes that need their issuers. */
+  /** Reads the token routes between the two chains whose issuers must act. */
   List<RouteAttention> tokenRoutes() {
     return RouteAttention.find(reader.from(), reader.to(), facts.history().isForged());
   }

@@ -10,7 +10,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Runs work whose time and memory a hostile chain can choose, so that the caller can go on. */
+/**
+ * Runs work under a time limit, and turns any of its errors into an exception. The caller can thus
+ * go on even if a hostile chain makes the work take too much time or memory.
+ */
 record TimeLimit(Duration limit) {
   /**
    * Runs the work on a thread of its own, and interrupts that once the limit has passed.

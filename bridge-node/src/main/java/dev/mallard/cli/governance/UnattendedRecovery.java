@@ -19,9 +19,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Repeats the protective steps of recoveries for weeks, as {@code recover run --wait} does. */
+/**
+ * Implements {@code recover run --wait}: for as long as a recovery from a forgery lasts, which can
+ * be weeks, it keeps prolonging pauses and delivering the reverse stream.
+ */
 final class UnattendedRecovery {
-  /** A pause is prolonged days before its end, so several rounds can take this long. */
+  /**
+   * The time limit of one pass over all streams. A pause is prolonged days before its end, so it
+   * survives several passes that take this long.
+   */
   private static final TimeLimit ROUND = new TimeLimit(Duration.ofHours(6));
 
   private static final TimeLimit PRECAUTION = new TimeLimit(Duration.ofHours(1));
@@ -49,7 +55,10 @@ final class UnattendedRecovery {
         && isUseless.get();
   }
 
-  /** Returns the first round in which no stream needs a recovery, and none is paused. */
+  /**
+   * Repeats the protective steps until no stream needs a recovery and none is paused, and returns
+   * that last pass.
+   */
   RecoveryRound run(List<Route> routes) throws InterruptedException {
     while (true) {
       Optional<RecoveryRound> round = attempt(ROUND, one -> one.run(routes));
@@ -71,7 +80,10 @@ final class UnattendedRecovery {
     attempt(PRECAUTION, round -> round.takePrecautions(chain, remote.id())).ifPresent(this::report);
   }
 
-  /** Opens the chains again for each round, because nonces, fees and endpoints change in weeks. */
+  /**
+   * Runs one pass under a time limit, and returns empty if it was abandoned. Each pass opens the
+   * chains again, because nonces, fees and endpoints change over the weeks.
+   */
   private Optional<RecoveryRound> attempt(TimeLimit limit, Consumer<RecoveryRound> work)
       throws InterruptedException {
     Executor executor = options.executor().newRound();
@@ -79,7 +91,8 @@ final class UnattendedRecovery {
       RecoveryRound round = new RecoveryRound(chains, executor, options, permissions);
       return Optional.of(
           limit.call(() -> {
-            // The round's own thread closes it, because an abandoned round may still be sending.
+            // The worker thread closes the executor itself, because a pass that has timed out may
+            // still be sending.
             try (executor) {
               work.accept(round);
               if (!round.hasUnfinishedPlan()) {

@@ -15,12 +15,15 @@ public final class AcceptOption {
           "Go on despite the one risk whose code a refusal has printed. Repeat it for each risk; --yes accepts none.")
   private List<String> codes = List.of();
 
-  /** Returns whether the user has named a risk. */
+  /** Returns whether the user has accepted the risk with this code. */
   public boolean accepts(String code) {
     return codes.contains(code);
   }
 
-  /** Returns the accepted risks, whose reviews print to {@code out}. */
+  /**
+   * Returns the risks that the user has accepted. They print the findings that they review to
+   * {@code out}.
+   */
   public AcceptedRisks risks(PrintWriter out) {
     return new AcceptedRisks(codes, out::println);
   }

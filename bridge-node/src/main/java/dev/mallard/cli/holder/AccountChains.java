@@ -48,7 +48,7 @@ final class AccountChains extends CommandSupport implements AutoCloseable {
 
   /** Connects to all named chains. The caller must close this object, also after a failure. */
   List<Chain> connect() throws IOException {
-    // With several URLs, the token would also be sent to nodes that must not learn it.
+    // With several URLs, the API token would also be sent to chain nodes that must not learn it.
     require(!token.isGiven() || rpcs.size() == 1, "--rpc-token-file requires exactly one --rpc");
     for (Path path : files) {
       ChainDescriptor file = Families.read(path);

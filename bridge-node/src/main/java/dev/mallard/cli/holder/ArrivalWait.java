@@ -33,7 +33,7 @@ final class ArrivalWait {
   private final int timeoutSeconds;
   private final AcceptOption accepted;
 
-  /** Learns whether the awaited transfer goes back to its sender. */
+  /** Is told whether the awaited transfer is refunded to its sender automatically. */
   private final Consumer<Boolean> setRefunded;
 
   private final PrintWriter out;
@@ -92,14 +92,15 @@ final class ArrivalWait {
 
   /**
    * Waits until a final block has delivered the transfer, or the timeout expires. It waits for a
-   * delayed payout only if a route's verifier decides on it, because other delays can take days. If
-   * a chain's RPC endpoint is unreachable, it retries until the timeout, because the bridge
-   * delivers the transfer regardless.
+   * delayed payout only if that needs the confirmation of a token route's verifier, because other
+   * delays can take days. If a chain's RPC endpoint is unreachable, it retries until the timeout,
+   * because the bridge delivers the transfer regardless.
    *
    * @param chains the source and the destination, in that order
    */
   Result await(List<ChainDescriptor> chains, MessageId id, boolean isRouted) {
-    // A refunded purchase of gas says nothing about the transfer that follows it.
+    // Reset the flag, which an earlier wait for a purchase of gas may have set. That purchase's
+    // refund says nothing about this transfer.
     setRefunded.accept(false);
     String inFlight = "waiting for " + chains.getLast().label() + " to execute it";
     String status;
@@ -117,7 +118,8 @@ final class ArrivalWait {
         }
         if (arrival instanceof Lookup.Found<Arrival>(Arrival found)) {
           status = "delivered; waiting until " + chains.getLast().label() + " finalizes the block";
-          // A reorg may have moved the delivery before its height became final.
+          // Read the delivery again once its height is final, because a reorg may have moved it
+          // before that.
           if (history.isFinal(found.mark().block())
               && history.arrival(id, Optional.of(found.mark().at())).equals(arrival)) {
             return reportArrival(chains, id, found, isRouted);
@@ -143,7 +145,10 @@ final class ArrivalWait {
     return Result.IN_FLIGHT;
   }
 
-  /** Returns the time near which a destination without a log index must search. */
+  /**
+   * Returns when the source sent the message. A destination without a log index searches for the
+   * delivery near that time.
+   */
   private Optional<Instant> departureTime(ChainDescriptor source, MessageId id) throws IOException {
     return opened
         .open(source)
@@ -253,7 +258,8 @@ final class ArrivalWait {
         out.println(
             (isRouted ? "  the recipient was not paid" : "  it will be refunded")
                 + (arrival.reason().isEmpty() ? "" : ": " + arrival.reason()));
-        // The Inbox gives a refund a fixed amount of gas, and keeps one that needs more.
+        // Even an automatic refund can fail: the Inbox gives it a fixed amount of gas, and stores
+        // one that needs more for a retry.
         out.println(
             (isRouted ? "To get a refund" : "If the refund does not come")
                 + ":  mallard claim "

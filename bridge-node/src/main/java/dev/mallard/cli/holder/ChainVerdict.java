@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Turns what a command has read from the chains into the facts and gaps of a {@link
- * MessageVerdict}.
+ * Derives a message's status, a {@link MessageVerdict}, from what a command has read or failed to
+ * read on the two chains.
  */
 final class ChainVerdict {
   private static final Unknown REFUND_UNREAD =
@@ -25,7 +25,7 @@ final class ChainVerdict {
 
   private ChainVerdict() {}
 
-  /** Returns the verdict on a transfer that has just been delivered, before any refund. */
+  /** Returns the status of a transfer that has just been delivered, before any refund. */
   static MessageVerdict ofArrival(Arrival arrival, Optional<PayoutStatus> payout) {
     Optional<Unknown> gap =
         payout
@@ -41,9 +41,10 @@ final class ChainVerdict {
         facts.with(Flag.PAYOUT_UNSEEN, gap.isPresent()), new MessageGaps(Optional.empty(), gap));
   }
 
-  /** Returns the verdict on a message whose two chains were read. */
+  /** Returns the status of a message whose source and destination chains were read. */
   static MessageVerdict of(Lookup<Arrival> arrival, TransferTrace.Fields tokens) {
-    // Only an executed transfer has a payout, even if the block of its delivery is pruned.
+    // Only an executed transfer has a payout. So a payout shows the outcome even if the block of
+    // the delivery is pruned.
     Optional<Outcome> outcome =
         arrival.found().map(Arrival::outcome).or(() -> tokens.payout().map(_ -> Outcome.EXECUTED));
     Optional<Unknown> error =

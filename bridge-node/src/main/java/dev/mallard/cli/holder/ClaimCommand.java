@@ -121,13 +121,19 @@ public final class ClaimCommand extends BaseCommand {
     return code;
   }
 
-  /** A step that needs unusually much gas is left for the user to name, and is no failure. */
+  /**
+   * Returns the exit code for one refund or payout. One that was skipped because it needs unusually
+   * much gas is no failure: the user can claim it by its ID.
+   */
   private static int exitCode(Optional<Execution> end) {
     return end.map(one -> one instanceof Execution.Skipped ? ExitCode.OK : ExitCode.of(one))
         .orElse(ExitCode.FAILED);
   }
 
-  /** Reports a failure that does not block the account, and returns empty for it. */
+  /**
+   * Sends the transactions for one refund or payout. After a failure it prints the error and
+   * returns empty, unless a pending transaction blocks the account, in which case it throws.
+   */
   private Optional<Execution> execute(Claimable.Due due) throws IOException {
     try {
       Execution end = options.executor().execute(due.plan());

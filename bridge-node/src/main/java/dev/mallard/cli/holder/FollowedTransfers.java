@@ -17,12 +17,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The transfers and purchases of gas that {@code mallard transfer --follow} names, and their
- * source.
+ * The transfers and purchases of gas that one transaction has sent, and their source chain, as
+ * {@code mallard transfer --follow} finds them.
  */
 record FollowedTransfers(
     ChainDescriptor source, List<SentTransfer> transfers, List<SentTransfer> gasPurchases) {
-  /** Signals that a key's transfer was sent, and that its message ID cannot be read. */
+  /**
+   * Signals that an earlier run has sent the transfer, but that its message ID cannot be read
+   * because the chain node has pruned the transaction's receipt.
+   */
   static final class PrunedException extends IOException {
     PrunedException(String transaction, IOException cause) {
       super(
@@ -64,7 +67,10 @@ record FollowedTransfers(
     return Optional.of(found);
   }
 
-  /** Asks each chain in turn. It reports that none has a reference only if all could be read. */
+  /**
+   * Searches each chain in turn for a transaction, given the ids under which it may have been
+   * mined. It reports the transaction as missing only if all chains could be read.
+   */
   static FollowedTransfers find(
       Chains chains, List<ChainDescriptor> sources, List<String> references) throws IOException {
     List<IOException> failures = new ArrayList<>();

@@ -18,15 +18,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A holder's request to buy a recipient gas from a listed pool.
+ * A request to buy the destination's native token for a transfer's recipient, from a gas pool that
+ * the chain file lists.
  *
- * @param amount in the destination's wei; empty for the quote's offer
+ * @param amount in the destination's wei; empty to buy the amount that the transfer's quote offers
  */
 record GasOrder(Optional<BigInteger> amount) {
-  /** The stored label of the purchase's step. */
+  /** The label under which the executor records the purchase's transaction. */
   static final String LABEL = "gas";
 
-  /** Returns the messages that an earlier run of this payment has bought, if it has. */
+  /**
+   * Returns the purchases of gas that an earlier run of this command has sent, or empty if it has
+   * sent none.
+   */
   static Optional<List<SentTransfer>> ofEarlierRun(Deployment source, AccountHistory payer)
       throws IOException {
     Optional<TransactionRecord> bought = payer.executed(LABEL);
@@ -35,14 +39,16 @@ record GasOrder(Optional<BigInteger> amount) {
         : Optional.of(source.history().gasPurchases(bought.get().id()));
   }
 
-  /** Asks the pools for the named amount. */
+  /** Asks the gas pools for their price for {@code amount}, which must be present. */
   GasQuote quote(Deployment source, Deployment destination, AccountAddress recipient)
       throws IOException {
     return GasQuote.read(
         source, destination, amount.orElseThrow(), Optional.of(recipient.address()));
   }
 
-  /** Returns the fatal warning of an order that no pool can fill. */
+  /**
+   * Returns the finding that refuses the transfer because no gas pool can sell the requested gas.
+   */
   static Finding unavailable(List<String> obstacles) {
     return QuoteCode.GAS_UNAVAILABLE.error(
         "No gas can be bought"
@@ -53,7 +59,7 @@ record GasOrder(Optional<BigInteger> amount) {
         "`mallard token list` shows the gas pools.");
   }
 
-  /** Reports an offer, and returns the call that accepts it. */
+  /** Prints and records a gas pool's offer, and returns the contract call that buys it. */
   static ContractCall accept(
       Quote.GasOffer offer,
       Deployment source,

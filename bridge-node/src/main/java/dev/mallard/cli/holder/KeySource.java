@@ -110,7 +110,8 @@ final class KeySource extends CommandSupport {
           .orElseThrow(() -> notDerived(wanted));
     }
     Ed25519Key first = keys.findFirst().orElseThrow();
-    // A Ledger's phrase, and sometimes 25 words with one missing, also derive ARC-52 accounts.
+    // A 24-word phrase needs --address as a check. A Ledger's phrase, and sometimes 25 words with
+    // one missing, also derive valid ARC-52 accounts, but not the user's.
     require(
         first.hasSeed(),
         "24 words derive many accounts: add --address with the address that your wallet shows. If"
@@ -140,8 +141,8 @@ final class KeySource extends CommandSupport {
   }
 
   /**
-   * Reads on while words are missing, also past blank lines, or the rest of a paste would reach the
-   * shell.
+   * Prompts for a mnemonic, and keeps reading lines, even blank ones, while words are missing. The
+   * rest of a pasted phrase would otherwise reach the shell.
    */
   private static String askMnemonic(Terminal terminal) throws IOException {
     StringBuilder text =

@@ -39,7 +39,7 @@ record MessageLookup(
     Chains chains,
     ReadLimit.Read<List<ChainDescriptor>> files,
     Consumer<String> warnings) {
-  /** Keeps a node from flooding the terminal. */
+  /** The longest line that is printed, so that a node's response cannot flood the terminal. */
   private static final int LINE_CHARS_MAX = 10_000;
 
   /**
@@ -56,7 +56,7 @@ record MessageLookup(
       @JsonUnwrapped Settlement settlement) {}
 
   record Missing(Optional<Unknown> unknown) {
-    /** A missing message has that reason only if the node does not serve its stream. */
+    /** Returns whether the node that lacks the message serves its stream at all. */
     private boolean isServed() {
       return unknown.filter(gap -> gap.reason().equals(Unknown.NOT_SERVED.reason())).isEmpty();
     }
@@ -65,7 +65,8 @@ record MessageLookup(
   /**
    * Looks the message up. The report fails if it is not found.
    *
-   * @param hidesForgery whether a message of a stream that may have diverged counts as not found
+   * @param hidesForgery whether the message counts as not found if the destination may have
+   *     executed a forged entry in its place
    */
   Report read(boolean hidesForgery) throws IOException {
     Optional<Unknown> own =
@@ -96,7 +97,7 @@ record MessageLookup(
       return traced.isPresent() ? traced.get() : fromNodes(reported.get());
     }
     List<Missing> responses = whyMissing();
-    // A node that does not serve the stream counts only if no other node does.
+    // Prefer the reasons of nodes that serve the message's stream, if there are any.
     List<Missing> serving = responses.stream().filter(Missing::isServed).toList();
     Optional<Unknown> gap =
         (serving.isEmpty() ? responses : serving)
@@ -140,7 +141,9 @@ record MessageLookup(
             new Document(id.toString(), true, message, gateway.toJson(id), settlement)));
   }
 
-  /** A line can quote a node or a chain. */
+  /**
+   * Shortens a line and replaces its control characters, because it can quote a node or a chain.
+   */
   private static String printable(String line) {
     return Printable.of(Printable.cut(line, LINE_CHARS_MAX));
   }
@@ -160,7 +163,10 @@ record MessageLookup(
     }
   }
 
-  /** Returns whether this is a transfer of a route that the chain file lists, but no node does. */
+  /**
+   * Returns whether the message is a transfer of a token route that the chain file lists, but that
+   * no node knows.
+   */
   private boolean isUnrecognizedTransfer(MessageLifecycle reported) {
     String sender = reported.field("sender").orElse("");
     try {
@@ -174,7 +180,10 @@ record MessageLookup(
     }
   }
 
-  /** An unusable chain file must not hide the nodes' report. */
+  /**
+   * Checks the chains for a forgery that concerns the message, and warns of each sign of one. An
+   * unusable chain file is only a warning, so that the nodes' report is still shown.
+   */
   private List<ForgeryCheck.Doubt> warnOfForgeries() {
     try {
       var doubts = new ForgeryCheck(chains, files.run()).about(id);
@@ -186,7 +195,7 @@ record MessageLookup(
     }
   }
 
-  /** Returns the nodes' responses, and warns of each node that cannot be asked. */
+  /** Asks each node why it lacks the message, and warns of each node that cannot be asked. */
   private List<Missing> whyMissing() {
     List<Missing> responses = new ArrayList<>();
     for (NodeApi node : apis.values()) {
@@ -199,7 +208,11 @@ record MessageLookup(
     return responses;
   }
 
-  /** Reads what the nodes do not report. Their report is shown even if a chain file is unusable. */
+  /**
+   * Reads from the chains whether the message is accepted but not yet executed, or needs {@code
+   * mallard claim}, which the nodes do not report. An unusable chain file is only a warning, so
+   * that their report is still shown.
+   */
   private Settlement settlement(MessageLifecycle lifecycle) {
     Optional<String> outcome = lifecycle.field("outcome");
     if (outcome.filter(known -> !known.equals("failed")).isPresent()) {

@@ -53,7 +53,8 @@ public final class RetryCommand extends BaseCommand {
     doubts.forEach(doubt -> warn(doubt.text()));
     for (ChainDescriptor file : ends) {
       if (options.isExporting() && Families.of(file).accountOf(key).isPresent()) {
-        // This finds an exported retry that has executed, which the checks of a new one may refuse.
+        // Opening the account detects whether a retry that an earlier run exported has executed.
+        // That must come first, because the checks of a new retry may refuse it by now.
         var _ = chains.planner(file.id());
       }
     }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The remaining steps of a message whose destination executes entries after it has accepted them.
- * The components are fields of the {@code --json} report.
+ * The remaining steps of a message whose destination, such as Algorand, first accepts entries and
+ * executes them later. The components are fields of the {@code --json} report.
  *
  * @param pending what the message waits for, while it is accepted without an outcome
  * @param settlementError why a chain could not be read
@@ -26,8 +26,8 @@ record Settlement(
       new Settlement(Optional.empty(), Optional.empty(), Optional.empty());
 
   /**
-   * Completes the nodes' report. It reads no chain if the destination's family settles entries at
-   * once.
+   * Reads the steps that the nodes' report lacks. It reads no chain if the destination executes
+   * entries as soon as it accepts them.
    */
   static Settlement read(
       Chains chains, MessageId id, List<ChainDescriptor> files, MessageLifecycle reported) {
@@ -64,7 +64,10 @@ record Settlement(
     }
   }
 
-  /** Reads the message's claim from the source, if that chain's file is known. */
+  /**
+   * Reads from the source, if its chain file is known, whether the message's sender needs {@code
+   * mallard claim} to learn that the message was cancelled.
+   */
   static Settlement withClaim(
       Chains chains,
       MessageId id,
@@ -87,7 +90,10 @@ record Settlement(
     return Optional.of("could not check whether it " + question + ": " + cause.getMessage());
   }
 
-  /** Returns a message's report with these findings. Its first line must be the message's state. */
+  /**
+   * Returns a copy of a message's report, with lines about the remaining steps. The report's first
+   * line must be the message's state, because this may replace it.
+   */
   List<String> addTo(MessageId id, List<String> report) {
     List<String> lines = new ArrayList<>(report);
     pending.ifPresent(wait -> {

@@ -120,7 +120,7 @@ record TraceReport(
         tokens);
   }
 
-  /** Returns empty while the message is in flight. */
+  /** Returns the word for the message's state, or empty while the message is in flight. */
   private Optional<String> state(MessageVerdict verdict) {
     MessageState state = verdict.commandState();
     return state == MessageState.SENT

@@ -308,7 +308,8 @@ public final class TransferCommand extends BaseCommand {
         (from == null ? chains : List.of(choice.chain("--from", from, chains)))
             .stream().filter(chain -> Families.of(chain).isTransferReference(reference)).toList();
     require(!sources.isEmpty(), malformed);
-    // A command may have replaced the transaction by one with higher fees.
+    // An earlier command may have replaced the transaction by one with higher fees, so search for
+    // all recorded versions of it.
     List<String> versions = options.executor().versions(reference);
     return tracker(chains, report)
         .follow(sources, reference, versions, Optional.ofNullable(sender));

@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Reports what the {@link SendCheck} finds, and plans the transactions unless it refuses.
+ * Runs the {@link SendCheck} for a transfer, prints its findings, and plans the transactions unless
+ * a finding refuses the transfer.
  *
  * @param areNodesNamed whether the user has chosen the nodes that were asked for {@code halts}
  */
@@ -49,14 +50,17 @@ record TransferPreparation(
     HaltReports halts,
     boolean areNodesNamed) {
   /**
-   * A transfer that nothing refuses.
+   * A transfer that has passed all checks.
    *
    * @param optIn the recipient's opt-in on the destination, which must come first
    * @param gas the purchase of gas for the recipient
    */
   private record Passed(TransferPlan transfer, Optional<Plan> optIn, Optional<ContractCall> gas) {}
 
-  /** The sending account, with the receivers of the messages that its transactions send. */
+  /**
+   * The sending account, with the callbacks for each purchase of gas and each transfer that it
+   * sends.
+   */
   record Payer(
       AccountKey key,
       Planner planner,
@@ -75,7 +79,8 @@ record TransferPreparation(
     List<Plan> plans = new ArrayList<>(passed.get().optIn().stream().toList());
     Plan sending = payer.planner().transfers().transfer(passed.get().transfer(), payer.onSent());
     Plan once = payer.history().once(sending, List.of(Executor.TRANSFER));
-    // The purchase comes first, so that a run which finds its transfer has nothing left to do.
+    // Buy the gas before the transfer, so that a repeated run which finds the transfer already sent
+    // has nothing left to do.
     Optional<ContractCall> purchase = passed.get().gas();
     plans.add(purchase.isEmpty() ? once : planPurchase(payer, purchase.get()).and(once));
     return Optional.of(plans);
@@ -107,8 +112,9 @@ record TransferPreparation(
   }
 
   /**
-   * Returns the gas of a recipient's call without {@code --gas}. The arrival gas follows the
-   * destination's costs, and is known without that chain's RPC.
+   * Returns the gas limit for calling the recipient if {@code --gas} is not given. It is the gas
+   * that the source's TokenBridge gives a transfer on this destination, which follows that chain's
+   * costs and can be read without its RPC.
    */
   static long defaultGas(Deployment source, ChainDescriptor destination, Bytes call)
       throws IOException {
@@ -116,7 +122,8 @@ record TransferPreparation(
   }
 
   /**
-   * Returns the transfer, rounded down as its destination requires, or empty if it is refused.
+   * Checks a transfer and prints the findings. Returns the transfer, with its amount rounded down
+   * as its destination requires, or empty if it is refused.
    *
    * @param key the sender's key, which opts the recipient in if it controls that account
    */
@@ -222,7 +229,10 @@ record TransferPreparation(
         : new GasQuote(quote.gas(), List.of());
   }
 
-  /** Returns what only nodes know. A node adds the same of itself to its quotes. */
+  /**
+   * Returns the findings that only bridge nodes can supply: halted streams, and nodes that could
+   * not be asked. A node adds its own halts to the quotes that it serves in the same way.
+   */
   private List<Finding> nodeFindings(boolean isDeposit) {
     StreamId stream = new StreamId(source.id(), destination.id());
     List<Finding> findings = new ArrayList<>();

@@ -88,13 +88,16 @@ final class TransferReport {
                 .orElse("; twice that" + excess + "Gas is extra."));
   }
 
-  /** Records the amounts for the JSON report. A warning tells of any dust. */
+  /**
+   * Records the amounts for the JSON report. It prints nothing, because a warning already tells of
+   * any remainder that is too small for the destination's decimals.
+   */
   void amounts(Quote.Transfer quoted) {
     amounts =
         quoted.received().map(received -> new Units(quoted.amount(), quoted.dust(), received));
   }
 
-  /** Records and prints whom a route's holders trust, and how it refunds. */
+  /** Records and prints a token route's terms: whom its holders must trust, and how it refunds. */
   void route(Quote.Route terms) {
     route = Optional.of(terms);
     out.println(terms.trust());
@@ -106,7 +109,7 @@ final class TransferReport {
     gas = Optional.of(offer);
   }
 
-  /** Records and prints the findings, and returns true if none of them refuses. */
+  /** Records and prints the findings, and returns true if none of them refuses the transfer. */
   boolean review(List<Finding> findings, AcceptOption accepted) {
     findings.forEach(found -> warnings.add(WarningJson.of(found)));
     return accepted.risks(out).review(findings);

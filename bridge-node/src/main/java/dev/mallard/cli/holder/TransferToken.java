@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Resolves {@code --token} and {@code --route}. A symbol must have one meaning. The TokenBridge
- * carries any token that is named by its address, if it can.
+ * Resolves {@code --token} and {@code --route} to a token and the contract that carries it: the
+ * TokenBridge or a token route. An ambiguous symbol is an error. A token that is named by its
+ * address goes over the TokenBridge if that can carry it.
  *
  * @param known all chains with a file
  */
@@ -58,8 +59,8 @@ record TransferToken(
   }
 
   /**
-   * Returns what the options name. An unreachable destination must not prevent a return, so the
-   * source is then asked alone.
+   * Returns the token and the route that the options name. If the destination is unreachable, only
+   * the source is asked, so that holders can still send tokens back to their origin chain.
    *
    * @param isGiven false if {@code text} is only the default of {@code --token}
    */
@@ -87,7 +88,10 @@ record TransferToken(
         : onRoute(route.get(), Optional.of(text).filter(_ -> isGiven));
   }
 
-  /** Returns all that the options may mean, as far as the source and the chain files show. */
+  /**
+   * Returns every token and route that the options may mean, judging only by the source chain and
+   * the chain files.
+   */
   private List<Choice> onSource(
       String text, Optional<BridgeAddress> address, boolean isNamed, Optional<BridgeAddress> route)
       throws IOException {
@@ -130,7 +134,10 @@ record TransferToken(
     return !source.routes().isEmpty() && !destination.applications().routes().isEmpty();
   }
 
-  /** Returns the token of a named route, which {@code text} must name if it is given. */
+  /**
+   * Returns the token of the route that {@code --route} names. If {@code text} is given, it must
+   * name the same token.
+   */
   private Choice onRoute(BridgeAddress address, Optional<String> text) throws IOException {
     RoutePair route =
         RoutePair.at(address, source, chains.open(destination))
@@ -183,7 +190,10 @@ record TransferToken(
     return new Choice(token, Optional.empty());
   }
 
-  /** The TokenBridge and a route deliver different tokens, so a symbol of both names neither. */
+  /**
+   * Fails if a symbol of a TokenBridge token also names a token route's token. The two would arrive
+   * as different tokens, so the user must choose.
+   */
   private void requireNoRoute(String symbol, BridgeAddress token) throws IOException {
     String bridged =
         (OPTION + " " + (token.equals(BridgeAddress.ZERO) ? TokenChoice.NATIVE : token.toHex()))
@@ -207,13 +217,16 @@ record TransferToken(
   }
 
   /**
-   * Resolves a symbol that the TokenBridge cannot carry, or fails with the reason if it has one.
+   * Looks among the token routes for a symbol that the TokenBridge cannot carry between these
+   * chains. Without a match, it fails with a specific reason if it finds one, and otherwise returns
+   * empty.
    */
   private Optional<Choice> withoutBridge(String symbol) throws IOException {
-    // A third chain that is unreachable only leaves the general error.
+    // Ignore unreachable third chains. Without them, the error is merely less specific.
     TokenCatalog all = TokenCatalog.reachable(chains, known, (_, _) -> {});
     List<RoutePair> routes = withSymbol(symbol, pairs());
-    // A route's symbol must not stand in for another token that the holder may mean.
+    // Choose a route only if no other TokenBridge token on the source has this symbol, because the
+    // holder may mean that token.
     List<BridgeAddress> registered =
         choice.matches(OPTION, symbol, all).stream()
             .flatMap(entry -> entry.at(source.id()).stream())
@@ -291,7 +304,10 @@ record TransferToken(
         route -> List.of(tokenOf(route), route.destination().custody().token()));
   }
 
-  /** Drops each closed route whose tokens an open one carries, as a successor does. */
+  /**
+   * Drops each closed route whose tokens an open route also carries, as the route that has replaced
+   * it does.
+   */
   private static <T> List<T> withoutReplaced(
       List<T> routes, Predicate<T> isOpen, Function<T, ?> tokens) {
     List<?> carried = routes.stream().filter(isOpen).map(tokens).toList();
@@ -300,7 +316,10 @@ record TransferToken(
         .toList();
   }
 
-  /** Returns no routes if they cannot be read, because the TokenBridge does not depend on them. */
+  /**
+   * Returns the wanted token routes, or none if they cannot be read. That is no error, because a
+   * transfer over the TokenBridge does not depend on them.
+   */
   private List<RoutePair> readOrSkip(IoFunction<RoutePair, Boolean> isWanted) {
     try {
       return filter(pairs(), isWanted);

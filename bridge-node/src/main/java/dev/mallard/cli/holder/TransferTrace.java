@@ -49,7 +49,8 @@ record TransferTrace(
    * The fields of the {@code --json} report. A payout or refund is absent unless a chain shows it.
    *
    * @param transferError why the other fields may be incomplete
-   * @param fromBridge whether the message is a system entry
+   * @param fromBridge whether this is one of the bridge's own messages, such as a validator set
+   *     update
    * @param routed the stage of a token route's transfer
    */
   record Fields(
@@ -145,7 +146,10 @@ record TransferTrace(
         : "; see `mallard " + (state == State.DELAYED ? "release " : "claim ") + id + "`";
   }
 
-  /** Returns no fields if the message carries no tokens. */
+  /**
+   * Reads the transfer with its payout and refund. The fields are empty if the message carries no
+   * tokens.
+   */
   Fields read() {
     Optional<TransferJson> transfer = Optional.empty();
     Optional<State> refund = Optional.empty();
@@ -256,11 +260,13 @@ record TransferTrace(
   private Optional<State> refund(ClaimChains chains, TransferEntry sent) throws IOException {
 
     if (!keepsRecords(source) && !keepsRecords(destination)) {
-      // Between EVM chains, the state of a transfer that was not executed stays its outcome.
+      // Between EVM chains no refund is looked up, so a transfer that was not executed is reported
+      // with its outcome on the destination.
       return Optional.empty();
     }
     if (!keepsRecords(source)) {
-      // An arrival of the reverse stream can have the same index and owner.
+      // A payout that waits on the source counts as this transfer's refund only if the transfer may
+      // have failed. A transfer of the reverse stream can have the same index and owner.
       boolean mayHaveFailed = execution().isEmpty() && !(trace.arrival() instanceof Lookup.NotYet);
       return mayHaveFailed ? waiting(chains.payouts(source.id(), sent)) : Optional.empty();
     }

@@ -24,7 +24,10 @@ final class TransferTracker {
   private final TransferReport report;
   private final boolean wait;
 
-  /** A wait's timeout starts when it is created, so that must follow the sending. */
+  /**
+   * Creates the wait. Its timeout starts at creation, so it must be created only after the
+   * transactions are sent.
+   */
   private final Supplier<ArrivalWait> newWait;
 
   private final List<SentTransfer> purchases = new ArrayList<>();
@@ -72,8 +75,8 @@ final class TransferTracker {
   }
 
   /**
-   * Like {@link #track}, after {@link #findPurchase}. A purchase that cannot be read cannot be
-   * awaited.
+   * Like {@link #track}, for the purchase of gas that {@link #findPurchase} has found. With {@code
+   * --wait}, it returns false if that purchase's message could not be read.
    */
   boolean trackEarlierPurchase(ChainDescriptor source) throws IOException {
     return track(source) && !(wait && purchases.isEmpty());
@@ -107,7 +110,8 @@ final class TransferTracker {
 
   /**
    * Reports the purchases of gas and the transfers and, with {@code --wait}, waits for each.
-   * Returns false if an awaited transfer did not arrive, or a purchase without a transfer.
+   * Returns false if an awaited transfer did not arrive. A purchase that did not arrive counts only
+   * if there is no transfer.
    */
   boolean track(ChainDescriptor source) throws IOException {
     ArrivalWait waiting = newWait.get();
@@ -115,7 +119,8 @@ final class TransferTracker {
     for (SentTransfer purchase : purchases) {
       report.bought(source, purchase);
       ArrivalWait.Result result = await(waiting, source, purchase);
-      // A script that took missing gas for a failed transfer would send the tokens again.
+      // A failed purchase does not fail a command that also has a transfer. A script would take
+      // that for a failed transfer, and send the tokens again.
       isSuccess &= !wait || result.hasArrived() || !transfers.isEmpty();
       report.recordPurchase(purchase, result);
     }

@@ -243,7 +243,10 @@ public final class LedgerCommand extends CommandGroup {
     });
   }
 
-  /** The loss that {@code unshare} can cause. */
+  /**
+   * The risk that {@code unshare} requires the user to accept: a mirror's copy becomes writable
+   * although it may be incomplete.
+   */
   enum UnshareRisk {
     UNPROMOTED_COPY;
 

@@ -31,7 +31,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads the shared keys, replication progress and problems of ledgers, and prints each at once. */
+/**
+ * Reads the shared keys, replication progress and problems of ledgers such as etcd clusters, and
+ * prints each result as soon as it is read.
+ */
 final class LedgerStatus {
   private static final int FINDINGS_SHOWN = 200;
 

@@ -6,9 +6,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The check and the option of the commands that make an etcd cluster send its changes. */
+/**
+ * The check that an etcd cluster's release reports all deletions, and the option that overrides it.
+ * The commands that make a cluster send its changes use both.
+ */
 final class SenderOptions {
-  /** The loss that a sending cluster can cause. */
+  /**
+   * The risk that {@code --accept} can name: some etcd releases fail to report a deletion, which
+   * then never reaches the other side.
+   */
   enum Risk {
     LOST_DELETIONS;
 
@@ -25,7 +31,10 @@ final class SenderOptions {
           "lost-deletions: send from a release of etcd that can fail to report a deletion.")
   private @Nullable Risk accepted;
 
-  /** Throws if the member's release can omit deletions, unless that risk is accepted. */
+  /**
+   * Throws if the etcd member runs a release whose watches can omit deletions, unless the user has
+   * accepted that risk.
+   */
   void requireReliableWatches(EtcdStatus member) throws IOException {
     Optional<String> fault = member.versionWarning();
     if (fault.isPresent() && accepted == null) {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads a running node's configuration again, with the environment and the flags of its start. The
- * node adopts all of it or nothing. One thread calls it.
+ * node applies all changes or none. One thread calls it.
  */
 final class ConfigReload {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
@@ -70,7 +70,8 @@ final class ConfigReload {
     try {
       options.replaceHttpSettings(present.config());
     } catch (IOException unreadable) {
-      // Then the same file has kept the new settings from being applied.
+      // The unreadable file is one that a flag names. It has then also kept the new settings from
+      // being applied, so there is nothing to restore.
       LOG.debug("kept the HTTP settings: {}", unreadable.getMessage());
     }
   }

@@ -133,7 +133,10 @@ public final class InitOptions extends CommandSupport {
       }
     }
 
-    /** Describes each listing that only the folder's copy of a chain file has. */
+    /**
+     * Describes each token route or gas pool that the node folder's copy of a chain file lists, and
+     * the given file does not.
+     */
     public List<String> keptListings() throws IOException {
       List<String> kept = new ArrayList<>();
       for (ChainDescriptor chain : chains()) {
@@ -177,7 +180,8 @@ public final class InitOptions extends CommandSupport {
             listen.host(),
             listen.apiPort(),
             HttpOptions.caFile(command(), System.getenv()));
-    // Commands that read the copy need the token too.
+    // If the node's own RPC URL has an API token, store it with the folder's copy of the chain
+    // file, because commands that read that copy need the token too.
     ChainDescriptor copy =
         own.urls().stream()
             .findFirst()
@@ -190,7 +194,8 @@ public final class InitOptions extends CommandSupport {
   }
 
   /**
-   * Returns the endpoints of {@code --rpc}, which only an existing configuration can do without.
+   * Returns the endpoints of {@code --rpc}. The option may be omitted only if the configuration
+   * file exists already.
    */
   private OwnRpcs ownRpcs(ChainDescriptor local) throws IOException {
     if (rpcs.isEmpty()) {
@@ -218,7 +223,8 @@ public final class InitOptions extends CommandSupport {
             + count
             + ", the number of --rpc endpoints");
     List<URI> urls = new ArrayList<>(rpcs);
-    // The other endpoints have other operators, who must not see the token.
+    // Add the API token only to the first endpoint. The others have other operators, who must not
+    // see it.
     urls.set(0, token.applyTo(urls.getFirst()));
     return new OwnRpcs(
         urls, count == 1 && quorum == null ? OptionalInt.empty() : OptionalInt.of(agreeing));
@@ -244,7 +250,10 @@ public final class InitOptions extends CommandSupport {
     return update;
   }
 
-  /** Fails if an existing {@code node.toml} reaches its chain otherwise than the options ask. */
+  /**
+   * Fails if the RPC or HTTP settings in an existing {@code node.toml} differ from those that the
+   * options give.
+   */
   void requireSameConnection(NodeFiles files) throws IOException {
     ConfigUpdate update = new ConfigUpdate(files.folder().config(), files.config());
     adoptConnection(update, files);
@@ -281,7 +290,8 @@ public final class InitOptions extends CommandSupport {
     Map<RsmId, URI> urls = new LinkedHashMap<>();
     for (String given : remoteRpcs) {
       String[] parts = given.split("=", 2);
-      // A bare URL may contain "=" and a secret, so it must not be quoted as a name.
+      // A URL without CHAIN= may itself contain "=" and a secret. Reject it here, before an error
+      // would quote its first part as a chain's name.
       require(
           parts.length == 2 && !parts[0].contains("://"),
           "--remote-rpc: write CHAIN=URL, with the id or name of one --remote chain");

@@ -27,7 +27,10 @@ final class NodeDoctor {
       List<Warning> warnings,
       List<String> diagnosis) {}
 
-  /** A notice in JSON, which has fewer fields here than in a node's status. */
+  /**
+   * An informational health check in the JSON report. It has fewer fields here than in a node's
+   * status.
+   */
   record Warning(String code, String component, String detail, String remedy) {
     Warning(Health notice) {
       this(notice.code(), notice.component(), Printable.of(notice.detail()), notice.remedy());

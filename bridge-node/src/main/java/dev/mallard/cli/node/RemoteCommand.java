@@ -46,7 +46,10 @@ public final class RemoteCommand extends CommandGroup {
   abstract static class Edit extends BaseCommand {
     @Mixin private ConfigOptions options = new ConfigOptions();
 
-    /** Changes the tables, and returns a sentence that says how. */
+    /**
+     * Changes the configuration's {@code [[remote]]} tables, and returns a sentence that describes
+     * the change.
+     */
     abstract String edit(NodeConfig config, RemoteTables tables) throws IOException;
 
     /** Runs once neither the file nor a running node has the previous tables. */
