@@ -26,8 +26,9 @@ final class ConfigReader {
   static final long GAS_MAX = 12_000_000;
 
   /**
-   * The lowest allowed gas limit for a delivery. The node counts its funds in deliveries of this
-   * limit, so it must cover a full bundle and its certificate under Prague's rules.
+   * The lowest allowed gas limit for a delivery. The node measures its balance by how many
+   * deliveries at this limit it can pay, so the limit must cover a full bundle and its certificate
+   * at the gas costs of Ethereum's Prague fork.
    */
   static final long GAS_MAX_MIN = 11_200_000;
 

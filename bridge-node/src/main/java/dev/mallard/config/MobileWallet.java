@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  * @param relay the origin of the relay that replaces the vendor's hosts
  */
 public record MobileWallet(Vendor vendor, Optional<URI> relay) {
-  /** Admits nothing that has a meaning in a content security policy. */
+  /**
+   * Matches {@code wallet} or {@code wallet=URL}. The URL goes into the web UI's content security
+   * policy, so it may contain no character that has a meaning there.
+   */
   private static final Pattern ENTRY =
       Pattern.compile("([a-z]+)(?:=(https?://[0-9a-z][0-9a-z.-]*(?::[0-9]{1,5})?)/?)?");
 
@@ -25,7 +28,7 @@ public record MobileWallet(Vendor vendor, Optional<URI> relay) {
     PERA,
     DEFLY;
 
-    /** Returns the name in the configuration and in the web UI's code. */
+    /** Returns the wallet's name as the configuration and the web UI's code spell it. */
     public String id() {
       return name().toLowerCase(Locale.ROOT);
     }

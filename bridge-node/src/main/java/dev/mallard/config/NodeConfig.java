@@ -74,10 +74,11 @@ public record NodeConfig(
   }
 
   /**
-   * The {@code [index]} table.
+   * The {@code [index]} table, which configures the message index.
    *
    * @param history the number of messages to keep; {@code Integer.MAX_VALUE} keeps all
-   * @param readsPerSecond the budget for filling gaps
+   * @param readsPerSecond how often per second the node may read the chain or a peer to fill gaps
+   *     in the index
    */
   public record Index(int history, int readsPerSecond) {
     public static final Index DEFAULT = new Index(100_000, 10);
@@ -196,7 +197,9 @@ public record NodeConfig(
       List<Endpoint> contacts,
       Optional<RemoteRegistry> registry,
       String family) {
-    /** The family of a table without the key {@code family}. */
+    /**
+     * The kind of chain that is assumed if a {@code [[remote]]} table has no key {@code family}.
+     */
     public static final String DEFAULT_FAMILY = "evm";
 
     public Remote {
@@ -219,8 +222,9 @@ public record NodeConfig(
     }
 
     /**
-     * Returns whether the chain has contracts. One without has its chain id in place of an Inbox,
-     * but so has an Algorand network whose Inbox's application id happens to equal its chain id.
+     * Returns whether the chain has contracts. A chain without them has its chain id in place of an
+     * Inbox address. The family is checked too, because an Algorand Inbox's application id can
+     * happen to equal the chain id.
      */
     public boolean hasContracts() {
       return !family.equals(DEFAULT_FAMILY) || !inbox.equals(id.asAddress());
@@ -281,7 +285,7 @@ public record NodeConfig(
       algorandWallets = List.copyOf(algorandWallets);
     }
 
-    /** Creates settings whose web UI contacts no wallet's relay. */
+    /** Creates settings whose web UI offers no Algorand wallet that needs a WalletConnect relay. */
     public Api(
         String host,
         int port,

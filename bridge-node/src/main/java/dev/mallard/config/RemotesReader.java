@@ -116,7 +116,10 @@ final class RemotesReader {
         name -> Optional.of(name).filter(families::containsKey));
   }
 
-  /** Reads a contract's address in the notation of its family. */
+  /**
+   * Reads a contract's address in the notation of its kind of chain, such as an application id on
+   * Algorand.
+   */
   private Optional<BridgeAddress> contract(TomlFields table, String key, String family) {
     Notation notation =
         Optional.ofNullable(families.get(family))

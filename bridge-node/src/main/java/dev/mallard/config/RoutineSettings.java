@@ -15,12 +15,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The settings of a node's routine work: the {@code [routine]} table, and the keys of {@code
+ * The settings for the transactions that a node sends by itself: releases of due payouts, and votes
+ * on the price of messages. They are the {@code [routine]} table, and the keys of {@code
  * [[remote]]} tables about prices. A budget is the most that one kind of work may spend in 24
  * hours, in units of 10^-18 native tokens; with zero, that work is off.
  *
- * @param feed the feed of the local native token's price; empty if the remote tokens' feeds quote
- *     in that token
+ * @param feed the price feed contract of the local native token; empty if the remote tokens' feeds
+ *     quote in that token
  * @param feedAgeMax the age beyond which a feed's answer is stale
  * @param prices the remote chains that have an exchange rate
  */
@@ -30,7 +31,10 @@ public record RoutineSettings(
     Optional<BridgeAddress> feed,
     Duration feedAgeMax,
     Map<RsmId, RemotePrice> prices) {
-  /** Most feeds are updated at least once a day. */
+  /**
+   * The default age at which a price feed's value is stale. It is just over a day, because most
+   * feeds are updated at least daily.
+   */
   private static final int FEED_AGE_SECONDS = 90_000;
 
   /** The settings of a configuration that has none of these keys. */

@@ -30,15 +30,16 @@ public final class SecretFile {
   }
 
   /**
-   * Gives a complete draft its final name, and fails if that is taken. The caller deletes the draft
-   * if it remains.
+   * Gives a complete temporary file its final name, and fails if that name is taken. The caller
+   * deletes the temporary file if it remains.
    */
   public static void linkOrMove(Path draft, Path file) throws IOException {
     try {
-      // Unlike a rename, a link cannot replace a file that another process has just created.
+      // Unlike a rename, a hard link cannot replace a file that another process has just created.
       Files.createLink(file, draft);
     } catch (FileSystemException | UnsupportedOperationException notLinked) {
-      // Some file systems have no hard links. This too fails if the file exists.
+      // Some file systems have no hard links. Without REPLACE_EXISTING, the move also fails if the
+      // file exists.
       Files.move(draft, file);
     }
   }
@@ -55,7 +56,10 @@ public final class SecretFile {
         });
   }
 
-  /** Gives a file the owner, group and permissions of another, where files have them. */
+  /**
+   * Gives a file the POSIX owner, group and permissions of {@code model}, if the file system
+   * supports them.
+   */
   public static void copyAccess(Path model, Path file) throws IOException {
     PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
     if (view != null) {
@@ -66,7 +70,10 @@ public final class SecretFile {
     }
   }
 
-  /** Takes all permissions for a file from the users outside its group, where files have them. */
+  /**
+   * Removes a file's POSIX permissions for users other than its owner and group, if the file system
+   * supports them.
+   */
   public static void hideFromOthers(Path file) throws IOException {
     PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
     if (view != null) {

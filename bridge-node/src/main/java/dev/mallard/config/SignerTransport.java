@@ -13,13 +13,16 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Sends requests to a remote signer. The CAs of RPC endpoints are not trusted for it. */
+/**
+ * Sends requests to a remote signer. The private certificate authorities that are configured for
+ * RPC endpoints are not trusted for the signer.
+ */
 final class SignerTransport implements RemoteKey.Transport {
   private static final int RESPONSE_BYTES_MAX = 1024;
   private static final int NOT_FOUND = 404;
   private static final String KEYS = "/api/v1/eth1/publicKeys";
 
-  /** Holds about 30,000 keys. */
+  /** The maximum size of the signer's list of public keys, which fits about 30,000 keys. */
   private static final int LIST_BYTES_MAX = 4 << 20;
 
   private final HttpEndpoint signer;
@@ -38,8 +41,9 @@ final class SignerTransport implements RemoteKey.Transport {
   @Override
   public String post(String path, String json) throws IOException {
     try {
-      // Signing the same data again is harmless. Each request has its own throttle, so that one
-      // long Retry-After cannot keep the node from signing; RemoteKey backs off between requests.
+      // A retry is harmless, because it only signs the same data again. Each request has its own
+      // throttle, so that one long Retry-After cannot keep the node from signing; RemoteKey backs
+      // off between requests.
       byte[] body = signer.throttled(timeout).post(path, json.getBytes(StandardCharsets.US_ASCII));
       return new String(body, StandardCharsets.US_ASCII);
     } catch (HttpStatusException refusal) {

@@ -17,7 +17,10 @@ public final class TomlText {
   private static final String REMEDY = "correct the TOML syntax";
   private static final int ERRORS_SHOWN_MAX = 20;
 
-  /** The version is 1.0, because tools that know no later version read the same files. */
+  /**
+   * Accepts only TOML 1.0, because the same files are also read by tools that know no later
+   * version.
+   */
   private static final TomlParseOptions OPTIONS =
       TomlParseOptions.defaults().withVersion(TomlVersion.V1_0_0).withMaxNestingDepth(16);
 

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 
 /** The reverse proxies whose {@code X-Forwarded-*} headers the REST server accepts. */
 public record TrustedProxies(List<AddressBlock> blocks) {
-  /** Each forwarded address is compared with every block, on the server's only thread. */
+  /**
+   * The most address blocks in the list. It is small because the REST server compares each
+   * forwarded address with every block, on its only thread.
+   */
   private static final int BLOCKS_MAX = 64;
 
   private static final String ENTRIES =
@@ -19,7 +22,10 @@ public record TrustedProxies(List<AddressBlock> blocks) {
   /** Tells the user what {@link #parse} accepts. */
   public static final String REMEDY = "write a list of 1 to " + BLOCKS_MAX + ": " + ENTRIES;
 
-  /** Excludes forms that programs read differently, such as 10.1 and 010.0.0.1. */
+  /**
+   * Matches an IP address literal, but not the forms that programs read differently, such as 10.1
+   * and 010.0.0.1.
+   */
   private static final Pattern ADDRESS =
       Pattern.compile(
           "((0|[1-9][0-9]{0,2})\\.){3}(0|[1-9][0-9]{0,2})|\\p{XDigit}*:[\\p{XDigit}:.]+");

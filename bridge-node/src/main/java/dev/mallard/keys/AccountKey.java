@@ -4,7 +4,10 @@ import dev.mallard.picsou.internal.sign.BridgeSigner;
 import dev.mallard.stake.BridgeAddress;
 import java.io.IOException;
 
-/** The key with which a command signs transactions. It need not have an account on every family. */
+/**
+ * The key with which a command signs transactions. It need not have an account on every kind of
+ * chain.
+ */
 public sealed interface AccountKey
     permits StoredKey, RekeyedAccount, ExternalAccount, UnrecordedKey {
   /** Returns the secp256k1 key that this process holds, or fails with the reason. */

@@ -27,14 +27,20 @@ public final class AlgorandMnemonic {
   private static final List<String> WORD_LIST = MnemonicUtils.getWords();
   private static final Set<Integer> SHORT_BIP39_LENGTHS = Set.of(12, 15, 18, 21);
 
-  /** Comments, and the labels and addresses that goal, algokey and .env files add. */
+  /**
+   * Matches the text around a mnemonic that is ignored: comments, and the labels and addresses that
+   * goal, algokey and .env files add.
+   */
   private static final Pattern DECORATION =
       Pattern.compile("(?m)^#.*|^[A-Za-z][\\w ]*[:=]|\\b[A-Z2-7]{58}\\b");
 
   private static final Pattern WORD = Pattern.compile("\\p{L}+");
   private static final Pattern ARGUMENT_SEPARATOR = Pattern.compile("[\\s\\p{Z}\\d.,;)='\"]+");
 
-  /** A text resembles a phrase if this many of its consecutive words are listed, but for typos. */
+  /**
+   * A text resembles a recovery phrase if it has this many consecutive words from the BIP-39 word
+   * list, apart from a few typos.
+   */
   private static final int RESEMBLING_WORDS = 12;
 
   private static final int TYPOS_MAX = 2;
@@ -42,8 +48,8 @@ public final class AlgorandMnemonic {
   private AlgorandMnemonic() {}
 
   /**
-   * Returns the only key of 25 words, or the keys of 24. Case, numbering, punctuation and line
-   * breaks do not matter.
+   * Returns the single key of a 25-word mnemonic, or the keys that a 24-word phrase derives. Case,
+   * numbering, punctuation and line breaks do not matter.
    *
    * @throws IllegalArgumentException if the text is not a valid mnemonic; the message gives the
    *     cause
@@ -75,8 +81,10 @@ public final class AlgorandMnemonic {
   }
 
   /**
-   * Returns whether further words could belong to a mnemonic. The first 24 of 25 words pass as a
-   * BIP-39 phrase once in 256 times, but then the 24th holds only the last three bits of the seed.
+   * Returns whether the text may be an incomplete mnemonic. Even a valid 24-word phrase may be: the
+   * first 24 of 25 words pass the BIP-39 checksum once in 256 times. That is possible only if the
+   * 24th word is among the list's first eight, because it then holds just the seed's last three
+   * bits.
    */
   public static boolean mayContinue(String text) {
     List<String> words = words(text);
@@ -89,7 +97,10 @@ public final class AlgorandMnemonic {
     return words.size() == HD_WORDS && MnemonicUtils.validateMnemonic(String.join(" ", words));
   }
 
-  /** Each word is 11 bits: 24 hold the seed in little-endian order, and the last is a checksum. */
+  /**
+   * Decodes a 25-word mnemonic. Each word is 11 bits: the first 24 hold the seed in little-endian
+   * order, and the last is a checksum.
+   */
   private static Ed25519Key decodeSeed(List<String> words) {
     BitSet bits = new BitSet();
     for (int word = 0; word < WORDS; word++) {
@@ -125,7 +136,10 @@ public final class AlgorandMnemonic {
         .anyMatch(window -> Collections.frequency(window, false) <= TYPOS_MAX);
   }
 
-  /** Normalization undoes the ligatures of a printed backup. */
+  /**
+   * Splits a text into lower-case words. Unicode normalization first undoes ligatures, which a text
+   * copied from a printed backup may have.
+   */
   private static List<String> words(String text) {
     String plain =
         DECORATION.matcher(Normalizer.normalize(text, Normalizer.Form.NFKC)).replaceAll(" ");

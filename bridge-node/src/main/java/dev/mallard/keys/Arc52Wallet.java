@@ -13,7 +13,10 @@ import org.web3j.crypto.Hash;
  * Peikert's amendment, on the path {@code m/44'/283'/account'/0/index}.
  */
 public final class Arc52Wallet {
-  /** Bounds the search for an address. Pera's own search ends after five unused numbers. */
+  /**
+   * How many account numbers, and how many indexes of each, are searched for an address. The Pera
+   * wallet's own search ends after five unused numbers.
+   */
   public static final int NUMBERS_SEARCHED = 50;
 
   private static final int HARDENED = 1 << 31;
@@ -50,7 +53,10 @@ public final class Arc52Wallet {
     return Bytes.wrap(bytes, HALF, HALF);
   }
 
-  /** Adds a multiple of one half of {@code term} to that of {@code sum}, both little-endian. */
+  /**
+   * Adds {@code factor} times the 32 bytes of {@code term} at {@code offset} to the same bytes of
+   * {@code sum}, as little-endian integers.
+   */
   private static void add(byte[] sum, byte[] term, int offset, int factor) {
     int carry = 0;
     for (int i = offset; i < offset + HALF; i++) {

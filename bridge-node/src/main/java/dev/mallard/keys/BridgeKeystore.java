@@ -122,7 +122,10 @@ public final class BridgeKeystore {
     }
   }
 
-  /** Drops the parser's error, which quotes the file: it may hold a mnemonic or a plain key. */
+  /**
+   * Parses a keystore's JSON. It drops the parser's error, because that quotes the file, which may
+   * hold a mnemonic or a plain key.
+   */
   private static WalletFile parse(String json) {
     try {
       return ObjectMapperFactory.getObjectReader().forType(WalletFile.class).readValue(json);

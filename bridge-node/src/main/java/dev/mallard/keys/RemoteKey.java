@@ -98,7 +98,7 @@ public final class RemoteKey implements BridgeSigner, ExternalAccount {
   }
 
   /**
-   * Creates a remote key for a simulation, which has its own time and addresses.
+   * Creates a remote key for the simulator, which supplies its own clock and the key's address.
    *
    * @param keyId the name by which the signer identifies the key
    */

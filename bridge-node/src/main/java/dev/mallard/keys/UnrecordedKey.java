@@ -3,8 +3,8 @@ package dev.mallard.keys;
 import java.io.IOException;
 
 /**
- * A key whose wallets may send without a record. The wallets of all other keys send only through a
- * command's executor.
+ * A key that may send transactions without recording them on disk first. All other keys send only
+ * through a command's executor, which keeps such records.
  *
  * <p>It is meant for test networks. Commands never create one, because a repeated command would not
  * find the transaction, and could pay twice.

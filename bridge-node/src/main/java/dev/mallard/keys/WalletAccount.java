@@ -5,13 +5,15 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * An EVM account in a wallet.
+ * An EVM account whose key is in an external wallet, such as Clef or Frame.
  *
- * @param wallets the wallets by chain id, because one Clef signs for one chain
+ * @param wallets the wallets by chain id, because one instance of Clef signs for only one chain
  */
 public record WalletAccount(BridgeAddress evmAddress, Map<Long, WalletRpc> wallets)
     implements ExternalAccount {
-  /** Stands for every chain that has no wallet of its own. */
+  /**
+   * The key in {@code wallets} of the wallet that signs for all chains without one of their own.
+   */
   public static final long ANY_CHAIN = 0;
 
   public WalletAccount {

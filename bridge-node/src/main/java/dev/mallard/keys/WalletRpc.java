@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A client of a wallet's JSON-RPC. Callers must verify what it returns. Thread-safe. */
 public final class WalletRpc {
-  // These two are EIP-1193's codes.
+  // These two error codes are defined by EIP-1193.
   private static final int USER_REJECTED = 4001;
   private static final int CHAIN_DISCONNECTED = 4901;
 
@@ -99,7 +99,10 @@ public final class WalletRpc {
             routing(chain)));
   }
 
-  /** Frame reads a request's chain from a member that other servers may refuse. */
+  /**
+   * Returns the extra JSON-RPC member by which the Frame wallet learns a request's chain. Other
+   * wallets get none, because they may refuse it.
+   */
   private Map<String, String> routing(long chain) throws IOException {
     return dialect() == Dialect.FRAME
         ? Map.of("chainId", "0x" + Long.toHexString(chain))

@@ -3,7 +3,10 @@ package dev.mallard.text;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/** Formats a share of stake as a percentage that is on the correct side of every quorum. */
+/**
+ * Formats a share of stake as a percentage, rounded so that it never appears on the wrong side of
+ * the quorum thresholds 1/3 and 2/3.
+ */
 public final class Percent {
   private static final BigInteger THREE = BigInteger.valueOf(3);
   private static final BigInteger PER_MILLE = BigInteger.valueOf(1000);

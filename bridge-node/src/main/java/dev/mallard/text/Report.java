@@ -3,9 +3,9 @@ package dev.mallard.text;
 import java.util.List;
 
 /**
- * The result of a command, in the forms for people and for programs.
+ * The result of a command, as text for people and as a document for {@code --json}.
  *
- * <p>A use case that reads several chains or nodes hands over the text about each as soon as it has
+ * <p>An operation that reads several chains or nodes prints the text about each as soon as it has
  * been read, so that a slow or failing one does not hide the others. Its report has only the
  * remaining lines.
  *
@@ -14,7 +14,7 @@ import java.util.List;
  * @param verdict decides the exit code
  */
 public record Report(List<String> lines, Object document, Verdict verdict) {
-  /** Whether the command has found what it checks to be in order. */
+  /** The outcome of a command's checks, which decides its exit code. */
   public enum Verdict {
     OK,
     FAILED,

@@ -1,6 +1,6 @@
 package dev.mallard.text;
 
-/** Writes a value into a command that the user is advised to run. */
+/** Quotes a value for a shell command that the user is advised to run. */
 public final class ShellWord {
   private ShellWord() {}
 

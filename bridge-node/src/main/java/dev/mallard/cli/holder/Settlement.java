@@ -65,8 +65,8 @@ record Settlement(
   }
 
   /**
-   * Reads from the source, if its chain file is known, whether the message's sender needs {@code
-   * mallard claim} to learn that the message was cancelled.
+   * Adds the progress of the {@code mallard claim} that reports a cancelled message to its sending
+   * contract. It reads that from the source, if that chain's file is known.
    */
   static Settlement withClaim(
       Chains chains,

@@ -52,7 +52,10 @@ public final class RemoteCommand extends CommandGroup {
      */
     abstract String edit(NodeConfig config, RemoteTables tables) throws IOException;
 
-    /** Runs once neither the file nor a running node has the previous tables. */
+    /**
+     * Runs once the change is in effect: the file is saved, and a running node, if there is one,
+     * has reloaded it.
+     */
     void onApplied() {}
 
     @Override
@@ -214,7 +217,8 @@ public final class RemoteCommand extends CommandGroup {
           config.remotes().size() > 1,
           "chain " + id + " is the only remote chain: add another first, or stop the node");
       tables.remove(id);
-      // The node's own file may not be the only one in the list.
+      // If only one chain file would remain, remove that too, because api.chain-files must not list
+      // just the node's own chain.
       boolean isLastFile =
           config.api().chainFiles().size() == 2
               && ChainDescriptor.find(ConfiguredChains.valid(config), id).isPresent();

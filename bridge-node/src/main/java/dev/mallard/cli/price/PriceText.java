@@ -190,7 +190,10 @@ final class PriceText {
     }
   }
 
-  /** Returns the unit of a chain's prices, which have 18 decimals on every family. */
+  /**
+   * Returns the currency in which a chain's prices are shown. Prices have 18 decimals on every kind
+   * of chain.
+   */
   private static Currency unit(Deployment chain) {
     return new Currency(chain.file().currency().label(), Amounts.NATIVE_DECIMALS);
   }

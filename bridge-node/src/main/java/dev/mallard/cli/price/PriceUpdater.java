@@ -75,7 +75,10 @@ final class PriceUpdater {
     return List.copyOf(calls);
   }
 
-  /** Finishes an interrupted run, and returns whether it has taken a step on any of the streams. */
+  /**
+   * Finishes the transactions of an interrupted run, and returns whether that run has sent a price
+   * change for any of the streams.
+   */
   boolean resume(List<StreamPrice> streams) throws IOException {
     for (StreamPrice stream : streams) {
       hasEarlierStep |=
@@ -177,7 +180,10 @@ final class PriceUpdater {
     return plans;
   }
 
-  /** Returns what the account can send for a step at the newest block, if anything. */
+  /**
+   * Returns the transactions with which the account can make, propose or approve a price change at
+   * the newest block, if there are any.
+   */
   private Optional<Plan> plan(DueStep due) throws IOException {
     boolean hasAccount = due.source().family().accountOf(key).isPresent();
     if (!hasAccount

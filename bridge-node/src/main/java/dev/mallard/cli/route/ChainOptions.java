@@ -31,7 +31,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-/** The chain files of a command for routes or gas pools: it reads them, and changes their lists. */
+/**
+ * The chain files of a command for token routes or gas pools. It reads the files, and changes their
+ * lists of routes and pools.
+ */
 final class ChainOptions extends CommandSupport {
   @Mixin private BridgeOptions bridge = new BridgeOptions();
 
@@ -113,7 +116,10 @@ final class ChainOptions extends CommandSupport {
     }
   }
 
-  /** Changes the lists in each file of a chain, and returns whether any file has changed. */
+  /**
+   * Changes the lists of token routes and gas pools in each file of a chain, and returns whether
+   * any file has changed.
+   */
   boolean update(RsmId chain, UnaryOperator<ListedApplications> change) throws IOException {
     boolean hasChanged = false;
     for (Path path : bridge.pathsOf(chain)) {
@@ -133,12 +139,13 @@ final class ChainOptions extends CommandSupport {
     return true;
   }
 
-  /** Says which files have changed, and what follows from that. */
+  /** Prints which chain files have changed, and when nodes and watchers apply the change. */
   void reportChanges() throws IOException {
     if (changed.isEmpty()) {
       return;
     }
-    // ChainArguments reports the files that the command line names.
+    // Skip files that were given with --chain, because ChainArguments reports their new
+    // fingerprints.
     if (!isGiven("--chain")) {
       for (Path path : changed) {
         println(path + " has changed. Its fingerprint is now " + Fingerprint.of(path) + ".");

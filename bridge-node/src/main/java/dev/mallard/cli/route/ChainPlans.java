@@ -36,7 +36,10 @@ final class ChainPlans {
     return code;
   }
 
-  /** Says how the holders of a role take the steps that this account's run has left, by chain. */
+  /**
+   * Tells the user which other holders of a role must finish the set-up on which chains, and marks
+   * the command as unfinished.
+   */
   static void leaveTo(
       String role, Map<BridgeAddress, List<RsmId>> holders, TransactionOptions options) {
     holders.forEach((holder, chains) -> {

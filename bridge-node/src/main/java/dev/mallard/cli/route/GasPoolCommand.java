@@ -92,7 +92,8 @@ public final class GasPoolCommand extends CommandGroup {
     RsmId destination = sale.destination(pools.files());
     PoolEnd pool = pools.own(sale.source(pools.files()));
     requireLink(pool, destination);
-    // Links go both ways, so swapped chains would otherwise open the opposite sale.
+    // Require an existing sale in this direction. Two pools are connected both ways, so swapping
+    // --from and --to would otherwise open the opposite sale.
     BigInteger present =
         pool.offer(destination)
             .orElseThrow(() ->
@@ -132,7 +133,8 @@ public final class GasPoolCommand extends CommandGroup {
     require(!at.id.equals(with), "--at and --with name the same chain");
     PoolEnd.Caps wanted = caps.parse();
     require(with > 0, with + " is not the ID of a chain");
-    // The other chain needs no file, so that a link with an unknown chain can be closed.
+    // The other chain needs no chain file, so that the sponsor can also stop the pool's payouts for
+    // an unknown chain.
     RsmId remote = new RsmId(with);
     PoolEnd pool = pools.own(at.known(pools));
     requireLink(pool, remote);
@@ -266,7 +268,7 @@ public final class GasPoolCommand extends CommandGroup {
     BridgeAddress successor = address("ADDRESS", typed);
     RsmId chain = at.known(pools);
     List<PoolEnd> own = pools.find(chain, List.of(pools.key().evmAddress()));
-    // After the hand-over, a repeat finds the pool by its new sponsor.
+    // If an earlier run has already handed the pool over, find it by its new sponsor.
     PoolEnd pool = pools.only(chain, own.isEmpty() ? pools.find(chain, List.of(successor)) : own);
     if (!pool.sponsor().equals(successor)) {
       RoleChecks.verifyOwner(nominees, pools.requireSponsor(pool).chain(), "sponsor", typed);
@@ -327,7 +329,10 @@ public final class GasPoolCommand extends CommandGroup {
     return ExitCode.OK;
   }
 
-  /** Returns a pool and all that its links reach on known chains. It refuses a wrong link. */
+  /**
+   * Returns a pool and all pools on known chains that are connected to it, directly or through
+   * others. It fails if a counterpart does not pass verification.
+   */
   private static Map<RsmId, PoolEnd> linkedWith(KnownChains chains, PoolEnd first)
       throws IOException {
     Map<RsmId, PoolEnd> pools = new LinkedHashMap<>(Map.of(first.id(), first));

@@ -24,7 +24,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments of the commands that list or unlist a route or a gas pool. */
+/**
+ * The arguments of the commands that add a token route or a gas pool to the chain files, or remove
+ * one.
+ */
 final class ListingArguments extends CommandSupport {
   @Parameters(
       paramLabel = "ADDRESS",
@@ -55,9 +58,9 @@ final class ListingArguments extends CommandSupport {
   }
 
   /**
-   * Removes the address, and the contracts that belong with it, from the files.
+   * Removes the address, and its counterparts on other chains, from the chain files.
    *
-   * @param linked reads those contracts, given the address's chain
+   * @param linked reads those counterparts, given the address's chain
    */
   void unlist(
       Function<ListedApplications, List<BridgeAddress>> kind,

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** Keeps a command from letting a route or a gas pool pay more while forgers may be sending. */
+/**
+ * Keeps a command from raising what a token route or a gas pool may pay out while the incoming
+ * stream may carry forged messages.
+ */
 final class LooseningGuard extends CommandSupport {
   @Mixin private AcceptOption accept = new AcceptOption();
 
@@ -18,7 +21,10 @@ final class LooseningGuard extends CommandSupport {
     return accept.accepts(code);
   }
 
-  /** Fails unless a contract on the chain {@code at} may pay more for a remote chain's messages. */
+  /**
+   * Fails unless it is safe to raise what a contract on the chain {@code at} pays out for a remote
+   * chain's messages.
+   */
   void check(ChainOptions files, RsmId remote, RsmId at) throws IOException {
     check(files.chains(), remote, at);
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options that select a sponsor's listed pools. */
+/** The options that select a sponsor's gas pools among those that the chain files list. */
 final class PoolOptions extends CommandSupport {
   @Option(
       names = "--pool",
@@ -85,7 +85,11 @@ final class PoolOptions extends CommandSupport {
     return only(chain, find(chain, List.of(key().evmAddress())));
   }
 
-  /** Like {@link #select}, for a payment. A pool that was handed over needs {@code --pool}. */
+  /**
+   * Like {@link #select}, for a command that pays into the pool. Unless {@code --pool} names the
+   * pool, this account must have been its first sponsor, because an earlier sponsor may have
+   * connected it to other contracts.
+   */
   PoolEnd selectProven(RsmId chain) throws IOException {
     PoolEnd pool = select(chain);
     Creation creation = Creation.of(pool);
@@ -129,7 +133,10 @@ final class PoolOptions extends CommandSupport {
     return pool;
   }
 
-  /** Takes a step on a chain unless its effect is there, and returns the exit code. */
+  /**
+   * Sends a step that changes a pool, unless the pool already has that setting. Returns the exit
+   * code.
+   */
   int apply(PoolEnd pool, Step step) throws IOException {
     if (step.isDone().holds()) {
       println("The pool " + pool.label() + " has this setting already.");
@@ -157,7 +164,10 @@ final class PoolOptions extends CommandSupport {
         });
   }
 
-  /** Changes each chain separately, so that the change takes effect wherever it can. */
+  /**
+   * Applies a step to the account's pools, one chain at a time, so that a failure on one chain does
+   * not keep it from the others.
+   */
   private int change(@Nullable Long at, IoFunction<PoolEnd, Step> step) throws IOException {
     List<RsmId> chains = at != null ? List.of(files.known(at)) : chainsWithPools();
     List<BridgeAddress> account = List.of(key().evmAddress());

@@ -16,7 +16,10 @@ import picocli.CommandLine.Option;
 final class PoolTerms {
   private PoolTerms() {}
 
-  /** The two chains of a sale, and its rate. */
+  /**
+   * The options that describe a gas pool's sale: the chain on which buyers pay, the chain on which
+   * they get the native token, and the exchange rate.
+   */
   static final class Sale extends CommandSupport {
     private static final int HOURS_MAX = 24 * 30;
     private static final int RATE_BITS = 192;
@@ -77,7 +80,7 @@ final class PoolTerms {
     }
   }
 
-  /** The caps of a pool for one other chain. */
+  /** The options that cap a gas pool's amounts for one other chain, per purchase and per day. */
   static final class Caps extends CommandSupport {
     private static final int CAP_BITS = 128;
 

@@ -26,7 +26,8 @@ final class RoleChecks {
   private RoleChecks() {}
 
   /**
-   * Refuses an issuer or a sponsor unless the chain shows that it can act.
+   * Refuses an account as a route's issuer or a gas pool's sponsor unless the chain shows that it
+   * can send transactions, or the user overrides the check.
    *
    * @param typed the address as the user has written it
    */
@@ -36,7 +37,10 @@ final class RoleChecks {
     check.verifyOwner(chain.file(), role, typed, nominee).ifPresent(check::warn);
   }
 
-  /** Returns the commands without which a guardian's or verifier's watcher ignores a route. */
+  /**
+   * Returns the instructions that make a watcher guard and verify a route. A watcher ignores a
+   * route that its chain files do not list.
+   */
   static List<String> watcherSteps(LinkedRoute route, Map<RsmId, RouteRoles> roles) {
     String allowance =
         route.ends().stream()

@@ -62,7 +62,11 @@ import picocli.CommandLine.Option;
       "Each new link needs a --limit. A repeat refuses another role or limit than the one that is set. For a Safe, run the command with --issuer SAFE and any --key, and then with --export FOLDER --account SAFE until it exits with 0."
     })
 final class RouteDeployCommand extends BaseCommand {
-  /** The rounds that correct a wrong lock, link, link a contract of release 0.5.0, and open. */
+  /**
+   * The most batches of transactions that a set-up needs, each planned after the one before: one
+   * corrects a wrong lock, one links the chains, one links a contract of release 0.5.0, and one
+   * opens the links.
+   */
   private static final int ROUNDS_MAX = 4;
 
   private static final String OPENING =
@@ -198,7 +202,8 @@ final class RouteDeployCommand extends BaseCommand {
         list(end.id(), end.address());
       }
     }
-    // Only the first round funds roles, so a later one does not show what other issuers still pay.
+    // Remember the issuers from every batch of plans. Only the first batch funds the guardian and
+    // the verifier, so later ones omit what other issuers still have to pay.
     Map<RsmId, BridgeAddress> turns = new LinkedHashMap<>();
     plans.keySet().forEach(end -> turns.put(end.id(), end.roles().issuer()));
     int code = ExitCode.OK;
@@ -237,7 +242,8 @@ final class RouteDeployCommand extends BaseCommand {
   private boolean describe(RouteSetup setup, LinkedRoute route, BridgeAddress account)
       throws IOException {
     boolean isLone = route.ends().size() + route.unread().size() < 2;
-    // A link with a chain whose file is missing is in no plan.
+    // Also check the contracts for closed links, because no plan covers a link to a chain whose
+    // file is missing.
     Set<RsmId> closed = new HashSet<>();
     setup.remainingLinks(route).forEach(link -> closed.add(link.source()));
     route.ends().stream()
@@ -296,7 +302,10 @@ final class RouteDeployCommand extends BaseCommand {
     }
   }
 
-  /** A mistyped issuer could never link or resume the route. It can replace the other holders. */
+  /**
+   * Verifies each new issuer's address, because with a mistyped issuer the route could never be
+   * linked or resumed. The other roles need no check, because the issuer can replace their holders.
+   */
   private void checkIssuers(Map<RsmId, RouteRoles> roles, BridgeAddress account)
       throws IOException {
     PerChain<String> typed = files.perChain("--issuer", issuers, Function.identity());

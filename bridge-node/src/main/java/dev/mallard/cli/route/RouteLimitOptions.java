@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options that choose the rate limits of a route's links. */
+/** The options that choose a token route's rate limits, for the payouts from each source chain. */
 final class RouteLimitOptions extends CommandSupport {
   private static final int REFILL_HOURS_MAX = 24 * 365;
 

@@ -59,8 +59,8 @@ final class RouteOptions extends CommandSupport {
   }
 
   /**
-   * Returns the only listed route with the name, or without a name the only listed route. Of a
-   * route and its successor, it takes the one that has the tokens.
+   * Returns the only listed route with the name, or without a name the only listed route. If both a
+   * route and its replacement match, it takes the one that controls the tokens.
    */
   static LinkedRoute select(RouteSearch.Listed listed, @Nullable String name) throws IOException {
     List<LinkedRoute> named = matching(listed, name);
@@ -149,7 +149,10 @@ final class RouteOptions extends CommandSupport {
     isIncomplete = true;
   }
 
-  /** Returns an exit code, or that of a failure if a chain was left out. */
+  /**
+   * Returns the given exit code, or {@link ExitCode#FAILED} if the command could not do its work on
+   * some chain.
+   */
   int exitCode(int code) {
     return isIncomplete ? ExitCode.FAILED : code;
   }

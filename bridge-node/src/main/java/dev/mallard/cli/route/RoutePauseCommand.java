@@ -36,7 +36,10 @@ final class RoutePauseCommand extends BaseCommand implements TransactionOptions.
 
   @Mixin private RouteOptions route = new RouteOptions();
 
-  /** Pauses each chain separately, so that the pause takes effect wherever it can. */
+  /**
+   * Pauses the route one chain at a time, so that a failure on one chain does not keep the others
+   * from being paused.
+   */
   @Override
   public Integer call() throws IOException {
     route.requireLink("--with", with);

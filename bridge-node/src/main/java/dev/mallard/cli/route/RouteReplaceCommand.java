@@ -88,7 +88,7 @@ final class RouteReplaceCommand extends BaseCommand {
   private final Map<RsmId, BridgeAddress> created = new HashMap<>();
   private final Map<RsmId, Path> targetPaths = new HashMap<>();
 
-  /** The exit code of a run that ends before the last phase. */
+  /** The exit code to return if the run stops before the replacement, or its abort, is complete. */
   private int exitCode = ExitCode.OK;
 
   @Override
@@ -138,7 +138,9 @@ final class RouteReplaceCommand extends BaseCommand {
     return files.isEmpty() ? given.files().chains() : new KnownChains(openChains(), files);
   }
 
-  /** Returns whether the successor has taken over. */
+  /**
+   * Takes the remaining steps of the replacement, and returns whether the new route has taken over.
+   */
   private boolean replace(RouteSuccession initial) throws IOException {
     RouteSuccession state = initial;
     requireSafeLinks(state);
@@ -164,7 +166,10 @@ final class RouteReplaceCommand extends BaseCommand {
         state.chains(), state.target(), state.key(), state.route().ends().getFirst(), created);
   }
 
-  /** A successor starts with full buckets, which forgers must not get. */
+  /**
+   * Fails if a stream between the route's chains may carry forged messages. The new route starts
+   * with unused rate limits, which would let a forgery take their whole capacity again.
+   */
   private void requireSafeLinks(RouteSuccession state) throws IOException {
     state.requireConnections();
     for (RouteEnd old : state.route().ends()) {
@@ -191,7 +196,10 @@ final class RouteReplaceCommand extends BaseCommand {
     return result.isDone();
   }
 
-  /** Links the successor, and closes the route unless the successor could not mint. */
+  /**
+   * Connects the new route's contracts to each other, and closes the old route unless the new one
+   * still lacks the right to mint. Returns whether the replacement can go on.
+   */
   private boolean prepare(RouteSuccession state) throws IOException {
     List<String> remedies = new ArrayList<>();
     for (RouteEnd heir : state.next().values()) {
@@ -310,7 +318,10 @@ final class RouteReplaceCommand extends BaseCommand {
     }
   }
 
-  /** Takes this account's steps of a phase, and returns whether every chain's are done. */
+  /**
+   * Sends this account's steps of one phase of the replacement, and returns whether the phase is
+   * complete on every chain.
+   */
   private boolean take(RouteSuccession state, RouteSuccession.Phase phase) throws IOException {
     List<Plan> own = new ArrayList<>();
     Map<BridgeAddress, List<RsmId>> others = new LinkedHashMap<>();

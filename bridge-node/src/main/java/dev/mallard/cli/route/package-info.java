@@ -1,4 +1,7 @@
-/** The commands of a token route's issuer and of a gas pool's sponsor. */
+/**
+ * The commands for token routes, with which an issuer moves its own token between chains, and for
+ * gas pools, which sell a destination's native token.
+ */
 @NullMarked
 package dev.mallard.cli.route;
 

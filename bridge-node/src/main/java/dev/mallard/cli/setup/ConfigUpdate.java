@@ -88,8 +88,8 @@ public final class ConfigUpdate {
   }
 
   /**
-   * Adopts the endpoint. The listening port follows it, unless the two ports differed already, as
-   * behind NAT.
+   * Copies the generated {@code net.endpoint} into the file. The listening port follows it, unless
+   * the two ports differed already, as behind NAT.
    */
   public void adoptEndpoint() throws IOException {
     TomlTable net = table(parse(text), "net");
@@ -99,7 +99,10 @@ public final class ConfigUpdate {
     adopt("--endpoint", "net", "endpoint");
   }
 
-  /** Adopts the data folder, unless that would abandon the node's record of what it has signed. */
+  /**
+   * Copies the generated data folder into the file. It fails if the present folder exists, because
+   * that holds the node's record of what it has signed.
+   */
   public void adoptDataFolder() throws IOException {
     String key = "data-folder";
     Path base = Objects.requireNonNull(file.toAbsolutePath().getParent());
@@ -126,12 +129,15 @@ public final class ConfigUpdate {
     set("--data", "", key, root -> root);
   }
 
-  /** Adopts one key of a section, on behalf of a command-line option. */
+  /**
+   * Copies one key of a section from the generated configuration into the file. {@code option}
+   * names the command-line option that asks for the change.
+   */
   public void adopt(String option, String section, String key) throws IOException {
     set(option, section + ".", key, root -> root.get(section));
   }
 
-  /** Like {@link #adopt}, but keeps a higher number. */
+  /** Like {@link #adopt}, but keeps the file's number if that is higher than the generated one. */
   public void raise(String option, String section, String key) throws IOException {
     if (!(table(parse(text), section).get(key) instanceof Long present)
         || present < table(wanted, section).getLong(key, () -> 0)) {
@@ -147,7 +153,7 @@ public final class ConfigUpdate {
     adopt(option, section, key);
   }
 
-  /** Adopts a remote chain's RPC URL. */
+  /** Copies a remote chain's RPC URL from the generated configuration into the file. */
   public void adoptRemoteRpc(RsmId chain) throws IOException {
     set("--remote-rpc", "remote.", "rpc-urls", root -> remote(root, chain.value()));
   }
@@ -170,7 +176,7 @@ public final class ConfigUpdate {
       return;
     }
     if (present.size() > 1) {
-      // The operator has added fallbacks, which the option must not drop.
+      // The operator has added fallback URLs to this list, which replacing it would drop.
       throw manualEdit(option, prefix + key);
     }
     table.set(key, value);

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * The copy of a chain file that {@code mallard remote add} makes in a node's folder, with its
- * private RPC file. A hidden file holds their fingerprints, which tell them from an operator's own
- * files.
+ * private RPC file. A hidden file holds the hashes of both, so that {@code mallard remote remove}
+ * can tell them from an operator's own files.
  */
 public record CopiedChainFile(Path folder, RsmId chain) {
   /**
@@ -26,7 +26,10 @@ public record CopiedChainFile(Path folder, RsmId chain) {
     return exists(copy()) ? List.of() : files().filter(file -> !exists(file)).toList();
   }
 
-  /** Records which of the {@link #missing} files were created, for the owner of another file. */
+  /**
+   * Records the hashes of those {@link #missing} files that have since been created. The record
+   * gets the owner and group of the file {@code model}.
+   */
   public void remember(List<Path> missing, Path model) throws IOException {
     if (missing.isEmpty()) {
       return;
@@ -44,8 +47,9 @@ public record CopiedChainFile(Path folder, RsmId chain) {
   }
 
   /**
-   * Deletes the recorded files, and returns them. It deletes none if either is new or has changed,
-   * or if a TOML file in the folder still names the copy.
+   * Deletes the copied chain file and its private RPC file, and returns their paths. It deletes
+   * neither if one of them is unrecorded or has changed, or if a TOML file in the folder still
+   * names the copy.
    */
   public List<Path> deleteIfUnused() throws IOException {
     if (!exists(fingerprints()) || isNamed()) {

@@ -83,8 +83,8 @@ public final class NodeFolder {
   }
 
   /**
-   * Returns the text of a node configuration, which omits most optional keys. The node signs from
-   * the RPC endpoint of {@code local}, which the caller must run.
+   * Returns the text of a node configuration, which omits most optional keys. The node signs what
+   * the RPC endpoint of {@code local} reports, so the caller must run that endpoint.
    *
    * @param remotes the chains that are connected to the local chain
    * @param data the node's data folder; a relative path is resolved against the node's folder
@@ -299,7 +299,10 @@ public final class NodeFolder {
         : Optional.of(copy);
   }
 
-  /** Describes the listings that the folder's copy of a chain file has beyond the given file's. */
+  /**
+   * Returns a warning for each token route and gas pool that the folder's copy of a chain file
+   * lists, but the given file does not.
+   */
   public List<String> keptListings(ChainDescriptor given) throws IOException {
     return keptListings(folder.resolve(nameOf(given)), given);
   }
@@ -338,7 +341,10 @@ public final class NodeFolder {
     return publicText(chain).replace(chain.applications().toToml(), "");
   }
 
-  /** Returns a text that is the same with or without a private RPC URL. */
+  /**
+   * Returns a chain file's text in a form for comparisons, which is the same with or without a
+   * private RPC URL.
+   */
   private static String publicText(ChainDescriptor chain) {
     return chain.withPrivateRpc(URI.create("http://private.invalid")).toToml();
   }

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /**
- * The RPC endpoints from which a validator signs.
+ * The RPC endpoints of a validator's own chain, whose reports its node trusts and signs.
  *
  * @param quorum how many of them must agree, or empty to omit that setting
  */
@@ -16,7 +16,10 @@ public record OwnRpcs(List<URI> urls, OptionalInt quorum) {
     urls = List.copyOf(urls);
   }
 
-  /** Returns the lines of {@code [chain]}, given the family's key for the URLs. */
+  /**
+   * Returns the TOML lines for the {@code [chain]} table. {@code urlsKey} is the key under which
+   * this kind of chain lists its URLs.
+   */
   String toToml(String urlsKey) {
     return urls.stream()
             .map(url -> TomlText.quoted(url.toString()))

@@ -24,7 +24,7 @@ import org.tomlj.TomlTable;
 public final class RemoteTables {
   private static final String CHAIN_FILES = "api.chain-files";
 
-  /** A header, and the lines up to the last key before the next header. */
+  /** Matches one {@code [[remote]]} table: its header, and the lines up to its last key. */
   private static final Pattern TABLE =
       Pattern.compile(
           "(?m)^[ \\t]*\\[\\[\\s*remote\\s*]].*\\R(?:(?:[ \\t]*(?:#.*)?\\R)*+[ \\t]*[^\\s#\\[].*\\R)*+");

@@ -27,12 +27,18 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The connections to a wallet. */
+/** The HTTP and IPC transports to an external wallet, such as Clef or Frame. */
 final class WalletTransports {
-  /** The time for a person to approve. The checks before a first epoch hold for twice as long. */
+  /**
+   * How long a person has to approve a request in the wallet. It is half of the 10 minutes for
+   * which {@code mallard connect}'s check of the first epoch's validators is sure to stay valid.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  /** Holds the largest transaction that pools accept, twice and in hex. */
+  /**
+   * The maximum size of a response. It fits the largest transaction that mempools accept, twice and
+   * in hex.
+   */
   private static final int RESPONSE_BYTES_MAX = 4 << 20;
 
   private static final int QUOTE_CHARS_MAX = 300;
@@ -92,7 +98,10 @@ final class WalletTransports {
     }
   }
 
-  /** A wallet's Unix domain socket. Clef's HTTP server ends a request after 30 seconds. */
+  /**
+   * A wallet's Unix domain socket. It gives a person more time to approve than Clef's HTTP server,
+   * which ends a request after 30 seconds.
+   */
   record Ipc(Path socket) implements WalletRpc.Transport {
     @Override
     public String name() {

@@ -8,7 +8,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that give a command a chain validator's authorization. */
+/**
+ * The options that supply an authorization: a consensus validator's signed statement that names the
+ * account which manages its bridge membership.
+ */
 final class AuthorizationOptions extends CommandSupport {
   @Option(
       names = "--authorization",

@@ -32,7 +32,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code mallard validator authorize}: signs an authorization, without a network. */
+/**
+ * {@code mallard validator authorize}: signs, offline, a consensus validator's statement that lets
+ * an owner account manage its bridge membership.
+ */
 @Command(
     name = "authorize",
     description = {
@@ -99,7 +102,8 @@ final class AuthorizeCommand extends BaseCommand {
     Optional<ExternalAccount> external =
         signerOptions.open(this::validatorAddress, this::usageError);
     ChainDescriptor chain = Families.read(chainFile);
-    // This comes first, because the addresses of such a family may not parse.
+    // Reject a kind of chain without authorizations first, because its addresses may not parse as
+    // --owner.
     Optional<String> unsupported =
         Families.of(chain).traits().texts().whyUnsupported(Feature.AUTHORIZATIONS);
     require(unsupported.isEmpty(), unsupported.orElse(""));

@@ -16,8 +16,9 @@ final class HeldBundles {
   private HeldBundles() {}
 
   /**
-   * Returns the number of such bundles in the node of a key that has left, or empty if that is
-   * unknown. The node of any other key must keep running anyway, and is not asked.
+   * Returns the number of unexecuted bundles that the node holds, if its key has left the validator
+   * set. It returns empty if that number is unknown. The node of a key that has not left must keep
+   * running anyway, and is not asked.
    */
   static OptionalLong count(NodeConfig node, BridgeAddress key, EpochOutlook outlook) {
     if (outlook.epoch() == 0) {

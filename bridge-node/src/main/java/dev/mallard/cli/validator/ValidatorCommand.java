@@ -179,7 +179,8 @@ public final class ValidatorCommand extends CommandGroup {
           context.requireUnused(next.evmAddress(), isUnused);
           Plan funding =
               context.planner().planFunding(next.evmAddress(), context.toUnits("--fund", fund));
-          // The heartbeat spends some of the funds, which a repeat must not top up.
+          // Fund the new key only once. Its first heartbeat transaction spends some of the funds,
+          // which a repeated run must not top up.
           return List.of(options.executor().once(funding, List.of("fund " + account)), replacement);
         },
         "From the next epoch on " + account + " validates in its place. Start that key's node now.",
@@ -255,7 +256,10 @@ public final class ValidatorCommand extends CommandGroup {
     return ExitCode.of(result);
   }
 
-  /** The environment is ignored, because it configures the old node. */
+  /**
+   * Opens the new bridge key from a keystore, or from the new node's configuration file.
+   * Environment variables are ignored, because they configure the old node.
+   */
   private static AccountKey openNewKey(Path file) throws IOException {
     if (!file.toString().endsWith(".toml")) {
       return TransactionOptions.open(Terminal.ofProcess(), file, null);

@@ -39,7 +39,7 @@ record ValidatorContext(
     RegistryPlanner planner,
     BridgeAddress subject,
     BridgeSigner key) {
-  /** Makes it a usage error to give an option that needs a feature which the family lacks. */
+  /** Throws a usage error if a given option needs a feature that this kind of chain lacks. */
   static void requireFeatures(CommandLine command, Family family) {
     for (var option :
         List.of(
@@ -54,7 +54,8 @@ record ValidatorContext(
   }
 
   /**
-   * Returns an owner's planner, or fails with the reason why the owner has no account on the chain.
+   * Returns the planner for the transactions of a bond's owner, or fails with the reason why that
+   * key has no account on the chain.
    */
   static Planner plannerOf(Deployment chain, AccountKey owner) throws IOException {
     AccountAddress _ = chain.family().requireAccountOf(owner);

@@ -131,7 +131,8 @@ final class ValidatorFeesCommand extends BaseCommand {
       try {
         Deployment paying = statement.open(chain);
         if (claimant.isPresent() && options.isExporting()) {
-          // This finds an executed file, also if nothing is due any more.
+          // Opening the account detects whether a claim that an earlier run exported has executed,
+          // even if no fees are due any more.
           var _ = paying.as(claimant.get().payer());
         }
         for (RsmId validatorChain : statement.earners(paying)) {

@@ -108,7 +108,7 @@ final class ValidatorSetupCommand extends BaseCommand {
     List<Finding> checks =
         new SetupChecks(node, files.chains(), key, dependencies, openChains())
             .beforeJoining(join.fund());
-    // Warnings about the contracts matter most before a bond is posted.
+    // Show the warnings about the contracts here, because they matter most before a bond is posted.
     show(checks.stream().filter(row -> !row.remedy().isEmpty()).toList());
     if (checks.stream().anyMatch(Finding::fails)) {
       say(
@@ -180,7 +180,10 @@ final class ValidatorSetupCommand extends BaseCommand {
             ConfigFile.readDraft(path, text, System.getenv(), overrides)));
   }
 
-  /** Says whether a reload applies the file's new text. {@code --set} does not reach the node. */
+  /**
+   * Says whether {@code mallard reload} can apply the file's new text, or the node needs a restart.
+   * It ignores {@code --set}, which does not reach the node.
+   */
   private static String howToApply(Path path, String text) {
     Map<String, String> environment = System.getenv();
     if (ConfigFile.read(path, environment, Map.of()) instanceof ConfigResult.Valid before

@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The option that bounds what a verifier confirms. */
+/**
+ * The option that limits how many tokens of a token route's payouts the watcher confirms per day,
+ * as the route's verifier.
+ */
 final class AllowanceOption extends CommandSupport {
   @Option(
       names = ChosenAllowances.OPTION,

@@ -240,7 +240,10 @@ public final class WatchCommand extends BaseCommand {
     return parsed.orElseThrow();
   }
 
-  /** An operator who gives these options expects a pause, so a warning would not be enough. */
+  /**
+   * Opens the watcher's key, if one is given. Without a key, an option that needs one is an error
+   * rather than a warning, because the operator would be expecting pauses that cannot be sent.
+   */
   private Optional<AccountKey> openGuardian() throws IOException {
     if (guardian.isChosen()) {
       return Optional.of(guardian.open(Optional.empty()));
@@ -273,7 +276,10 @@ public final class WatchCommand extends BaseCommand {
         rpcs.endpoints(chain, all), own, own.isEmpty() || times.hasPausePolicy(), pathOf(chain));
   }
 
-  /** Returns the file from which a chain was read, unless it can be read only once, as a pipe. */
+  /**
+   * Returns the file from which a chain was read, so that the watcher can reload it. It returns
+   * empty for a file that can be read only once, such as a pipe.
+   */
   private Optional<Path> pathOf(ChainDescriptor chain) throws IOException {
     for (Path file : files.isEmpty() ? bridge.paths() : files) {
       if (Files.isRegularFile(file) && Families.read(file).id().equals(chain.id())) {

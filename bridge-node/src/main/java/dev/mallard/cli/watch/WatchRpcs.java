@@ -13,7 +13,10 @@ import picocli.CommandLine.Option;
 
 /** The options that select the watcher's RPC endpoints. */
 final class WatchRpcs extends CommandSupport {
-  /** Each endpoint of one chain checks what each endpoint of the other shows. */
+  /**
+   * The RPC endpoints of all chains. Each endpoint of one chain checks the entries that each
+   * endpoint of a connected chain reports as accepted.
+   */
   @Option(
       names = "--rpc",
       paramLabel = "NAME=URL",
@@ -64,7 +67,10 @@ final class WatchRpcs extends CommandSupport {
     return majorities.getFirst();
   }
 
-  /** Returns a chain's file once for each of its endpoints. */
+  /**
+   * Returns a copy of a chain's file for each of its {@code --rpc} endpoints, with that endpoint's
+   * URL.
+   */
   List<ChainDescriptor> endpoints(ChainDescriptor chain, List<ChainDescriptor> known) {
     List<URI> own = new ArrayList<>();
     for (String text : urls) {

@@ -47,7 +47,10 @@ final class WebhookOptions extends CommandSupport {
     return Optional.ofNullable(webhook).map(url -> new Receiver(url, format, key));
   }
 
-  /** The error omits the file's name, because the user may have given the key in its place. */
+  /**
+   * Reads PagerDuty's integration key. The error omits the file's name, because the user may have
+   * given the key in its place.
+   */
   private ApiToken readKey(Path file) {
     String error =
         KEY_FILE

@@ -51,8 +51,8 @@ public final class PrivateKeys {
   }
 
   /**
-   * Returns the error message with everything that looks like a private key redacted. One that
-   * quotes a recovery phrase is replaced.
+   * Returns the error message with everything that looks like a private key redacted. A message
+   * that quotes a recovery phrase is replaced entirely.
    */
   public static String redact(String error) {
     return AlgorandMnemonic.appearsIn(error)
