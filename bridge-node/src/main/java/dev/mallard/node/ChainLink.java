@@ -28,7 +28,9 @@ record ChainLink(
     return validators().rsm();
   }
 
-  /** Returns whether the given stream leads to or from this link's remote chain. */
+  /**
+   * Returns whether the given stream leads to or from the remote chain that these components serve.
+   */
   boolean carries(StreamId stream) {
     return stream.source().equals(remoteChain()) || stream.destination().equals(remoteChain());
   }

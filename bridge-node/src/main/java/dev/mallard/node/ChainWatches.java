@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The background readers of what a node only shows, and its routine work. They follow from the
- * configuration, so a reload replaces them together.
+ * The background monitors that read chains for health checks, metrics and the REST API, and the
+ * service that releases payouts and votes on prices. All are built from the configuration, so a
+ * reload replaces them together.
  */
 record ChainWatches(
     MonitorScheduler scheduler,
@@ -38,7 +39,10 @@ record ChainWatches(
     Optional<RoutineService> routine)
     implements AutoCloseable {
 
-  /** Creates the watches without sending a request. Call it before their chains are indexed. */
+  /**
+   * Creates the monitors without sending a request. Call it before any message of their chains is
+   * added to the message index.
+   */
   static ChainWatches open(
       NodeConfig config,
       List<ChainDescriptor> files,

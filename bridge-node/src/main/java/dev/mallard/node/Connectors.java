@@ -64,7 +64,10 @@ public final class Connectors {
         config.net().protection().isSigned());
   }
 
-  /** Signs a connector's transaction. A call that the watchdog has abandoned gets no signature. */
+  /**
+   * Signs a connector's transaction with the bridge key. If the watchdog has abandoned the calling
+   * operation as stalled, that operation gets no signature.
+   */
   public static Bytes sign(BridgeSigner key, byte[] text) throws ChainUnavailableException {
     try {
       return Fence.request(() -> key.sign(text)).compact();

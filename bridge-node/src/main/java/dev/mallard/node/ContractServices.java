@@ -31,9 +31,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Reads the data that a node only shows from the contracts of the local and remote chains:
- * governance state, fees, stake coverage and transfer records. Each reader has its own clients, and
- * serves one thread.
+ * Creates the readers of contract data that a node only displays, from the local and remote chains:
+ * governance state, fees, the share of stake that runs a bridge node, and transfer records. Each
+ * reader has its own RPC clients, and serves one thread.
  */
 public final class ContractServices implements AutoCloseable {
   private final NodeConfig config;
@@ -63,7 +63,10 @@ public final class ContractServices implements AutoCloseable {
     return Map.copyOf(polled);
   }
 
-  /** Returns the local chain for the reader of {@code ContractFacts}; empty without contracts. */
+  /**
+   * Returns the local chain for the monitor that compares the configuration with the contracts;
+   * empty if that chain has no contracts.
+   */
   Optional<WatchedChain> own() {
     return forFacts;
   }
@@ -92,7 +95,10 @@ public final class ContractServices implements AutoCloseable {
     return readers;
   }
 
-  /** Returns the chains whose files list a token route. */
+  /**
+   * Returns the chains whose chain files, which hold their contracts' addresses, list a token
+   * route.
+   */
   List<WatchedChain> withRoutes() {
     return chains()
         .filter(chain ->
@@ -101,7 +107,10 @@ public final class ContractServices implements AutoCloseable {
         .toList();
   }
 
-  /** Returns the ends of each stream between two chains with contracts. */
+  /**
+   * Returns a reader of the source and destination chain of each stream whose two chains have
+   * contracts.
+   */
   Map<StreamId, StreamChains> streams(List<ChainDescriptor> files) {
     Map<StreamId, StreamChains> streams = new HashMap<>();
     BiConsumer<NodeChain, NodeChain> add =
@@ -126,8 +135,9 @@ public final class ContractServices implements AutoCloseable {
   }
 
   /**
-   * Returns a reader for each incoming stream from the local chain's family, unless that family has
-   * no search for past deliveries.
+   * Returns a reader of delivery fees and costs for each incoming stream whose source is the same
+   * kind of chain as the local one. There are none if that kind of chain cannot search a range of
+   * blocks for past deliveries.
    */
   SequencedMap<StreamId, ReadLimit.Read<FeeReport>> fees() {
     SequencedMap<StreamId, ReadLimit.Read<FeeReport>> readers = new LinkedHashMap<>();
@@ -142,14 +152,20 @@ public final class ContractServices implements AutoCloseable {
     return readers;
   }
 
-  /** Returns empty if the local chain has no StakeRegistry. */
+  /**
+   * Returns a reader of the share of the local chain's stake that runs a bridge node, or empty if
+   * that chain has no StakeRegistry.
+   */
   Optional<CoverageWatch.Reader> coverage() {
     return local
         .map(this::watch)
         .map(own -> blockMin -> own.read(chain -> chain.registry().coverage(blockMin)));
   }
 
-  /** Returns the traits of the local and remote chains. */
+  /**
+   * Returns the properties of the local and remote chains that affect display and advice, such as
+   * their address notation and currency.
+   */
   static BridgeTraits traits(NodeConfig config) {
     Map<RsmId, ChainTraits> chains = new HashMap<>();
     if (config.chain().familyConfig().isLedger()) {
@@ -165,7 +181,10 @@ public final class ContractServices implements AutoCloseable {
     return new BridgeTraits(chains);
   }
 
-  /** The default traits know no symbol, so it comes from the local chain's file. */
+  /**
+   * Adds the native token's symbol from the local chain's file to the default {@link ChainTraits},
+   * which have none. Other traits are returned unchanged.
+   */
   private static ChainTraits withSymbol(ChainTraits traits, NodeConfig config) {
     return traits.equals(ChainTraits.DEFAULT)
         ? ChainTraits.plain(
@@ -175,8 +194,8 @@ public final class ContractServices implements AutoCloseable {
   }
 
   /**
-   * Reads a remote chain's validator registry. Only the endpoints are used, because the remote RPC
-   * may be Byzantine.
+   * Reads a remote chain's validator registry. The node takes only the validators' network
+   * addresses from it, and not their stakes, because the remote RPC may be Byzantine.
    */
   public static Registry remoteRegistry(RsmId chain, NodeConfig.RemoteRegistry registry)
       throws IOException {

@@ -23,9 +23,10 @@ import java.util.stream.Collectors;
 /**
  * The configuration with which a node runs.
  *
- * @param written the operator's configuration
- * @param files its chain files
- * @param effective the same configuration, completed and corrected by the facts
+ * @param written the configuration as the operator wrote it
+ * @param files the chain files that it names, each of which lists one chain's contracts
+ * @param facts the addresses and connected chains that were read from the local contracts
+ * @param effective the operator's configuration, completed and corrected by {@code facts}
  */
 record LiveConfig(
     NodeConfig written, List<ChainDescriptor> files, ContractFacts facts, NodeConfig effective) {
@@ -41,7 +42,10 @@ record LiveConfig(
             written, files, index.earlier(written.streams(), /* onlyFromContracts= */ false)));
   }
 
-  /** Reads the chain files of another configuration. */
+  /**
+   * Returns the result of reloading with {@code next}. It reads that configuration's chain files,
+   * and reuses what was read from the contracts.
+   */
   LiveConfig with(NodeConfig next, IndexCorrection index) throws IOException {
     return of(next, ConfiguredChains.read(next), facts, index);
   }
@@ -58,10 +62,14 @@ record LiveConfig(
     return checks;
   }
 
-  /** A connector keeps a share of the balance and a cache for each stream that it has served. */
+  /**
+   * Returns whether adopting {@code next} needs a new connector to the local chain. Removing a
+   * remote chain can need one, because a connector keeps a cache and a share of the account's
+   * balance for each stream that it has served.
+   */
   boolean needsNewConnector(LiveConfig next) {
     boolean isAnyRemoved = !next.remotes().containsAll(remotes());
-    // Only new connections show whether other certificate authorities work.
+    // A changed list of TLS certificate authorities can be tested only on new connections.
     boolean hasOtherCas = !effective.chain().rpcCa().equals(next.effective.chain().rpcCa());
     return !effective.chain().familyConfig().equals(next.effective.chain().familyConfig())
         || ((isAnyRemoved || hasOtherCas) && Families.of(effective.chain()).isPresent());
@@ -74,7 +82,10 @@ record LiveConfig(
         || !effective.remotes().equals(next.effective.remotes());
   }
 
-  /** Returns the chains whose files still name an RPC that another configuration has dropped. */
+  /**
+   * Returns the chains whose chain files in {@code next} still name an RPC URL that this
+   * configuration has and {@code next} has removed.
+   */
   List<RsmId> filesWithRpcDroppedBy(LiveConfig next) {
     return next.files.stream()
         .filter(file ->
@@ -100,7 +111,10 @@ record LiveConfig(
         .collect(Collectors.toMap(ChainDescriptor::id, file -> file.applications().routes()));
   }
 
-  /** Names the token routes that this configuration lists, and another does not. */
+  /**
+   * Returns display names for the token routes that this configuration lists and {@code other} does
+   * not.
+   */
   List<String> routesMissingIn(LiveConfig other) {
     List<String> names = new ArrayList<>();
     for (ChainDescriptor file : files) {
@@ -112,7 +126,10 @@ record LiveConfig(
     return names;
   }
 
-  /** Makes the index use this configuration's TokenBridges and routes. */
+  /**
+   * Tells the message index this configuration's TokenBridges and token routes, by which it
+   * recognizes token transfers.
+   */
   void applyTo(IndexCorrection index) {
     index.use(effective.streams(), effective.tokenBridges(), facts.bridges().keySet(), routes());
   }

@@ -56,10 +56,15 @@ final class LiveView implements NodeView {
   private volatile @Nullable RunningNode running;
   private volatile Optional<Throwable> startFailure = Optional.empty();
 
-  /** Lists the streams of the newest configuration, which the running node adopts later. */
+  /**
+   * The index status to report while the node is not running, in which every stream is unread. It
+   * lists the streams of the newest configuration, even before the running node serves them.
+   */
   private volatile IndexStatus unreadIndex;
 
-  /** Whether a remote chain may still lack its health checks, because it was not tried yet. */
+  /**
+   * Whether the node has yet to try to serve some remote chain, which then has no health checks.
+   */
   private volatile boolean isConnecting;
 
   /** The remote chains that are not served yet, each with the reason. */
@@ -94,7 +99,10 @@ final class LiveView implements NodeView {
     startFailure = Optional.empty();
   }
 
-  /** Records that every remote chain is served, or has a reason why it is not. */
+  /**
+   * Records that the node has tried every remote chain: it either serves the chain, or has recorded
+   * why it cannot.
+   */
   void onRemotesTried() {
     isConnecting = false;
   }
@@ -126,7 +134,7 @@ final class LiveView implements NodeView {
     unconnected.remove(remote);
   }
 
-  /** Forgets why any other chain is not served. */
+  /** Drops the recorded connection failures of all chains that are not in {@code configured}. */
   void onRemotes(Set<RsmId> configured) {
     unconnected.keySet().retainAll(configured);
   }
@@ -145,7 +153,10 @@ final class LiveView implements NodeView {
         : Optional.of(failure.map(Throwable::getMessage).orElse(NodeHealth.STARTING));
   }
 
-  /** Returns whether the follower has read the chain, and has met no lasting fault since. */
+  /**
+   * Returns whether the local chain has been read at least once, and no fault currently keeps the
+   * node from reading it.
+   */
   boolean isChainReadable() {
     return chainStatus.isReadable(NodeClock.SYSTEM.nowMillis());
   }
@@ -153,7 +164,8 @@ final class LiveView implements NodeView {
   @Override
   public NodeStatus status() {
     RunningNode node = running;
-    // Health comes first, so that a healthy status has all streams.
+    // Read the health checks before the streams. If the checks pass, all streams had started by
+    // then, so a healthy status never lacks a stream.
     List<NodeStatus.Health> health =
         node == null ? checks.healthBeforeStart(startFailure) : health(node);
     List<ChainLink> links = node == null ? List.of() : node.links();
@@ -169,7 +181,8 @@ final class LiveView implements NodeView {
 
   private List<NodeStatus.Health> health(RunningNode node) {
     List<PeerSide> sides = PeerSide.of(identity(node), peers());
-    // Both are read before the links, so that a chain that connects meanwhile has a check.
+    // Read isConnecting and unconnected before the list of served chains. A chain that connects in
+    // between then has a health check from at least one of them.
     return checks.health(node, isConnecting, new TreeMap<>(unconnected)).stream()
         .map(check -> PeerSide.withQuorum(check, sides))
         .toList();
@@ -278,7 +291,8 @@ final class LiveView implements NodeView {
 
   @Override
   public OutcomeCheck checkOutcome(MessageRecord message) {
-    // A certificate that contradicts the local Inbox needs no remote RPC.
+    // If a verified certificate contradicts the local Inbox, the outcome may be forged. The node
+    // knows this without asking the remote chain's RPC.
     boolean isContradicted =
         !isSource(message.stream())
             && link(message.stream())

@@ -99,7 +99,8 @@ public final class MallardNode implements AutoCloseable, Reloadable {
       store.startErasing();
     }
     ServicesView provided = new ServicesView(services);
-    // This can fail, so it comes before Vert.x starts its threads.
+    // Opening the validator list can fail. Do it before Vert.x starts its threads, which a failure
+    // would leave running.
     ValidatorList registry = local.validators(config);
     ChainStatus chainStatus = chainStatus(config, key, chain);
     this.vertx = PeerVertx.start();

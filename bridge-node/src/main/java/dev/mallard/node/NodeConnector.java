@@ -17,8 +17,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * The node's connector to its own chain. A reload replaces the connector behind {@link #view}. The
- * new one starts as after a restart, while the streams and their halts stay.
+ * Holds the node's connector to its own chain. A configuration reload can replace the connector to
+ * which {@link #view} forwards. The new connector starts with fresh state, while the streams keep
+ * running, and a halted stream stays halted.
  */
 final class NodeConnector {
   private final NodeEnvironment environment;
@@ -42,7 +43,10 @@ final class NodeConnector {
     return view;
   }
 
-  /** Returns the connector itself, for a family whose connector is never replaced. */
+  /**
+   * Returns the current connector itself instead of the forwarding {@link #view}. Use it only for a
+   * kind of chain whose connector a reload never replaces.
+   */
   ChainConnector present() {
     return connector.present();
   }
@@ -54,7 +58,10 @@ final class NodeConnector {
         : Connectors.validatorList(config, present());
   }
 
-  /** Opens a connector for {@link #replace}, which skips endpoints without the stored blocks. */
+  /**
+   * Opens a connector to pass to {@link #replace}. The new connector skips RPC endpoints that lack
+   * the finalized blocks which this node has stored.
+   */
   ChainConnector open(NodeConfig config) throws IOException {
     ChainConnector next = environment.chain(config, key);
     try {

@@ -47,7 +47,7 @@ final class NodeHealth {
     return watches;
   }
 
-  /** Adopts the checks and the watches of another configuration. */
+  /** Switches to the health checks and background monitors of a changed configuration. */
   void onConfig(List<Health> checks, ChainWatches next) {
     configChecks = List.copyOf(checks);
     watches = next;
@@ -76,7 +76,8 @@ final class NodeHealth {
   /** Returns the remedy for a failure to start or to serve a chain. */
   private static String remedy(Throwable reason) {
     FailureKind kind = FailureKind.of(reason);
-    // A wrong address or chain id looks the same as a connection that is not made yet.
+    // A wrong contract address or chain id causes the same errors as two chains that have not been
+    // connected yet, so the remedy covers both cases.
     return (kind == FailureKind.NO_EPOCH || kind == FailureKind.NOT_CONNECTED
             ? "wait until `mallard connect` has finished and its blocks are final; if this persists, run `mallard check --live`"
             : "fix the reported error")
@@ -127,8 +128,8 @@ final class NodeHealth {
   }
 
   /**
-   * Returns the chain, stream, signer, peer and service checks, with the diagnosis of a restored
-   * ledger applied.
+   * Returns the chain, stream, signer, peer and service checks. If a ledger, such as etcd, was
+   * probably restored from a backup, the affected checks report that instead.
    */
   private List<Health> checks(RunningNode node) {
     List<Health> checks = new ArrayList<>(node.monitor().health());

@@ -33,7 +33,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Creates the index of each link, and fills their gaps in the background. */
+/**
+ * Creates a {@link LinkIndex} for the streams with each remote chain, and fills the gaps of the
+ * message index in the background.
+ */
 final class NodeIndexer implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -58,7 +61,7 @@ final class NodeIndexer implements AutoCloseable {
     return NodeChain.local(config.chain(), ConfiguredChains.valid(config)).map(WatchedChain::of);
   }
 
-  /** Adopts a configuration's endpoints and remote chains. */
+  /** Switches to the RPC endpoints and remote chains of a changed configuration. */
   void onConfig(NodeConfig next) {
     Optional<WatchedChain> before = contracts;
     config = next;
@@ -66,7 +69,10 @@ final class NodeIndexer implements AutoCloseable {
     before.ifPresent(WatchedChain::close);
   }
 
-  /** Returns the status of a node that has not read its chain yet. */
+  /**
+   * Returns the message index's status for a node that has not read its chain yet: every configured
+   * stream is unread.
+   */
   static IndexStatus unread(NodeConfig config) {
     return status(config, Map.of());
   }
@@ -131,7 +137,10 @@ final class NodeIndexer implements AutoCloseable {
     Optional.ofNullable(links.remove(remote)).ifPresent(backfill::remove);
   }
 
-  /** Notes that a client has read a message of the link with a remote chain. */
+  /**
+   * Tells the indexer that a REST client has read a message to or from {@code remote}, so that it
+   * can check sooner whether the message's status has changed.
+   */
   void onRead(RsmId remote, MessageRecord message) {
     Optional.ofNullable(links.get(remote)).ifPresent(link -> link.onRead(message));
   }
@@ -141,7 +150,10 @@ final class NodeIndexer implements AutoCloseable {
         "backfill", RETRY, () -> Duration.ofMillis(backfill.step(NodeClock.SYSTEM.nowMillis())));
   }
 
-  /** Interrupts a read in progress, and waits for it, so that it writes nothing after a rewind. */
+  /**
+   * Stops the backfill of the message index. It interrupts a read in progress and waits for it to
+   * end, so that the read cannot store outdated data after an Inbox's rewind.
+   */
   @Override
   public void close() {
     scheduler.closeAndInterrupt();
@@ -162,7 +174,8 @@ final class NodeIndexer implements AutoCloseable {
               .mapToLong(start -> start.table().epoch().number())
               .max()
               .orElse(firstEpoch);
-      // A cursor can include entries of the block after its own.
+      // The stored cursor's entry count can already include entries of the block after the cursor's
+      // block, so the position names that later block.
       return stored
           .map(StoreWrite.Cursor::cursor)
           .map(at ->

@@ -23,7 +23,8 @@ final class NodeKey {
     this.environment = environment;
     this.scheme = scheme;
     this.watchdog = watchdog;
-    // A key in this process only computes, so it cannot stall.
+    // Only a remote signer needs the watchdog. A key held in this process signs without I/O, so it
+    // cannot stall.
     boolean isRemote = config.identity().key() instanceof KeyLocation.Signer;
     BridgeSigner first = isRemote ? watched(config) : environment.key(config, scheme);
     this.signer = new Replaceable<>(first, _ -> {});
@@ -38,7 +39,10 @@ final class NodeKey {
     return view;
   }
 
-  /** Fails if the remote signer of a configuration cannot sign, although the present one can. */
+  /**
+   * Fails if the remote signer that {@code next} configures cannot sign. The failure is ignored if
+   * the signer in use is failing too.
+   */
   void requireUsable(NodeConfig next) throws IOException {
     try {
       environment.key(next, scheme).probe();

@@ -55,21 +55,21 @@ final class NodeUpkeep {
   private static final int RETRY_POLLS_MAX = 15;
 
   /**
-   * The interval between rounds of {@link #runUpkeep} once all chains are served and their peers
-   * are found.
+   * The interval between iterations of the {@link #runUpkeep} loop, once all remote chains are
+   * served and their peers are found.
    */
   private static final int UPKEEP_MILLIS = 15_000;
 
   /** The number of blocks between routine checks of the Inbox for a rewind. */
   private static final int REWIND_BLOCKS = 6;
 
-  /** The longest time between those checks. */
+  /** The longest time between two checks of whether the Inbox was rewound. */
   private static final long REWIND_MILLIS_MAX = 60_000;
 
   /** The number of blocks between searches for local peers, if this node is the only validator. */
   private static final int ALONE_BLOCKS = 24;
 
-  /** The longest time between those searches. */
+  /** The longest time between two searches for local peers, if this node is the only validator. */
   private static final long ALONE_MILLIS_MAX = 300_000;
 
   private final NodeEnvironment environment;
@@ -94,12 +94,15 @@ final class NodeUpkeep {
   /** The remote chains' validator sets at the last check for rewinds. */
   private List<StakeTable> checkedSets = List.of();
 
-  /** The configuration of the present round, and the reporter for its streams. */
+  /**
+   * The configuration that the current iteration of the upkeep loop uses. The reporter below covers
+   * its outgoing streams.
+   */
   private NodeConfig config;
 
   private MisbehaviourReporter reports;
 
-  /** The newest configuration, which the next round adopts. */
+  /** The newest configuration, to which the upkeep loop switches in its next iteration. */
   private volatile Request requested;
 
   private volatile @Nullable RunningNode running;
@@ -148,7 +151,10 @@ final class NodeUpkeep {
     return new MisbehaviourReporter(chain, config.outgoing(), store, InstantSource.system());
   }
 
-  /** Has the next round adopt a configuration. The result opens once that round has ended. */
+  /**
+   * Makes the upkeep loop switch to a configuration in its next iteration. The returned latch opens
+   * once that iteration has ended.
+   */
   CountDownLatch adopt(NodeConfig next) {
     Request request = new Request(next, new CountDownLatch(1));
     requested = request;
@@ -160,7 +166,9 @@ final class NodeUpkeep {
     upkeepThread.start();
   }
 
-  /** Tells the upkeep thread to end after its current round. Does not wait for it. */
+  /**
+   * Tells the upkeep thread to end after the current iteration of its loop. Does not wait for it.
+   */
   void requestStop() {
     closed = true;
     wake.release();
@@ -290,7 +298,10 @@ final class NodeUpkeep {
     }
   }
 
-  /** Probes the signer, and wakes the upkeep thread if a rewind is likely. */
+  /**
+   * Checks in the background that the signer responds, and wakes the upkeep thread if an Inbox
+   * appears to have been rewound.
+   */
   void checkSignerAndRewinds() {
     RunningNode node = running;
     if (node != null) {

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes a running node's configuration, because its operator reloads it or its contracts have
- * revealed an address. A change first opens and tests what it needs, and only then replaces any
- * part. Thread-safe.
+ * Changes a running node's configuration, either because the operator reloads it, or because the
+ * node has read a contract address from its chain that the configuration lacks or contradicts. A
+ * change first opens and tests the new parts, and only then replaces the old ones. Thread-safe.
  */
 final class Reconfiguration implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Reconfiguration.class);
@@ -40,10 +40,16 @@ final class Reconfiguration implements AutoCloseable {
   private ChainWatches watches;
   private boolean isClosed;
 
-  /** Whether the next comparison reads all addresses again, as after a start or a reload. */
+  /**
+   * Whether the next comparison of the configuration with the contracts must read all addresses
+   * again, including the known ones. This is the case after a start or a reload.
+   */
   private boolean areFactsStale = true;
 
-  /** The parts of a node that a change concerns. They stay for the node's life. */
+  /**
+   * The parts of a node that a configuration change updates. The objects themselves are never
+   * replaced.
+   */
   record Parts(
       NodeKey key,
       NodeConnector chain,
@@ -123,7 +129,8 @@ final class Reconfiguration implements AutoCloseable {
   }
 
   /**
-   * Makes a change, and returns a latch that opens once the streams have tried to follow it.
+   * Switches the node to a new configuration. Returns a latch that opens once the upkeep thread has
+   * tried to start and stop streams to match it.
    *
    * @param mustRead whether to refuse settings with which the chain cannot be read
    */
@@ -196,12 +203,14 @@ final class Reconfiguration implements AutoCloseable {
     synchronized (this) {
       seen = config;
       own = watches.contracts().flatMap(ContractServices::own);
-      // A contradiction may stem from a wrong response, so it is never taken as settled.
+      // If the addresses read earlier contradict the configuration, the RPC's response may have
+      // been wrong, so read them all again.
       boolean isDoubted =
           areFactsStale || !seen.facts().contradictions(seen.written(), seen.files()).isEmpty();
       known = isDoubted ? ContractFacts.NONE : seen.facts();
     }
-    // The index is corrected even while the contracts cannot be read.
+    // Correct the message index before reading the contracts, so that an RPC failure does not
+    // prevent the correction.
     boolean hasCorrected =
         parts.index().run(seen.written().chain().familyConfig().bridge().isPresent());
     if (own.isEmpty()) {

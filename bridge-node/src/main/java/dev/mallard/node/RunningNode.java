@@ -75,7 +75,10 @@ final class RunningNode implements AutoCloseable {
   private final BridgeSigner key;
   private final ChainConnector chain;
 
-  /** The connector as the follower uses it, under the watchdog. */
+  /**
+   * The connector that the chain follower uses. It wraps {@link #chain}, so that the watchdog can
+   * abandon a call that hangs.
+   */
   private final ChainConnector followed;
 
   private final Watchdog watchdog;
@@ -241,7 +244,8 @@ final class RunningNode implements AutoCloseable {
     Optional.ofNullable(ledgerWatches.remove(remote)).ifPresent(LedgerLinkWatch::checkWithdrawal);
     link.close();
     network.removeChain(remote);
-    // If the chain is served again, its streams must find all that the closed ones have written.
+    // Wait until the closed streams' writes are on disk. If the chain is served again later, its
+    // new streams must find all of them.
     store.commit(List.of()).join();
     LOG.info("chain {} is no longer served", remote);
   }
@@ -291,7 +295,8 @@ final class RunningNode implements AutoCloseable {
             origin.outboxes(),
             Routing.ALL_TO_ALL_MAX);
 
-    // Even departed validators of the stream's first epoch may still need this node's messages.
+    // Validators of the stream's first epoch may still need this node's messages, even if they have
+    // since left the validator set.
     network.addPeers(first);
     network.addPeers(trustedSet.start().table());
     ThreadWorkers delivery = new ThreadWorkers("deliver-" + remote.id(), 1, DELIVERY_WORK_MAX);

@@ -99,11 +99,12 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Returns the action that applies a reloaded token, origins and chains to later requests.
+   * Prepares a configuration reload. Returns the action that makes later requests use the new API
+   * token, allowed origins and chains.
    *
-   * @param guide a new guide, if the chain files have changed. The caller must close it unless it
-   *     runs the action
-   * @throws IOException if the token is unusable
+   * @param guide a new reader of the chains, if the chain files have changed. The caller must close
+   *     it unless it runs the action
+   * @throws IOException if the API token is unusable
    */
   public Runnable prepare(NodeConfig.Api next, Optional<BridgeGuide> guide) throws IOException {
     List<URI> rpcs = guide.orElseGet(guides::present).browserRpcs();

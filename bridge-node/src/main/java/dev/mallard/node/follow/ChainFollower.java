@@ -86,22 +86,27 @@ public final class ChainFollower {
     links.forEach(LinkFollower::refresh);
   }
 
-  /** Stops the event worker from calling the listeners. May be called from any thread. */
+  /**
+   * Stops reporting the Inbox's events to the listeners, even from a query that is still in flight.
+   * May be called from any thread.
+   */
   public void close() {
     links.forEach(LinkFollower::close);
   }
 
   /**
-   * Makes the next poll begin as after a start, without anything that the follower or the connector
-   * has cached. The cursors and any halt are kept. May be called from any thread.
+   * Makes the next poll discard everything that the follower and the connector have cached, as a
+   * restart would. The read positions are kept, and a halted stream stays halted. May be called
+   * from any thread.
    */
   public void rebuild() {
     isRebuildDue.set(true);
   }
 
   /**
-   * Returns what the last poll should have read and did not, each with a number that changes when
-   * that read makes progress. May be called from any thread.
+   * Returns the reads that were due in the last poll and did not complete, so that the watchdog can
+   * detect a stall. Each key describes a read, and its value changes when that read makes progress.
+   * May be called from any thread.
    */
   public Map<String, Long> waits() {
     return waits;

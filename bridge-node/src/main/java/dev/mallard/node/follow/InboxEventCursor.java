@@ -36,7 +36,10 @@ final class InboxEventCursor {
    */
   private static final int RECENT_BLOCKS = 16;
 
-  /** The number of blocks without a delivery that a sweep collects for one query. */
+  /**
+   * The number of unread blocks at which they are queried together, even though the Inbox has
+   * accepted no entry in them. Such a query, called a sweep, finds retries and released payouts.
+   */
   private static final int SWEEP_BLOCKS = 64;
 
   /** Receives all events of an inclusive range of blocks. */
@@ -54,7 +57,10 @@ final class InboxEventCursor {
   private int failures;
   private boolean confirmsEmptyPages;
 
-  /** The first block of the last page, if its query has returned no events. */
+  /**
+   * The first block of the range that was queried last, if that query returned no events and should
+   * be repeated.
+   */
   private OptionalLong emptyFrom = OptionalLong.empty();
 
   InboxEventCursor(ChainConnector chain, StreamId incoming, long from, int blocksPerQuery) {
@@ -69,8 +75,8 @@ final class InboxEventCursor {
   }
 
   /**
-   * Returns the number of blocks that must still be queried to reach an Inbox state, or 0 if one
-   * page covers them.
+   * Returns the number of blocks that must still be queried to reach the block of the given Inbox
+   * state, or 0 if a single query covers them.
    */
   long backlog(InboxState inbox, boolean isAnyAwaited) {
     long unread = lastReadBlock < 0 ? 0 : inbox.at().number() - lastReadBlock;
@@ -89,20 +95,28 @@ final class InboxEventCursor {
     return lastReadBlock == other.lastReadBlock;
   }
 
-  /** Returns whether the Inbox has accepted entries, or enough unread blocks have accumulated. */
+  /**
+   * Returns whether the unread blocks should be queried: the Inbox has accepted entries since the
+   * last read, or {@link #SWEEP_BLOCKS} blocks have accumulated.
+   */
   boolean isSweepDue(InboxState inbox) {
     return count != inbox.count() || inbox.at().number() - lastReadBlock >= SWEEP_BLOCKS;
   }
 
   /**
-   * Has each query also cover the page before it, if that seemed empty. No state shows that a
-   * response lacks a retry or a release, and a wider query costs less than a second one.
+   * Makes each query also cover the previous block range, if that range returned no events. An RPC
+   * may omit the event of a retry or a released payout, and no contract state reveals the omission.
+   * Widening the next query costs less than sending a second one.
    */
   void confirmEmptyPages() {
     confirmsEmptyPages = true;
   }
 
-  /** Returns whether the last page seemed empty, on a chain where no further block need follow. */
+  /**
+   * Returns whether the last block range needs a query of its own to confirm that it has no events.
+   * A chain without empty blocks may produce no further block, whose query would cover that range
+   * again.
+   */
   boolean needsSecondQuery() {
     return emptyFrom.isPresent() && !chain.hasEmptyBlocks();
   }
@@ -113,8 +127,8 @@ final class InboxEventCursor {
   }
 
   /**
-   * Reads one page of events towards the block of the given Inbox state, passes them to the sink,
-   * and returns whether that block is reached. Most events occur only when the Inbox accepts
+   * Reads the events of the next range of blocks, passes them to the sink, and returns whether the
+   * block of the given Inbox state is reached. Most events occur only when the Inbox accepts
    * entries, so the query is skipped while the Inbox's entry count is unchanged.
    *
    * @param head the number of the latest block
@@ -170,7 +184,8 @@ final class InboxEventCursor {
   private List<InboxEvent> readPage(long from, long end, Sink sink)
       throws ChainUnavailableException {
     long first = from == lastReadBlock + 1 ? emptyFrom.orElse(from) : from;
-    // The earlier page may be pruned by now, so a query that fails is repeated without it.
+    // Forget the previous, empty range before querying it again. The RPC may have pruned it, so if
+    // this query fails, the retry must leave that range out.
     emptyFrom = OptionalLong.empty();
     List<InboxEvent> events = chain.inboxEvents(incoming, first, end);
     sink.accept(events.isEmpty() ? from : first, end, events);

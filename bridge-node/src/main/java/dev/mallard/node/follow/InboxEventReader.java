@@ -15,8 +15,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads the Inbox's events of one stream on a worker, so that relaying never waits for them. Each
- * poll of the chain allows one page of finalized and one page of newer events, which bounds their
- * share of the RPC's capacity. At most one task of each reader waits for the worker.
+ * poll of the chain allows one page (a query for a range of blocks) of finalized events and one of
+ * newer events, which bounds their share of the RPC's capacity. At most one task of each reader
+ * waits for the worker.
  *
  * <p>While there is a backlog, each poll first reads the newest blocks, because they show which
  * replica is submitting deliveries ([DLV-2]). Their events are reported again when the backlog
@@ -36,7 +37,10 @@ final class InboxEventReader {
   private volatile @Nullable Target reached;
   private boolean isClosed;
 
-  /** Whether finalized blocks without a delivery wait for a sweep. */
+  /**
+   * Whether some finalized blocks still need a query. Blocks without a delivery are left to
+   * accumulate, and are then read with one query, called a sweep.
+   */
   private volatile boolean hasUnswept;
 
   /** The first finalized block whose events the listener has not received. */
@@ -53,7 +57,10 @@ final class InboxEventReader {
   /** Whether a stack trace has been logged since the last successful read. */
   private boolean isTraceLogged;
 
-  /** Whether entries were pending at the block up to which events have been read. */
+  /**
+   * Whether the Inbox had accepted entries without an outcome, at the block up to which events have
+   * been read.
+   */
   private boolean werePending;
 
   /**
@@ -87,7 +94,10 @@ final class InboxEventReader {
     target = next;
   }
 
-  /** Has the worker read the next page, unless the target is reached. Call it once in each poll. */
+  /**
+   * Has the worker read the events of the next range of blocks, unless all events up to {@link
+   * #setTarget the target} are read. Call it once in each poll.
+   */
   void proceed() {
     Target wanted = target;
     if (wanted != null
@@ -140,9 +150,13 @@ final class InboxEventReader {
     }
   }
 
-  /** Reads what one poll allows, and returns whether the target is reached. */
+  /**
+   * Makes the event queries that one poll allows, and returns whether all events up to the target's
+   * blocks are read.
+   */
   private boolean read(Target to) throws ChainUnavailableException {
-    // A pending entry gets its outcome without a change of the Inbox's count.
+    // An entry that the Inbox has accepted but not executed, as on Algorand, gets its outcome
+    // without a change of the Inbox's entry count. So keep querying while there is such an entry.
     boolean isAnyAwaited = listener.isAwaitingEvents() || werePending;
     InboxEventCursor.Sink sink = (_, _, events) -> report(() -> listener.onInboxEvents(events));
     if (reportBacklog(to, isAnyAwaited) > 0) {
@@ -164,7 +178,8 @@ final class InboxEventReader {
   }
 
   /**
-   * Reads a page towards the finalized and the latest block, and returns whether both are reached.
+   * Advances the cursors of finalized and of latest events by one block range each, and returns
+   * whether both have reached their target blocks.
    */
   private boolean readInOrder(Target to, boolean isAnyAwaited, InboxEventCursor.Sink sink)
       throws ChainUnavailableException {
@@ -200,8 +215,8 @@ final class InboxEventReader {
   }
 
   /**
-   * Reads a page of finalized events. If the other cursor has yet to read the end of that page, the
-   * events are queried once and reported as both kinds.
+   * Reads the events of the next range of finalized blocks. If {@link #latestEvents} has not passed
+   * that range yet, the same result is also reported as the latest events, which saves a query.
    */
   private boolean readFinalized(InboxState finalized, long head, boolean isAnyAwaited)
       throws ChainUnavailableException {

@@ -66,7 +66,10 @@ public final class LinkFollower {
   private final InboxEventReader events;
   private boolean finalityBroken;
 
-  /** Whether entries were pending in the finalized state that was last reported. */
+  /**
+   * Whether the Inbox had accepted entries without an outcome, in the finalized state that was last
+   * reported.
+   */
   private boolean werePending;
 
   /**
@@ -83,7 +86,10 @@ public final class LinkFollower {
   /** The Outbox's entry count at the latest block, if the connector reports it. */
   private OptionalLong sent = OptionalLong.empty();
 
-  /** Whether the Inbox has the same entries, all settled, at the latest and the finalized block. */
+  /**
+   * Whether the Inbox has the same entries at the latest and the finalized block, and all of them
+   * have an outcome.
+   */
   private boolean isInboxSettled;
 
   /** Creates a follower that reads the Inbox's events within its polls, as a simulation needs. */
@@ -146,8 +152,9 @@ public final class LinkFollower {
   }
 
   /**
-   * Closes this follower, and returns one that has read nothing but continues at the same cursor
-   * and the same events. A halt after a reorg stays in force.
+   * Closes this follower, and returns a replacement with empty caches. The replacement continues
+   * reading the Outbox and the Inbox's events where this follower stopped. A halt after a reorg
+   * stays in force.
    */
   LinkFollower rebuilt() {
     close();
@@ -210,7 +217,8 @@ public final class LinkFollower {
   }
 
   /**
-   * Has the event worker read the next page of events, if any remain. Never blocks on that worker.
+   * Has the event worker query the next range of blocks for the Inbox's events, if any are unread.
+   * Never blocks on that worker.
    */
   void readEvents() {
     events.proceed();
@@ -222,7 +230,8 @@ public final class LinkFollower {
    */
   void read(ChainHeads now) throws ChainUnavailableException {
     if (chain.continuity() instanceof Continuity.Replaced(BlockRef expected, BlockRef found)) {
-      // Outbox reads also detect a reorg, but they stop while the send window is full.
+      // Halt here as well. An Outbox read would detect the reorg too, but the Outbox is not read
+      // while too many bundles are unacknowledged.
       haltForReorg(expected, found);
     }
     @Nullable ChainUnavailableException inboxFailure = null;

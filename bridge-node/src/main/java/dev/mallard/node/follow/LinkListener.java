@@ -103,7 +103,9 @@ public interface LinkListener {
    */
   default void onEventsRead(long nextBlock) {}
 
-  /** Called with the number of blocks whose events are unread, or 0 if they fit into one page. */
+  /**
+   * Called with the number of blocks whose events are unread, or 0 if a single query covers them.
+   */
   default void onEventBacklog(long blocks) {}
 
   /** Called when events could not be read. The read is repeated. */
@@ -119,14 +121,18 @@ public interface LinkListener {
   }
 
   /**
-   * Returns whether such an event is still possible, but not expected soon. The follower then skips
-   * no finalized block, but reads many blocks with one query.
+   * Returns whether an event without a delivery, such as a retry, is possible but not expected
+   * soon. The follower then skips no finalized block, but lets blocks accumulate and reads them
+   * with one query, called a sweep.
    */
   default boolean isSweepWanted() {
     return false;
   }
 
-  /** Returns whether a sweep must read its blocks now, however few. Called on both threads. */
+  /**
+   * Returns whether the finalized blocks that have accumulated unread must be queried at once,
+   * however few they are. Called on the follower's thread and on the event worker.
+   */
   default boolean isSweepDue() {
     return false;
   }

@@ -53,14 +53,19 @@ final class OpenReads {
     isAwaitedFinal = heads.finalized().ref().number() >= awaitedBlock;
   }
 
-  /** Adds the open reads. A stream without capacity, as with a full window, awaits no entries. */
+  /**
+   * Adds the reads that are due but incomplete to {@code waits}, for the watchdog. Unread Outbox
+   * entries do not count while the stream cannot take them, as when too many bundles are
+   * unacknowledged.
+   */
   void addWaits(Map<String, Long> waits, Optional<OutboxCursor> cursor, BooleanSupplier isWanted) {
     if (isInboxDue) {
       waits.put("the Inbox's state of stream " + outgoing.reverse(), inboxReads);
     }
     long count = cursor.map(OutboxCursor::count).orElse(0L);
     if ((isOutboxDue || (isAwaitedFinal && count < awaitedCount)) && isWanted.getAsBoolean()) {
-      // The count can rise within one block, and the block without an entry.
+      // Use the sum as the measure of progress, because either part can advance alone: the entry
+      // count within one block, or the block number without a new entry.
       long position = count + cursor.map(at -> at.block().number()).orElse(0L);
       waits.put("the Outbox's entries of stream " + outgoing, position);
     }

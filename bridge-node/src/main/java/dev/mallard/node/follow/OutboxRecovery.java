@@ -5,8 +5,9 @@ import dev.mallard.chain.OutboxCursor;
 import java.util.Optional;
 
 /**
- * Lets a follower skip Outbox history that it cannot read, by adopting a checkpoint ([CATCH-2]).
- * The methods are called on the follower's thread.
+ * Lets a follower skip Outbox history that it cannot read, by continuing from a checkpoint: a
+ * certified bundle that the destination already holds ([CATCH-2]). The methods are called on the
+ * follower's thread.
  */
 public interface OutboxRecovery {
   /** A recovery that does nothing, for connectors that handle pruning themselves. */
@@ -40,8 +41,9 @@ public interface OutboxRecovery {
   }
 
   /**
-   * Returns whether reads are stalled and a checkpoint can be expected. The follower then waits for
-   * other nodes, and has no work of its own.
+   * Returns whether Outbox reads keep failing, and the other chain's nodes can be expected to send
+   * a checkpoint from which to continue. The follower then waits for them, and has no work of its
+   * own.
    */
   default boolean awaitsCheckpoint() {
     return false;

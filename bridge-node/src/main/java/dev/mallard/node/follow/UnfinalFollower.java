@@ -63,7 +63,8 @@ public final class UnfinalFollower {
             Math.max(0, number - BLOCKS_MAX + 1),
             heads.finalized().ref().number() - FINAL_BLOCKS + 1);
     try {
-      // After skipped blocks or a reorg, only the blocks that were finalized still count as read.
+      // Unless this block directly follows the last one read, blocks were skipped or a reorg has
+      // occurred. Then read again all blocks that were not finalized at the last read.
       long from = isNext ? number : Math.min(number, Math.max(oldest, firstUnfinalized));
       List<UnfinalEntries> read = chain.unfinal(from, latest);
       while (!seen.isEmpty() && seen.getLast().block().number() >= from) {

@@ -24,7 +24,8 @@ final class AccountWatch {
   static final int POLL_BLOCKS = 16;
 
   /**
-   * The longest time between two polls while a problem or a receipt is open, or no block arrives.
+   * The longest time between two polls while something needs attention: a read has failed, the
+   * balance is low, transactions are stuck, a receipt is outstanding, or no block arrives.
    */
   static final long POLL_MILLIS_MAX = 30_000;
 
@@ -68,7 +69,8 @@ final class AccountWatch {
    */
   void onChainPolled(long block, long nowMillis) {
     if (hasNewSource.getAndSet(false)) {
-      // Until its receipts are checked, all messages of a stream count as pending.
+      // Poll at once for a new stream, because all of its messages count as pending until its
+      // receipts have been checked.
       pace.reset();
     }
     if (!pace.tryRead(

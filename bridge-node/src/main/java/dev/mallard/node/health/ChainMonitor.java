@@ -45,12 +45,12 @@ import java.util.function.Consumer;
 public final class ChainMonitor implements ChainListener {
 
   /**
-   * The interval at which chain state is read again even without a new block, in case a response
-   * was wrong. While blocks arrive, the next block's reads serve for that.
+   * The interval at which chain state is read again even without a new block, in case an RPC
+   * response was wrong. While blocks arrive, each of them causes a fresh read anyway.
    */
   private static final long REFRESH_MILLIS = 15_000;
 
-  /** The states of an endpoint that no restart of this node changes. */
+  /** The states of an RPC endpoint that restarting this node or its follower would not repair. */
   private static final Set<EndpointStatus.State> UNUSABLE =
       Set.of(
           EndpointStatus.State.FAILING,
@@ -101,11 +101,11 @@ public final class ChainMonitor implements ChainListener {
   /**
    * The parameters for following the pair of streams with one remote chain.
    *
-   * @param checkpoints the registry against which checkpoints are verified; empty if the local
-   *     chain does not use checkpoints
+   * @param checkpoints the registry that verifies a checkpoint, the certified bundle from which a
+   *     node continues if older logs are pruned; empty if the local chain does not use checkpoints
    * @param index receives the chain's events and counters
    * @param eventWorker reads the Inbox's events, one task at a time
-   * @param isBetweenLedgers whether both chains are crash-fault ledgers
+   * @param isBetweenLedgers whether both chains are crash-fault ledgers, such as etcd
    * @param onTrusted stores the remote validator set that the Inbox trusts
    */
   public record Link(
@@ -235,7 +235,8 @@ public final class ChainMonitor implements ChainListener {
 
   private void afterPoll() {
     if (hasNewHeads) {
-      // The poll has cached the new blocks' logs, so their reader need not request them again.
+      // Announce the new heads only after the poll. It has cached the new blocks' logs, so the
+      // reader of unfinalized messages need not request them again.
       hasNewHeads = false;
       status.heads().ifPresent(onHeads);
     }
@@ -280,8 +281,10 @@ public final class ChainMonitor implements ChainListener {
   }
 
   /**
-   * Returns the follower's {@link ChainFollower#waits}, and an overdue block. It has none during a
-   * safety halt, or while too few chain nodes respond.
+   * Returns what the chain follower is waiting for, so that the watchdog can detect a stall: its
+   * {@link ChainFollower#waits incomplete reads}, and a new block if one is overdue. The result is
+   * empty during a halt after a reorg, while the RPC may be on another fork, and while too few
+   * chain nodes respond.
    */
   public Map<String, Long> followerWaits() {
     if (follower.isHalted() || chain.continuity().isInDoubt() || isUnreachable()) {

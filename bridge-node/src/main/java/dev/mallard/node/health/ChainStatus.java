@@ -207,7 +207,10 @@ public final class ChainStatus {
     return reported.getOrDefault(outgoing, 0L);
   }
 
-  /** Returns the state of the events that carry the stream's receipts. */
+  /**
+   * Returns the tracker of whether this node is behind in reading the Inbox's events, from which it
+   * learns of the stream's receipts.
+   */
   EventLag events(StreamId outgoing) {
     return eventLags.computeIfAbsent(outgoing, _ -> new EventLag());
   }
@@ -500,8 +503,9 @@ public final class ChainStatus {
   }
 
   /**
-   * Returns a fault while blocks arrive late. On a chain without empty blocks it ends when they
-   * stop arriving, because no new block will show that the chain node has caught up.
+   * Returns a fault while the chain node delivers new blocks too long after their timestamps. On a
+   * chain without empty blocks, the fault ends when blocks stop arriving, because no new block
+   * would show that the chain node has caught up.
    */
   private Optional<Fault> lagging(long nowMillis) {
     OptionalLong seconds = lag.excessive();

@@ -6,8 +6,9 @@ import dev.mallard.stake.StreamId;
 import java.util.Optional;
 
 /**
- * Tracks whether the Inbox's events for one remote chain are out of date. The node learns of
- * receipts from them, so meanwhile a missing receipt says nothing about that chain. Thread-safe.
+ * Tracks whether this node is behind in reading the Inbox's events for one remote chain. The node
+ * learns of receipts from those events. While it is behind, a missing receipt is therefore no sign
+ * of a fault on the remote chain. Thread-safe.
  */
 final class EventLag {
   private final LastingFault reads = new LastingFault();
@@ -33,7 +34,10 @@ final class EventLag {
     return backlog.last().isPresent() || reads.lasting(nowMillis).isPresent();
   }
 
-  /** Returns a notice once failed reads or a backlog have lasted. */
+  /**
+   * Returns a warning if reads of the events have kept failing, or a backlog has persisted, for
+   * long enough to count as a {@link LastingFault}.
+   */
   Optional<Health> notice(StreamId incoming, String rpcKey, long nowMillis) {
     String repair = "repair the chain node, or add another one to " + rpcKey;
     return reads

@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects a chain node that imports blocks more slowly than the chain produces them.
  *
- * <p>A block's delay is the monotonic time of its arrival minus its timestamp. That includes an
- * unknown offset between the two clocks, so only its growth above the smallest delay counts. The
- * block must also be old by the wall clock, because timestamps that once ran ahead grow slowly for
- * a while. So neither a wrong wall clock nor a step of it alone looks like a lag.
+ * <p>A block's delay is the monotonic time of its arrival minus its timestamp. The delay includes
+ * an unknown offset between this machine's clock and the chain's, so the lag is only its growth
+ * above the smallest delay seen. The block must also be old by the wall clock: timestamps that once
+ * ran ahead grow slowly for a while, which increases the delay without any lag. So neither a wrong
+ * wall clock nor a jump of that clock alone looks like a lag.
  *
  * <p>On Algorand, a delay that shrinks steadily is no lag either: after a halt, its timestamps
  * catch up by at most 25 s for each block. Thread-safe.
@@ -21,13 +22,22 @@ import org.jspecify.annotations.Nullable;
  * lag.
  */
 final class HeadLag {
-  /** The two clocks may drift apart by one part in this many. */
+  /**
+   * This machine's clock and the chain's clock may drift apart by one part in this many, without
+   * that counting as a lag.
+   */
   private static final int DRIFT_PARTS = 1_000;
 
-  /** After this many arrivals with one timestamp, the chain's clock counts as stopped. */
+  /**
+   * After this many new blocks in a row with an unchanged timestamp, the chain's clock counts as
+   * stopped.
+   */
   private static final int EQUAL_TIMESTAMPS_MAX = 8;
 
-  /** A reported lag ends after this many arrivals in a row that catch up. */
+  /**
+   * A reported lag ends after this many new blocks in a row whose timestamps advance as fast as
+   * they do only after a chain halt.
+   */
   private static final int CATCHING_UP_ARRIVALS = 8;
 
   private final long secondsMax;
@@ -39,12 +49,15 @@ final class HeadLag {
   private long lastLagSeconds;
 
   /**
-   * The smaller lag of the last two blocks. One late block shows no lag: the chain may have halted,
-   * or the node may have missed the block's arrival.
+   * The smaller of the last two blocks' lags. A single late block does not prove that the chain
+   * node is slow: the chain may have halted, or this node may have missed the block's arrival.
    */
   private long lagSeconds;
 
-  /** The number of arrivals that must still catch up before the lag is no longer reported. */
+  /**
+   * The number of further blocks with fast-advancing timestamps that must arrive before the
+   * reported lag ends; 0 while no lag is reported.
+   */
   private int arrivalsToRecover;
 
   HeadLag(long secondsMax, double catchUpRate) {
@@ -78,15 +91,18 @@ final class HeadLag {
     lastMillis = nowMillis;
   }
 
-  /** Returns whether the timestamps advanced as fast as they do only after a halt. */
+  /**
+   * Returns whether the block timestamps have advanced so much faster than real time that the chain
+   * must be catching up after a halt.
+   */
   private boolean isCatchingUp(BlockHead before, BlockHead block, long elapsedMillis) {
     return 1_000.0 * (block.timestampSeconds() - before.timestampSeconds())
         > catchUpRate * elapsedMillis;
   }
 
   /**
-   * Returns whether the block producer's clock was set back. Where timestamps must not decrease,
-   * they then stand still.
+   * Returns whether the block producer's clock appears to have been set back: the timestamp has
+   * decreased or, as on chains that forbid a decrease, has stayed the same for many blocks.
    */
   private boolean wasClockSetBack(BlockHead before, BlockHead block) {
     return equalTimestamps >= EQUAL_TIMESTAMPS_MAX

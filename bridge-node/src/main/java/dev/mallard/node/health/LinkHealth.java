@@ -190,12 +190,18 @@ final class LinkHealth {
         stream.stream(), age(stream.stream(), waited(stream, nowMillis)), ages.quietMillis());
   }
 
-  /** Extends a wait that a timer has measured by its part before this node started. */
+  /**
+   * Returns a message's total wait. A timer measures only the time since this node started, so the
+   * message's stored time is used if it shows a longer wait.
+   */
   long age(StreamId stream, long timedMillis) {
     return ages.waited(stream, timedMillis, chainStatus::reported);
   }
 
-  /** Returns the start of a remedy if pending entries may hold up the stream ([AVM-3]). */
+  /**
+   * Returns advice to put before the general remedy, if the Inbox has accepted entries that it has
+   * not executed yet, which may hold up the stream ([AVM-3]). Otherwise returns an empty string.
+   */
   private static String pendingRemedy(DestinationStatus stream) {
     return stream.acceptedCount() > stream.executedCount()
         ? "the Inbox's pending entries after bundle "
@@ -206,14 +212,18 @@ final class LinkHealth {
         : "";
   }
 
-  /** Returns the oldest wait for a receipt, or 0 while the receipt may be among unread events. */
+  /**
+   * Returns how long the oldest message without a receipt has waited. Returns 0 while this node is
+   * behind in reading the Inbox's events, which may contain that receipt.
+   */
   private long unreportedMillis(SourceStatus stream, long nowMillis) {
     long waited = reported.waited(stream.count(), chainStatus.reported(stream.stream()), nowMillis);
     return chainStatus.events(stream.stream()).isLate(nowMillis) ? 0 : waited;
   }
 
   private long waited(DestinationStatus stream, long nowMillis) {
-    // A pending entry is no fault of this node: any sender can cause one.
+    // Time the wait only until the Inbox accepts a bundle. An accepted entry that stays unexecuted
+    // is no fault of this node, because any sender can cause that.
     long known = Math.max(stream.announced(), stream.held());
     return executed.waited(known, stream.delivered(), nowMillis);
   }

@@ -32,7 +32,10 @@ final class LinkMonitor {
   private final OverdueWatch overdue;
   private final boolean isBetweenLedgers;
 
-  /** No later entry that was read gets a receipt. Confined to the follower's thread. */
+  /**
+   * The index up to which outgoing entries may get a receipt. The later entries that were read
+   * neither paid a fee nor asked for one. Confined to the follower's thread.
+   */
   private long newestWithReceipt;
 
   /**
@@ -114,7 +117,10 @@ final class LinkMonitor {
     }
   }
 
-  /** Counts a message as reported while its receipt waits here by choice, which is no stall. */
+  /**
+   * Counts outgoing messages as having their receipt if this node holds that receipt and is
+   * postponing its delivery on purpose. Health checks then do not take the wait for a stall.
+   */
   private void countWaitingReceipts() {
     long held = replica.destination().receiptsHeldTo();
     if (held > 0) {

@@ -40,7 +40,10 @@ final class OverdueWatch {
   /** The number of entries that the Outbox has at the newest block. */
   private volatile long sent;
 
-  /** Whether the last check lacked an overdue receipt that an RPC outage may have hidden. */
+  /**
+   * Whether the last check blamed an overdue receipt on an RPC outage, which may have hidden the
+   * receipt from this node.
+   */
   private volatile boolean wasRpcAtFault;
 
   /**
@@ -61,7 +64,9 @@ final class OverdueWatch {
    * Overdue}.
    */
   private record Reason(Cause cause, RsmId chain, Finding finding) {
-    /** Creates a reason that no health check reports. */
+    /**
+     * Creates a reason from its own text, for a cause that has no failing health check to quote.
+     */
     Reason(Cause cause, RsmId chain, String detail, String remedy) {
       this(cause, chain, HealthCode.OVERDUE.warning(detail, remedy));
     }
@@ -92,8 +97,9 @@ final class OverdueWatch {
 
     long reported = chain.reported(source.stream());
     long executed = Math.max(execution.executed(), chain.receipted(source.stream()));
-    // The receipt may be among the unread events. If the whole chain is unreadable, that fault is
-    // reported as the cause, and its warning lasts until those events are read.
+    // While this node is behind in reading the Inbox's events, a missing receipt may be among them,
+    // and does not count as overdue. The exception is an unreadable chain: that fault is reported
+    // as the cause, and the warning lasts until those events are read.
     boolean isReceiptUnknown =
         findings.reading().isEmpty() && chain.events(source.stream()).isLate(nowMillis);
     OptionalLong noReceipt = unreported.overdue(source.count(), reported, nowMillis);

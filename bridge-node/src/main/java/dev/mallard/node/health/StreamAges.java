@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dates what happened in a pair of streams before this node started, which its timers cannot know.
- * The ages are only for display: a health check that used them would fail while a restarted node
- * catches up. The follower's thread updates it, and any thread may read it.
+ * Looks up in the message index when the oldest pending messages and the last delivery of a pair of
+ * streams occurred. The node's timers cannot know times from before its start. The ages are only
+ * for display: a health check that used them would fail while a restarted node catches up. The
+ * follower's thread updates this object, and any thread may read it.
  */
 final class StreamAges {
   private static final Logger LOG = LoggerFactory.getLogger(StreamAges.class);
@@ -23,7 +24,10 @@ final class StreamAges {
   /** How many of the newest messages are searched for a stored receipt. */
   private static final int RECEIPT_SEARCH_MAX = 1_024;
 
-  /** How many entries that get no receipt one poll skips. */
+  /**
+   * In its search for the oldest message that awaits a receipt, one poll passes at most this many
+   * entries that never get one.
+   */
   private static final int SKIPPED_MAX = 32;
 
   private final StreamId outgoing;
@@ -37,7 +41,10 @@ final class StreamAges {
   private long searchAtMillis = Long.MIN_VALUE;
   private long searchedTo;
 
-  /** Outgoing messages up to this index are never dated: they are not known to await a receipt. */
+  /**
+   * The sending time of outgoing messages up to this index is never looked up, because none of them
+   * is known to await a receipt.
+   */
   private volatile long undatedTo;
 
   /** The number of entries that the Inbox has accepted, or -1 until it was read. */
@@ -51,7 +58,7 @@ final class StreamAges {
 
   /** Finds the entries that get no receipt, such as free messages and receipts themselves. */
   interface Unanswered {
-    /** Returns false if the entry is unknown. Blocks. */
+    /** Returns whether the entry never gets a receipt; false if the entry is unknown. Blocks. */
     boolean test(StreamId stream, long index) throws StoreException;
   }
 
@@ -66,7 +73,10 @@ final class StreamAges {
     this.readAtMillis = clock.nowMillis();
   }
 
-  /** Records the Inbox's count. The first one is not a delivery, however high it is. */
+  /**
+   * Records the number of entries that the Inbox has accepted. Only a change of this number counts
+   * as a delivery, so the first call never does.
+   */
   void onInbox(long count) {
     deliveries.observe(count, clock.nowMillis());
     accepted = count;
@@ -102,8 +112,9 @@ final class StreamAges {
   }
 
   /**
-   * Dates the oldest outgoing message that awaits a receipt. A restarted node has not seen the
-   * earlier receipts, so it looks for the newest in the index, which a backfill may still extend.
+   * Looks up when the oldest outgoing message that awaits a receipt was sent. A restarted node has
+   * not seen the earlier receipts, so it searches the message index for the newest one. The search
+   * is repeated, because the backfill may still add receipts.
    */
   private void readOldestSent(long sent, long reported) throws StoreException {
     Dated known = dated.get(MessageStage.SENT);
@@ -128,7 +139,11 @@ final class StreamAges {
     }
   }
 
-  /** Searches the newest messages of the first search, so that a growing backlog hides none. */
+  /**
+   * Returns the index of the newest message that has a stored receipt, or else the lower bound of
+   * the search. Every search starts at the message that was newest at the first search, so that a
+   * growing backlog cannot push the receipt out of the searched range.
+   */
   private long newestReceipted(long known, long sent) throws StoreException {
     searchedTo = searchedTo == 0 ? sent : searchedTo;
     long floor = Math.max(known, searchedTo - RECEIPT_SEARCH_MAX);
@@ -139,7 +154,10 @@ final class StreamAges {
     return index;
   }
 
-  /** Once a message is newer than the start, all later ones are, so nothing more is read. */
+  /**
+   * Looks up and remembers when a message reached a stage. Once a remembered time is later than
+   * this node's start, all later messages' times are too, so nothing more is looked up.
+   */
   private void read(StreamId stream, long index, MessageStage stage) throws StoreException {
     Dated known = dated.get(stage);
     if (known == null || (known.index() != index && known.wallMillis() < startedMillis)) {

@@ -7,12 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills the gaps of the message index in the background. The gaps of all links take turns within
- * one budget, {@code index.reads-per-second}. A read is one page of a {@link
+ * Fills the gaps of the message index in the background. The gaps of all remote chains' streams
+ * take turns within one budget, {@code index.reads-per-second}. A read is one call of a {@link
  * dev.mallard.chain.ChainHistory}, or one step of another source. Without gaps, the backfill makes
  * no request.
  *
- * <p>One thread calls {@link #step}; any thread may add or remove a link.
+ * <p>One thread calls {@link #step}; any thread may add or remove a {@link LinkIndex}.
  */
 public final class Backfill {
   private static final Logger LOG = LoggerFactory.getLogger(Backfill.class);

@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the events of the finalized blocks that the index lacks, newest first. In that order, a
- * reader sees a release or a retry before the delay or failure that it ends. Only {@link #status}
- * may be called outside the backfill's thread.
+ * Reads the events of the finalized blocks that the message index lacks, newest first. In that
+ * order, a payout's release is stored before its delay, and a retry before the failure, so clients
+ * never see a resolved problem as open. Only {@link #status} may be called outside the backfill's
+ * thread.
  */
 final class BlockGaps {
   private static final Logger LOG = LoggerFactory.getLogger(BlockGaps.class);
@@ -32,10 +33,10 @@ final class BlockGaps {
   private static final int PAGE_BLOCKS_MIN = 100;
   private static final int PAGE_BLOCKS_MAX = 2_000;
 
-  /** A page with fewer events than this is followed by a wider one. */
+  /** If a query returns fewer events than this, the next query covers more blocks. */
   private static final int FEW_EVENTS = 64;
 
-  /** A block, and a chain time that neither it nor any earlier block exceeds. */
+  /** A block number, with an upper bound on the timestamps of that block and all earlier ones. */
   private record Mark(long block, long millis) {
     static final Mark NONE = new Mark(-1, 0);
   }
@@ -50,13 +51,19 @@ final class BlockGaps {
   private int pageBlocks = PAGE_BLOCKS_MIN;
   private RewindSearch rewind;
 
-  /** The first block that can concern a message within the history setting. */
+  /**
+   * The oldest block that needs to be read. Earlier blocks concern only messages that are too old
+   * for the index to keep.
+   */
   private volatile long floor;
 
   /** The newest block that cannot be read. Chain nodes prune their oldest blocks first. */
   private volatile Mark pruned = Mark.NONE;
 
-  /** A block at or after the end of the newest gap. */
+  /**
+   * A block at or after the end of the newest gap. Its time is an upper bound on the times of the
+   * unread events.
+   */
   private volatile Mark reached = Mark.NONE;
 
   BlockGaps(
@@ -96,11 +103,14 @@ final class BlockGaps {
     return gaps;
   }
 
-  /** Reads one page if one is due, and returns whether it did. */
+  /**
+   * Reads the events of one range of missing blocks if a read is due, and returns whether it did.
+   */
   boolean step(long nowMillis) throws IOException {
     Ranges gaps = log.passedGaps(firstBlock());
     if (!rewind.isOver()) {
-      // Even if these blocks were read, the store's rewind has deleted their facts.
+      // Until the first delivery after the Inbox's rewind is found, treat the earlier blocks as
+      // unread. Even if they were read, the rewind has deleted their data from the index.
       gaps = gaps.with(firstBlock(), rewind.reliableFrom() - 1);
     }
     Optional<ChainCounts.Inbox> inbox = counts.inbox();
@@ -143,7 +153,8 @@ final class BlockGaps {
     long first = Math.max(page.first().ref().number(), next.reliableFrom());
     List<InboxEvent> events =
         page.items().stream().filter(event -> EventProjection.block(event) >= first).toList();
-    // No event precedes the Inbox's first entry. After a rewind, that entry is not the first.
+    // If these events include the Inbox's first entry, no earlier block has any, so all of them
+    // count as read. After a rewind this does not hold, because entry 1 may be delivered again.
     boolean isStart = rewind.reliableFrom() == 0 && accepts(events, 1);
     pruning.onSuccess();
     Backfill.requireStored(log.fill(isStart ? 0 : first, last, events));
@@ -166,7 +177,10 @@ final class BlockGaps {
     }
   }
 
-  /** Returns whether the blocks before a page concern only messages beyond the history setting. */
+  /**
+   * Returns whether all blocks before the given range concern only messages that are too old for
+   * the index to keep.
+   */
   private boolean precedesKeptMessages(ChainHistory.Page<InboxEvent> page) throws StoreException {
     ChainCounts.Inbox inbox = counts.inbox().orElseThrow();
     if (!accepts(page.items(), index.coverage(incoming).keptFrom(inbox.state().count()))) {
@@ -176,7 +190,8 @@ final class BlockGaps {
     long sent = counts.outgoing(inbox.block());
     long oldest = index.coverage(outgoing).keptFrom(sent);
     List<EntryFact> facts = index.facts(outgoing, oldest);
-    // The first fact is the sending, and a message has no event before it.
+    // An outgoing message's first stored fact is its sending, and it has no earlier event. So older
+    // blocks are not needed if the oldest retained message was sent after this range began.
     return oldest > sent
         || (!facts.isEmpty() && facts.getFirst().seconds() > page.first().timestampSeconds());
   }

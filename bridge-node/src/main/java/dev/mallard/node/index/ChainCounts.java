@@ -14,10 +14,10 @@ public final class ChainCounts {
   private static final int IDLE_LAG_BLOCKS = 8;
 
   /**
-   * The finalized Inbox.
+   * The Inbox's state at the finalized block.
    *
    * @param settled the number of leading entries that have an outcome
-   * @param millis the time of the state's block
+   * @param millis the timestamp of that block
    */
   record Inbox(InboxState state, long settled, long millis) {
     long block() {
@@ -47,7 +47,10 @@ public final class ChainCounts {
     isCursorCurrent = true;
   }
 
-  /** Records where an earlier run has stopped. However recent its block, entries may follow it. */
+  /**
+   * Records how far the Outbox was read before this node restarted. Even if the cursor's block is
+   * recent, the Outbox may have further entries, so the cursor does not count as up to date.
+   */
   void onStoredCursor(OutboxCursor stored) {
     cursor = Optional.of(stored);
   }
@@ -70,7 +73,10 @@ public final class ChainCounts {
     return emptyUntil;
   }
 
-  /** Returns the number of outgoing entries that the follower has read or passed. */
+  /**
+   * Returns the number of outgoing entries that the follower has read, or has skipped by continuing
+   * from a checkpoint.
+   */
   long outgoingRead() {
     return cursor.map(OutboxCursor::count).orElse(0L);
   }

@@ -10,16 +10,20 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Holds back the failed and expired outcomes of receipts, on a chain that executes entries in any
- * order ([AVM-4]). There a receipt can overtake the response that pays a refund. A response
- * precedes its receipt in the stream, so an outcome is passed on once all earlier entries are
- * settled. That also covers messages that get no response.
+ * Withholds the failed and expired outcomes of receipts from the message index, on a chain that
+ * executes entries in any order ([AVM-4]). There a receipt can be executed before the response, the
+ * entry that makes the sending contract pay a refund. A response precedes its receipt in the
+ * stream, so an outcome is passed on once all earlier entries have their own outcome. That also
+ * covers messages that get no response.
  *
- * <p>A block is recorded as read only with its held outcomes, so losing them leaves a gap.
- * Thread-safe.
+ * <p>A block is recorded as read only together with its withheld outcomes. If they are lost, as in
+ * a restart, the block is therefore read again. Thread-safe.
  */
 final class EarlyReceipts {
-  /** The maximum number of blocks with held outcomes; further blocks remain gaps ([G-4]). */
+  /**
+   * The maximum number of blocks whose outcomes are withheld ([G-4]). Further blocks count as
+   * unread, so the backfill reads them again later.
+   */
   static final int BLOCKS_MAX = 256;
 
   private record Held(List<InboxEvent> runs, long acceptedCount) {}
@@ -48,14 +52,18 @@ final class EarlyReceipts {
     return List.copyOf(runs);
   }
 
-  /** Returns whether a result of {@link #split} must be held. */
+  /**
+   * Returns whether a result of {@link #split} must be withheld from the index, because it is a
+   * receipt of failed or expired messages.
+   */
   static boolean mustWait(InboxEvent run) {
     return run instanceof ReceiptReceived receipt
         && receipt.outcomes().getFirst() != Outcome.EXECUTED;
   }
 
   /**
-   * Holds the runs of one block.
+   * Withholds one block's receipts of failed or expired messages, until {@link #takeSettled}
+   * returns them.
    *
    * @param acceptedCount the Inbox's entry count at that block or later
    */
@@ -73,7 +81,10 @@ final class EarlyReceipts {
     return List.copyOf(held.keySet());
   }
 
-  /** Removes and returns, by block, the runs that wait only for the first {@code count} entries. */
+  /**
+   * Removes and returns, by block, the withheld receipts that may be indexed once the Inbox's first
+   * {@code count} entries have an outcome.
+   */
   synchronized Map<Long, List<InboxEvent>> takeSettled(long count) {
     Map<Long, List<InboxEvent>> settled = new TreeMap<>();
     held.forEach((block, waiting) -> {

@@ -12,11 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has the entries that one stream's index lacks added by the first source that has them, newest
- * first. Only {@link #status} may be called outside the backfill's thread.
+ * Fills in the entries of one stream that the message index lacks, newest first. For each gap, it
+ * asks the {@link EntrySource}s in order until one has the entries. Only {@link #status} may be
+ * called outside the backfill's thread.
  */
 final class EntryGaps {
-  /** The time that new entries have to reach the index on the usual path, before they are a gap. */
+  /**
+   * How long new entries may take to reach the index through normal relaying, before they count as
+   * missing.
+   */
   static final long GRACE_MILLIS = 2_000;
 
   /** Decides whether a gap may be filled yet. */
@@ -30,17 +34,26 @@ final class EntryGaps {
   private final List<EntrySource> sources;
   private final RetryPause prunedRetry = RetryPause.afterPruned();
 
-  /** The source that is asked, and the entries that the earlier sources lack. */
+  /**
+   * The position in {@link #sources} of the source to ask next. It applies to the entries in {@link
+   * #refused}, which the earlier sources lack.
+   */
   private int source;
 
   private Ranges refused = Ranges.NONE;
 
-  /** The entries that no source had, and those of them that are not due for another attempt. */
+  /**
+   * The entries that no source had. Those that are also in {@link #postponed} are not due for
+   * another attempt yet.
+   */
   private volatile Ranges pruned = Ranges.NONE;
 
   private Ranges postponed = Ranges.NONE;
 
-  /** The stream's count at least {@link #GRACE_MILLIS} ago, or at the start; -1 before that. */
+  /**
+   * The highest entry that should be in the index by this time: the stream's entry count at least
+   * {@link #GRACE_MILLIS} ago, or at the first step. It is -1 before that step.
+   */
   private volatile long due = -1;
 
   private long nextDue;
@@ -76,7 +89,10 @@ final class EntryGaps {
     return gaps;
   }
 
-  /** Has a source take one step if one is due, and returns whether it did. */
+  /**
+   * Has an {@link EntrySource} take one step towards filling the newest gap that is due, and
+   * returns whether it did.
+   */
   boolean step(long count, Hash32 acc, Gate gate, long nowMillis) throws IOException {
     if (due < 0 || nowMillis >= nextDueMillis) {
       due = due < 0 ? count : nextDue;

@@ -13,11 +13,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Writes the events of one link to the index, together with the finalized blocks that they cover.
- * The public methods receive what the follower reads, on its event worker, and never block.
+ * Writes the Inbox's events for one remote chain to the message index, and records which finalized
+ * blocks have been read. The public methods receive what the follower reads, on its event worker,
+ * and never block.
  */
 public final class EventLog {
-  /** More unread blocks than these are a backlog; fewer may wait for the follower's next sweep. */
+  /**
+   * If more finalized blocks than this are unread, they are reported as a gap. Fewer may be normal,
+   * because the follower lets blocks without a delivery accumulate for one query.
+   */
   private static final int SWEPT_BLOCKS_MAX = 256;
 
   private final MessageIndex index;
@@ -30,16 +34,25 @@ public final class EventLog {
   /** The newest finalized block that the follower has reported. */
   private volatile long reportedTo = -1;
 
-  /** The newest block whose facts the index's queue has refused. */
+  /**
+   * The newest finalized block whose events were dropped because the index's write queue refused
+   * them.
+   */
   private volatile long droppedTo;
 
-  /** The newest block whose facts the queue has refused before it was finalized. */
+  /**
+   * The newest unfinalized block whose events the index's write queue has refused. They are read
+   * again once the block is finalized.
+   */
   private volatile long deferredTo = -1;
 
   /** The block at which the follower last caught up; {@link Long#MAX_VALUE} while it is behind. */
   private volatile long caughtUpAt = Long.MAX_VALUE;
 
-  /** The number of leading incoming entries whose events the follower has passed. */
+  /**
+   * The number of leading incoming entries that have an outcome in the blocks whose events the
+   * follower has read or skipped.
+   */
   private volatile long settledCount;
 
   EventLog(LinkIndex.Setup link, ChainCounts counts, EventWatch watch) {
@@ -54,8 +67,9 @@ public final class EventLog {
   public void onLatest(List<InboxEvent> events, long wallMillis) {
     for (List<InboxEvent> block : byBlock(events).tailMap(reportedTo, false).values()) {
       block.forEach(watch::onEvent);
-      // Refused events are read again once they are finalized. Until then, receipts are left out:
-      // without the failed response before it, a receipt would show as a refund.
+      // Events that the index's queue has refused are read again once they are finalized. Until
+      // then, leave receipts out. The refused event may say that a refund has failed, and without
+      // that event the receipt would show the transfer as refunded.
       List<InboxEvent> shown =
           block.stream()
               .filter(it -> deferredTo <= reportedTo || !(it instanceof InboxEvent.ReceiptReceived))
@@ -69,9 +83,11 @@ public final class EventLog {
 
   /** Records all events of an inclusive range of finalized blocks. */
   public void onFinalized(long first, long last, List<InboxEvent> events, long wallMillis) {
-    // No event precedes the Inbox's first entry.
+    // There are no events while the Inbox is still empty. If it was empty just before this range,
+    // all earlier blocks count as read.
     long from = first <= counts.emptyUntil() + 1 ? 0 : first;
-    // Each block is queued alone, because a whole page may exceed the queue's capacity.
+    // Queue each block separately, because the events of the whole range may exceed the capacity of
+    // the index's write queue.
     for (Map.Entry<Long, List<InboxEvent>> block : byBlock(events).entrySet()) {
       offer(from, block.getKey(), block.getValue(), wallMillis);
       from = block.getKey() + 1;
@@ -84,7 +100,8 @@ public final class EventLog {
   }
 
   /**
-   * Notes that the follower has caught up, and has passed the first {@code count} entries' events.
+   * Records that the follower has caught up with the chain's events, including the outcomes of the
+   * first {@code count} incoming entries.
    */
   public void onSettled(long count, long wallMillis) {
     settledCount = count;
@@ -92,7 +109,7 @@ public final class EventLog {
     releaseReceipts(live(wallMillis));
   }
 
-  /** Notes that the follower has a backlog, or cannot read events. */
+  /** Records that the follower is behind in reading the Inbox's events, or cannot read them. */
   public void onLate() {
     caughtUpAt = Long.MAX_VALUE;
   }
@@ -104,7 +121,10 @@ public final class EventLog {
     return isStored;
   }
 
-  /** Returns whether {@link #fill} must wait until the chain has settled more entries. */
+  /**
+   * Returns whether {@link #fill} must wait, because {@link EarlyReceipts} is full until the Inbox
+   * has executed more of its accepted entries.
+   */
   boolean isBlocked() {
     return earlyReceipts.isFull();
   }
@@ -112,11 +132,15 @@ public final class EventLog {
   /** Returns the unread blocks that the follower has passed, and leaves to the backfill. */
   Ranges passedGaps(long from) {
     Ranges read = read();
-    // A correction of the index leaves no block read, and no further block need follow.
+    // A correction of the index can mark all blocks as unread, and an idle chain may produce no
+    // further block. The gap then ends at the last block that the follower has reported.
     return read.missing(from, Math.max(read.isEmpty() ? reportedTo : read.highest(), droppedTo));
   }
 
-  /** Returns {@link #passedGaps} and the follower's backlog. */
+  /**
+   * Returns all finalized blocks whose events are missing: the {@link #passedGaps}, and the newer
+   * blocks if the follower is behind.
+   */
   Ranges gaps(long from, long finalized) {
     Ranges read = read();
     long due =

@@ -11,13 +11,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Turns the local chain's events about one remote chain into the facts of the message index. The
- * follower and the backfill share it, so a fact does not depend on when its block is read.
+ * Turns the local chain's events about one remote chain into updates of the message index. The
+ * follower and the backfill share it, so the stored data does not depend on when a block is read.
  *
- * @param executesInAnyOrder whether a receipt can overtake a response; see {@link EarlyReceipts}
+ * @param executesInAnyOrder whether the local Inbox may execute entries out of order, as on
+ *     Algorand; see {@link EarlyReceipts}
  */
 record EventProjection(StreamId incoming, boolean executesInAnyOrder) {
-  /** The time of observation of an event that only the backfill has read. */
+  /**
+   * Stands in for the time at which the follower saw an event, if only the backfill has read that
+   * event.
+   */
   static final long UNSEEN = -1;
 
   /** Records an event that a reorg can still undo, with the time at which this node saw it. */
@@ -83,7 +87,8 @@ record EventProjection(StreamId incoming, boolean executesInAnyOrder) {
       if (!answer.handled()) {
         index.onAnswer(outgoing, answer.index(), answer.entry());
       } else if (isFinal) {
-        // Only a finalized retry counts: the destination's nodes never drop a reported receipt.
+        // Record a response as handled only once its block is finalized. That lets this node report
+        // the receipt to the destination's nodes, which would keep it even after a reorg.
         index.onAnswer(outgoing, answer.index(), 0);
       }
       outcomes(outgoing, answer.index(), List.of(answer.outcome()), MessageStage.RECEIPT);

@@ -14,15 +14,18 @@ import java.util.function.LongSupplier;
  *
  * <p>The follower reads every block at once while a payout is delayed. It also does so for {@link
  * #WATCH_MILLIS} after a message has failed, and after a client has read a message that awaits a
- * retry or a claim. At other times it collects such blocks and reads them in one query, called a
- * sweep. A chain without range queries, such as Algorand, needs no sweep, because each block is
- * read from the connector's cache.
+ * retry or a request for its refund. At other times it collects such blocks and reads them in one
+ * query, called a sweep. A chain without range queries, such as Algorand, needs no sweep, because
+ * each block is read from the connector's cache.
  */
 public final class EventWatch {
   /** The longest time for which a finalized block without a delivery stays unread. */
   static final long SWEEP_MILLIS = 120_000;
 
-  /** How long every block is read at once after a sign that such an event may follow. */
+  /**
+   * How long the follower reads every new block at once, after a sign that a retry or the release
+   * of a payout may follow.
+   */
   static final long WATCH_MILLIS = 600_000;
 
   private final MessageIndex index;
@@ -33,14 +36,18 @@ public final class EventWatch {
   private volatile long sweptMillis;
   private volatile long watchedUntil = Long.MIN_VALUE;
 
-  /** The end of the watch after which the index last had no open delay. */
+  /**
+   * The value of {@link #watchedUntil} for which the index was last searched for delayed payouts,
+   * so that the search runs only once when that time has passed.
+   */
   private volatile long checkedUntil = Long.MAX_VALUE;
 
   EventWatch(LinkIndex.Setup link, boolean hasContracts) {
     this.index = link.index();
     this.incoming = link.incoming();
     this.clock = link.clock();
-    // Without range queries, a block costs no request only while the connector has it cached.
+    // A chain without range queries needs one request for each block, unless the connector still
+    // has the block cached. So its blocks are read at once, instead of being left to accumulate.
     this.sweepMillis = link.traits().blockRules().blocksPerQuery() > 1 ? SWEEP_MILLIS : 0;
     this.isSweepWanted = hasContracts;
     this.sweptMillis = clock.getAsLong();
@@ -69,7 +76,10 @@ public final class EventWatch {
     return now < watchedUntil || now - sweptMillis >= sweepMillis;
   }
 
-  /** Notes that a client has read a message, and may be about to retry or claim it. */
+  /**
+   * Reacts to a client's read of a message. If the client may be about to retry the message or its
+   * response, or to request a refund, the follower reads every new block for a while.
+   */
   public void onRead(MessageRecord message) {
     if (message.stream().equals(incoming)
         ? message.isRetryable()
@@ -88,7 +98,8 @@ public final class EventWatch {
         || (event instanceof InboxEvent.AnswerReceived answer && !answer.handled())) {
       watch();
     } else if (event instanceof InboxEvent.Retried) {
-      // The index would retract the retry if the follower skipped its finalized block.
+      // Make the follower read all finalized blocks. The index drops an unfinalized retry once its
+      // height is finalized, so the retry would vanish if the follower skipped its block.
       isSweepWanted = true;
     }
   }
@@ -98,7 +109,11 @@ public final class EventWatch {
     watchedUntil = clock.getAsLong() + WATCH_MILLIS;
   }
 
-  /** A response may never be retried, so it counts only once after a start. */
+  /**
+   * Returns whether the index has a delayed payout or refund. A response that its sending contract
+   * failed to handle counts too, but only in the first check after a start, because it may never be
+   * retried.
+   */
   private boolean hasOpenFact(boolean isStart) {
     try {
       for (StreamId stream : List.of(incoming, incoming.reverse())) {

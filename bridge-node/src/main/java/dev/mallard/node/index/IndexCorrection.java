@@ -21,15 +21,17 @@ import java.util.Set;
 import org.apache.tuweni.bytes.Bytes;
 
 /**
- * Corrects what the index has stored while a TokenBridge was unknown or wrong, or a token route was
- * not listed. Its messages then lack their transfers, which the journal supplies while it has their
- * bundles. If it is a local contract, its events were not read, so the backfill must read the
- * blocks again. Thread-safe.
+ * Corrects what the message index stored while a TokenBridge's address was unknown or wrong, or a
+ * token route was not listed. That contract's messages were then stored without their token
+ * transfers, which this class parses from the bundles that the journal still has. If the contract
+ * is on the local chain, its events were not read either, so the backfill must read the blocks
+ * again. Thread-safe.
  */
 public final class IndexCorrection {
   /**
-   * The progress record with the source's TokenBridge for which a stream is correct. A further byte
-   * says that the contracts have named it. The source's routes follow that byte.
+   * The name of the stored record that says with which contracts a stream was indexed. It holds the
+   * address of the source's TokenBridge, a byte that says whether that address was read from the
+   * contracts, and the addresses of the source's token routes.
    */
   private static final String RECORD = "token-bridge";
 
@@ -38,16 +40,28 @@ public final class IndexCorrection {
   private final Journal journal;
   private final Map<RsmId, BridgeAddress> bridges = new HashMap<>();
 
-  /** The streams that this process has indexed without their present TokenBridge. */
+  /**
+   * The streams that this process has indexed while their source's TokenBridge was unknown, or had
+   * another address.
+   */
   private final Set<StreamId> outdated = new HashSet<>();
 
-  /** The streams that have had one pass. A second finds the bundles that were not certified yet. */
+  /**
+   * The streams whose correction has had its first pass. A second pass covers the bundles that were
+   * not certified yet, and so were missing from the journal.
+   */
   private final Set<StreamId> begun = new HashSet<>();
 
-  /** The streams that this process has indexed without a route that their source lists now. */
+  /**
+   * The streams that this process has indexed before a token route was added to their source's
+   * chain file.
+   */
   private final Set<StreamId> withoutRoute = new HashSet<>();
 
-  /** The incoming streams whose events this process has the backfill read again. */
+  /**
+   * The incoming streams whose blocks this process has marked as unread, so that the backfill reads
+   * their events again.
+   */
   private final Set<StreamId> reread = new HashSet<>();
 
   private volatile TokenBridgeGaps gaps = TokenBridgeGaps.NONE;
@@ -62,7 +76,10 @@ public final class IndexCorrection {
     this.journal = journal;
   }
 
-  /** Returns the TokenBridges that an earlier run has used for these streams' sources. */
+  /**
+   * Returns the stored address of the TokenBridge with which each of these streams was last
+   * indexed, by source chain.
+   */
   public Map<RsmId, BridgeAddress> earlier(List<StreamId> served, boolean onlyFromContracts)
       throws StoreException {
     Map<RsmId, BridgeAddress> found = new HashMap<>();
@@ -138,13 +155,16 @@ public final class IndexCorrection {
     known.forEach(index::setTokenBridge);
   }
 
-  /** Records that the contracts name no TokenBridge beyond those that the index uses. */
+  /**
+   * Records that the local contracts have been read, and have revealed no TokenBridge address that
+   * the index does not already use.
+   */
   public synchronized void onContractsRead() {
     areContractsRead = true;
     publishGaps();
   }
 
-  /** Returns what the index still lacks, without blocking. */
+  /** Returns the streams whose token transfers the index may still misreport, without blocking. */
   public TokenBridgeGaps gaps() {
     return gaps;
   }
@@ -167,7 +187,8 @@ public final class IndexCorrection {
   /**
    * Corrects the streams that need it, and returns whether there were any. Blocks.
    *
-   * @param isLocalAssumed whether a release without this class had the local TokenBridge too
+   * @param isLocalAssumed whether the configuration names the local TokenBridge. An earlier
+   *     release, which stored no record of that address, is then assumed to have read its events
    */
   public synchronized boolean run(boolean isLocalAssumed) throws IOException {
     boolean hasWorked = false;
@@ -184,7 +205,8 @@ public final class IndexCorrection {
     Optional<BridgeAddress> stored = record.map(IndexCorrection::addressIn);
     boolean isLocal = stream.source().equals(local);
     boolean lacksBridge = outdated.contains(stream) || !stored.equals(Optional.of(bridge));
-    // Earlier releases read no route, whatever the record says.
+    // If the node was rolled back to an earlier release, that release indexed no token route, even
+    // if the stored record lists some.
     boolean wasRolledBack = index.progress(stream, CoverageTable.ROLLED_BACK).isPresent();
     List<BridgeAddress> indexed =
         record.filter(_ -> !wasRolledBack).map(IndexCorrection::routesIn).orElse(List.of());
@@ -196,10 +218,12 @@ public final class IndexCorrection {
       return false;
     }
     if (lacksRoute && isLocal) {
-      // Until the blocks are read again, their gap tells clients to wait for the route's events.
+      // Mark the blocks as unread first. Until they are read again, clients are then told that the
+      // token route's events are still missing.
       Backfill.requireStored(index.write(facts -> facts.onBlocksUnread(stream.reverse())));
     }
-    // A read that began before a reload may end after the first pass, without the route's events.
+    // A newly listed token route always needs a second pass: a block read that began before the
+    // configuration reload lacks the route's events, and may end after the first pass.
     boolean needsSecondPass = parseTransfers(stream) || withoutRoute.contains(stream);
     if (!needsSecondPass || !begun.add(stream)) {
       boolean hadEvents = !outdated.contains(stream) && stored.isEmpty() && isLocalAssumed;
@@ -208,9 +232,13 @@ public final class IndexCorrection {
     return true;
   }
 
-  /** Returns whether any message lacked its transfer. */
+  /**
+   * Adds the token transfers that stored messages lack, by parsing their bundles in the journal.
+   * Returns whether any message lacked one.
+   */
   private boolean parseTransfers(StreamId stream) throws IOException {
-    // A write waits for the updates that were queued before it.
+    // This empty write returns only once all earlier queued updates are stored, so the search below
+    // sees them.
     Backfill.requireStored(index.write(_ -> {}));
     List<Long> sequences = index.unparsedBundles(stream);
     for (long sequence : sequences) {

@@ -24,16 +24,19 @@ import java.util.function.Supplier;
 
 /** Indexes the two streams with one remote chain, and knows their gaps. */
 public final class LinkIndex {
-  /** How far the events are read ahead of the incoming entries, which come in whole bundles. */
+  /**
+   * How many of the newest missing incoming entries must have their delivery events indexed before
+   * the entries are fetched. Entries arrive in whole bundles, so the events must be well ahead.
+   */
   private static final int DATED_ENTRIES = 1_024;
 
   /**
-   * The index and the streams.
+   * The parameters for indexing the streams with one remote chain.
    *
-   * @param traits those of the local chain
+   * @param traits the local chain's properties, such as its limits on queries
    * @param rewoundAt the block at which the node has noticed the Inbox's last rewind, or 0. Earlier
    *     events may concern forged entries
-   * @param recovery the rewinds that the store reflects
+   * @param recovery the Inbox's rewinds that the node has applied to its store
    * @param clock a monotonic time in milliseconds
    */
   public record Setup(
@@ -57,7 +60,7 @@ public final class LinkIndex {
   private volatile Optional<PayoutCheck> payouts = Optional.empty();
 
   /**
-   * Creates the index of a link. Blocks on a disk read.
+   * Creates the indexer of the two streams with one remote chain. Blocks on a disk read.
    *
    * @param chain empty if the connector cannot read past blocks
    * @param others supplies incoming entries, and the outgoing entries that the chain has pruned
@@ -82,7 +85,10 @@ public final class LinkIndex {
         EntrySource.NONE);
   }
 
-  /** Has the backfill check the local payouts. Call it before {@link Backfill#add}. */
+  /**
+   * Makes the backfill also run a {@link PayoutCheck}, which compares indexed payouts with the
+   * local contracts' records. Call it before {@link Backfill#add}.
+   */
   public void checkPayouts(Supplier<WatchedChain> local) {
     payouts =
         Optional.of(
@@ -90,7 +96,10 @@ public final class LinkIndex {
                 link.index(), link.incoming(), link.recovery(), local, watch::isAwaitingEvents));
   }
 
-  /** Notes that a client has read a message. Never blocks. */
+  /**
+   * Reacts to a REST client's read of a message, by checking sooner whether its status has changed
+   * on the local chain. Never blocks.
+   */
   public void onRead(MessageRecord message) {
     watch.onRead(message);
     payouts.ifPresent(check -> check.onRead(message));
@@ -111,7 +120,8 @@ public final class LinkIndex {
   /**
    * Returns the block from which the follower reads events after a start; 0 for the newest block.
    *
-   * @param cursor the Outbox's stored cursor, which does not wait for events and may be far ahead
+   * @param cursor the stored position up to which the Outbox was read. It may be far ahead of the
+   *     indexed events, because Outbox reads do not wait for them
    */
   public long resume(Optional<OutboxCursor> cursor) {
     cursor.ifPresent(counts::onStoredCursor);
@@ -124,7 +134,8 @@ public final class LinkIndex {
   /** Returns when a message reached a stage, in Unix milliseconds, if the index knows. Blocks. */
   public OptionalLong timeOf(StreamId stream, long index, MessageStage stage)
       throws StoreException {
-    // Unlike a look-up, a read of the finalized facts sends no request to the other chain's nodes.
+    // Prefer facts() and finalReceipt(). A call of find() counts as a client's read, and may send a
+    // status request to the other chain's nodes.
     if (stage == MessageStage.SENT || stage == MessageStage.EXECUTED) {
       return link.index().facts(stream, index).stream()
           .filter(fact -> fact.outcome().isPresent() == (stage == MessageStage.EXECUTED))
@@ -195,7 +206,10 @@ public final class LinkIndex {
         && incoming.step(inbox.get().count(), inbox.get().acc(), this::isDated, nowMillis);
   }
 
-  /** The index dates an incoming entry by its delivery, so the events must be read first. */
+  /**
+   * Returns whether a gap of incoming entries may be filled yet. The index orders an incoming entry
+   * by the time of its delivery, so the delivery events must be read first.
+   */
   private boolean isDated(Ranges.Range gap) throws IOException {
     long oldest = Math.max(gap.first(), gap.last() - DATED_ENTRIES);
     return blocks.status(counts.inbox().orElseThrow().block()).stream()

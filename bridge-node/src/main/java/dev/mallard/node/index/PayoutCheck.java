@@ -29,23 +29,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Completes the index from the local contracts' finalized records, where no event tells a
- * transfer's fate. A route's payout becomes void without an event of its own, and the Inbox calls
- * neither a route nor the TokenBridge for an entry that is delivered again after a rewind. Only
- * {@link #onRead} may be called outside the backfill's thread.
+ * Completes the message index from the local contracts' finalized records, where no event tells
+ * what became of a transfer. This happens in two cases after an Inbox's rewind. A token route's
+ * waiting payout becomes void without an event of its own. And for an entry that is delivered
+ * again, the Inbox calls neither a route nor the TokenBridge. Only {@link #onRead} may be called
+ * outside the backfill's thread.
  */
 final class PayoutCheck {
   private static final Logger LOG = LoggerFactory.getLogger(PayoutCheck.class);
 
   static final long ROUND_MILLIS = 60_000;
 
-  /** The least time between two checks that clients have caused. */
+  /** The minimum time between two checks that are triggered by a client's read of a message. */
   static final long READ_MILLIS = 5_000;
 
   /** The most records that one step reads from the chain. */
   static final int RECORDS_MAX = 16;
 
-  /** The most entries of a rewind that one step looks up in the index. */
+  /**
+   * The most entries that one step looks up in the index, among those that an Inbox's rewind has
+   * undone.
+   */
   private static final int ENTRIES_MAX = 1_024;
 
   private final MessageIndex index;
@@ -54,22 +58,34 @@ final class PayoutCheck {
   private final Supplier<WatchedChain> chain;
   private final BooleanSupplier mayHaveDelays;
 
-  /** The transfers to check, with their open delays. The index bounds their number. */
+  /**
+   * The transfers to check, each with its delay if its payout or refund is still waiting. The index
+   * bounds their number.
+   */
   private final SequencedMap<MessageId, Optional<TransferDelay>> queue = new LinkedHashMap<>();
 
   private final AtomicReference<Optional<Suspect>> lastRead =
       new AtomicReference<>(Optional.empty());
 
-  /** The next entry that may have been delivered twice. */
+  /**
+   * The next entry to examine among those that a rewind has undone, and that may therefore have
+   * been delivered twice.
+   */
   private long nextRewound;
 
-  /** The first such entry whose payout could not be read. The next round returns to it. */
+  /**
+   * The first entry that may have been delivered twice and whose payout could not be read. The next
+   * periodic check starts from it again.
+   */
   private long firstUnread = Long.MAX_VALUE;
 
   private long roundDue = Long.MIN_VALUE;
   private long readDue = Long.MIN_VALUE;
 
-  /** A transfer with its finalized open delay, or without one if no event shows its payout. */
+  /**
+   * A transfer to check. {@code delay} is the finalized delay of its waiting payout or refund, or
+   * empty if no event shows a payout.
+   */
   private record Suspect(MessageRecord message, Optional<TransferDelay> delay) {
     MessageId id() {
       return new MessageId(message.stream(), message.index());
@@ -79,7 +95,8 @@ final class PayoutCheck {
   /**
    * Creates a check that sends no request while no transfer is in doubt.
    *
-   * @param mayHaveDelays false if the index has no open delay, which saves a scan
+   * @param mayHaveDelays returns false if the index has no waiting payout or refund, which saves a
+   *     scan
    */
   PayoutCheck(
       MessageIndex index,
@@ -95,7 +112,10 @@ final class PayoutCheck {
     this.mayHaveDelays = mayHaveDelays;
   }
 
-  /** Has a message that a client has read checked ahead of its turn. Never blocks. */
+  /**
+   * Schedules an early check of a transfer that a client has read, if its payout is in doubt. Never
+   * blocks.
+   */
   void onRead(MessageRecord message) {
     boolean isDelayedHere = message.delayedOn().equals(Optional.of(incoming.destination()));
     if (message.status().finality() == MessageOutcome.Finality.FINALIZED
@@ -137,7 +157,10 @@ final class PayoutCheck {
     return !suspects.isEmpty();
   }
 
-  /** Queues the transfers that are in doubt, and returns whether it has passed a rewound entry. */
+  /**
+   * Queues the transfers whose payout is in doubt. Returns whether it has advanced through the
+   * entries that a rewind has undone, in which case more may follow at once.
+   */
   private boolean refill() throws IOException {
     Coverage coverage = index.coverage(incoming);
     long first = Math.max(nextRewound, coverage.keptFrom(coverage.entries().highest()));
@@ -200,7 +223,8 @@ final class PayoutCheck {
     long indexed = index.coverage(incoming).blocks().highest();
     Snapshot finalized = local.pinFinalized(incoming.source());
     if (finalized.block() < indexed) {
-      // An older block lacks the payout, which would then look cancelled.
+      // At a block older than the indexed events, a delayed payout may not exist yet, and would be
+      // mistaken for a cancelled one.
       throw new IOException("the RPC of " + local.label() + " lags behind the index");
     }
     Map<MessageId, TransferDelay> found = new LinkedHashMap<>();
@@ -218,7 +242,10 @@ final class PayoutCheck {
     return found;
   }
 
-  /** A failure must not hold up the routes' payouts, because the RPC may have pruned old logs. */
+  /**
+   * Reads the TokenBridge's record of a transfer's payout. A failure returns empty and is retried
+   * later: the RPC may have pruned the old logs, which must not block the checks of token routes.
+   */
   private Optional<TransferDelay> bridgePayout(MessageId id, Snapshot finalized) {
     try {
       List<EntryFact> facts = index.facts(incoming, id.index());
@@ -257,7 +284,8 @@ final class PayoutCheck {
               ? TransferDelay.paidAtOnce(route.address())
               : TransferDelay.unpaid(route.address()));
     }
-    // A route of 0.5.0 revives the payout. Nodes must agree, so the delivery's time is the measure.
+    // The payout is waiting, as when a route contract of release 0.5.0 revives a void one. Take the
+    // delivery's block time as its arrival, so that all nodes derive the same delay.
     long delivered =
         index.facts(incoming, suspect.id().index()).stream()
             .mapToLong(EntryFact::seconds)

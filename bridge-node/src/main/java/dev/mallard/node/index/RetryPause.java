@@ -18,7 +18,10 @@ final class RetryPause {
     return new RetryPause(1_000, 15_000);
   }
 
-  /** Pruned history is requested again, because an archive node or a peer may come online. */
+  /**
+   * Returns the long pause between requests for pruned history. They are repeated at all because an
+   * archive node or a peer may come online.
+   */
   static RetryPause afterPruned() {
     return new RetryPause(30_000, 3_600_000);
   }

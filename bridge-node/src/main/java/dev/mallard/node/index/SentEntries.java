@@ -44,7 +44,10 @@ final class SentEntries implements EntrySource {
   private final ChainCounts counts;
   private final PruningCheck pruning;
 
-  /** The entries that end at {@link #position}, whose block may hold earlier ones. */
+  /**
+   * The fetched entries that are not verified yet, ending at {@link #position}. They wait until it
+   * is known that their block holds no earlier entry.
+   */
   private final List<Sent> unverified = new ArrayList<>();
 
   private Optional<OutboxPosition> position = Optional.empty();
@@ -113,7 +116,8 @@ final class SentEntries implements EntrySource {
       }
     }
     unverified.addAll(0, page.items());
-    // A full page may have ended within a block.
+    // If the response has all requested entries, the oldest one's block may hold earlier entries
+    // too, so the next request starts at that block again.
     nextBlock = lowest == first ? block(unverified.getFirst()) : page.first().ref().number() - 1;
     storeWholeBlocks();
     if (nextBlock < lowestBlock) {
@@ -123,7 +127,8 @@ final class SentEntries implements EntrySource {
   }
 
   /**
-   * Stores each block for which the preceding entry, and so the accumulator before it, is known.
+   * Verifies and stores the fetched entries, block by block. A block is ready once the entry before
+   * it is fetched too, which supplies the accumulator from which its entries are hashed.
    */
   private void storeWholeBlocks() throws IOException {
     OutboxPosition at = position.orElseThrow();
@@ -167,7 +172,8 @@ final class SentEntries implements EntrySource {
     long sequence = after.sequence();
     long epoch = after.epoch();
     for (List<Sent> part : parts.reversed()) {
-      // The previous set certifies the bundle that announces a set ([EPOCH-1]).
+      // A bundle that ends by announcing a new validator set is certified by the previous set, and
+      // so belongs to the previous epoch ([EPOCH-1]).
       epoch =
           TableUpdate.read(stream.source(), part.getLast().entry())
               .map(next -> Math.max(source.firstEpoch(), next.epoch().number() - 1))
@@ -194,7 +200,8 @@ final class SentEntries implements EntrySource {
           bundle.stream().map(Sent::transaction).toList(),
           millis);
       facts.onStage(stream, first, last, MessageStage.SENT, millis);
-      // This node did not witness the next stages, so they get their earliest possible time.
+      // This node did not see when the entries were finalized or quacked, so those stages get the
+      // earliest possible time, that of the sending block.
       facts.onStage(stream, first, last, MessageStage.FINALIZED, millis);
       if (sequence <= source.quacked()) {
         facts.onStage(stream, first, last, MessageStage.QUACKED, millis);

@@ -69,7 +69,8 @@ public final class EventStream implements Watcher {
   /**
    * Starts an event stream that reports the changes of all messages that match both filters.
    *
-   * @param isServed tells whether the node serves the requested stream, which a reload can change
+   * @param isServed tells whether the node serves the stream between chains that the client has
+   *     asked for. A configuration reload can change this
    */
   static EventStream of(
       ResponseWriter writer,

@@ -25,7 +25,10 @@ public record MessageSnapshot(Optional<MessageJson> json, Optional<Unknown> unkn
     return new MessageSnapshot(json, unknown, encode("event: message\n" + id, json.get()));
   }
 
-  /** Encodes a server-sent event that reports a gap, or that there is none. */
+  /**
+   * Encodes a server-sent event that says why the node's data is incomplete or, if {@code unknown}
+   * is empty, that nothing is known to be missing.
+   */
   static Bytes gapEvent(String name, Optional<Unknown> unknown) {
     return encode("event: " + name + "\n", new Gap(unknown));
   }

@@ -24,7 +24,7 @@ public interface Watcher {
   /** Receives a watched message's current state, which may be the same as in the previous call. */
   void onUpdate(MessageSnapshot message);
 
-  /** Receives the state of the index, periodically. */
+  /** Receives the message index's status periodically, which tells whether history is missing. */
   default void onIndex(IndexStatus index) {}
 
   /**

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Limits the web UI to this node, the RPCs' origins, and the wallets that the operator allows. */
+/**
+ * Builds the web UI's Content-Security-Policy header. It lets the page contact only this node, the
+ * given RPC endpoints, and the hosts of the mobile wallets that the operator allows.
+ */
 final class ContentSecurityPolicy {
   private ContentSecurityPolicy() {}
 
@@ -20,10 +23,12 @@ final class ContentSecurityPolicy {
                 .map(ContentSecurityPolicy::sound));
     return "default-src 'self'; connect-src 'self'"
         + sources(Stream.concat(origins, wallets.stream().map(ContentSecurityPolicy::hosts)))
-        // Pera's QR code requests its logo from a data URL.
+        // The Pera wallet's QR code fetches its logo from a data: URL.
         + (wallets.isEmpty() ? "" : " data:")
         + "; img-src 'self' data:; style-src 'self'"
-        // The vendors' dialogs create style elements, and show their hosts' text unescaped.
+        // The wallet vendors' dialogs create style elements, so inline styles are allowed. They
+        // also show text from the vendors' servers unescaped, so forms and base URLs are
+        // restricted.
         + (wallets.isEmpty() ? "" : " 'unsafe-inline'; form-action 'self'; base-uri 'none'")
         + (sounds.isEmpty() ? "" : "; media-src" + sounds)
         + "; frame-ancestors 'none'";
@@ -37,7 +42,10 @@ final class ContentSecurityPolicy {
     return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
   }
 
-  /** A vendor's library fetches a list of relays, and picks one at random. */
+  /**
+   * Returns the hosts that the page may contact for a wallet. Unless a relay server is configured,
+   * the vendor's library fetches a list of relays and picks one at random, so a wildcard is needed.
+   */
   private static String hosts(MobileWallet wallet) {
     if (wallet.relay().isPresent()) {
       return origin(wallet.relay().get()).replaceFirst("^http", "ws");

@@ -14,14 +14,18 @@ import java.util.regex.Pattern;
 /**
  * Reads the headers that reverse proxies add ([G-4]). Not thread-safe.
  *
- * <p>Any program at a trusted address can forge them, so they never replace the API token. Pages of
- * other origins cannot, because the response to a CORS preflight does not allow them.
+ * <p>Any program at a trusted proxy's address can forge these headers, so they never replace the
+ * API token. A web page of another origin cannot set them, because the response to a CORS preflight
+ * does not allow them.
  */
 final class ForwardedHeaders {
   static final String FOR = "X-Forwarded-For";
   static final String HOST = "X-Forwarded-Host";
 
-  /** Bounds the work that is done for a request before its rate limit is known. */
+  /**
+   * The most addresses of an X-Forwarded-For header that are examined. It bounds the work that a
+   * request causes before its client, and so its rate limit, is known.
+   */
   private static final int HOPS_MAX = 8;
 
   /** The headers by which proxies, load balancers and tunnels make themselves known. */
@@ -47,8 +51,9 @@ final class ForwardedHeaders {
   }
 
   /**
-   * Returns the client of a request. Removes the headers unless {@code peer} is a trusted proxy, so
-   * that later handlers can rely on them.
+   * Returns the client to which a request is attributed. Unless {@code peer} is a trusted proxy,
+   * also removes X-Forwarded-For and X-Forwarded-Host, so that later handlers can rely on those
+   * headers.
    */
   Client accept(InetAddress peer, HttpHeaders headers) {
     List<String> lines = headers.getAll(FOR);
@@ -63,8 +68,9 @@ final class ForwardedHeaders {
   }
 
   /**
-   * Each proxy appends its own peer, so an entry counts only if its successor is trusted. A
-   * malformed entry is charged to the proxy that wrote it.
+   * Returns the last address in X-Forwarded-For that is not a trusted proxy. Each proxy appends the
+   * address from which it got the request, so an address is accepted only if a trusted proxy
+   * appended it. If an address is malformed, the proxy that appended it counts as the client.
    */
   private InetAddress firstUntrusted(InetAddress peer, List<String> hops) {
     InetAddress client = peer;

@@ -99,8 +99,8 @@ public final class HttpListener implements AutoCloseable {
   }
 
   /**
-   * Reads the token of new settings, and returns the action that applies it, the allowed origins
-   * and the web UI to later requests. The server must be listening.
+   * Reads the API token that a reloaded configuration names. Returns the action that applies this
+   * token, the allowed origins and the web UI to later requests. The server must be listening.
    */
   public Runnable prepare(NodeConfig.Api config, WebUi webUi) throws IOException {
     Served now = served.orElseThrow();

@@ -14,7 +14,10 @@ public final class InternalErrorLog {
 
   private final LogThrottle<String> throttle = new LogThrottle<>();
 
-  /** Logs a failure of another program, unless the same message was logged recently. */
+  /**
+   * Logs a warning about an external failure, such as an RPC endpoint's, unless the same message
+   * was logged recently.
+   */
   public void warn(String message, IOException failure) {
     long times = throttle.recordEvent(message, System.nanoTime() / 1_000_000);
     if (times > 0) {

@@ -57,7 +57,10 @@ final class OriginPolicy {
     return origin != null && !origin.endsWith("://" + requestedHost(headers));
   }
 
-  /** Returns the host in the browser's URL. In a chain of proxies, the first one has seen it. */
+  /**
+   * Returns the host in the browser's URL. If X-Forwarded-Host lists several hosts, that is the
+   * first, which the proxy nearest to the browser has added.
+   */
   private static @Nullable String requestedHost(MultiMap headers) {
     String forwarded = headers.get(ForwardedHeaders.HOST);
     return forwarded == null ? headers.get("Host") : forwarded.split(",", -1)[0].strip();

@@ -21,8 +21,9 @@ final class RequestFilter {
 
   /**
    * The paths that {@code api.public} opens to clients without the API token, in addition to the
-   * web UI's files. A server without a token opens them to a proxy's clients. Dapps and users need
-   * them. Paths for operators, such as {@code /v1/status} and {@code /metrics}, are not among them.
+   * web UI's files. If no token is configured, they are also the paths that requests through a
+   * reverse proxy may use. Dapps and users need them. Paths for operators, such as {@code
+   * /v1/status} and {@code /metrics}, are not among them.
    */
   private static final Pattern PUBLIC_PATHS =
       Pattern.compile(
@@ -83,8 +84,9 @@ final class RequestFilter {
   }
 
   /**
-   * Returns whether the client may see the node's operational state, because it sent the API token.
-   * If none is configured, the server listens on loopback, and only a proxy's clients are remote.
+   * Returns whether the client may see the node's operational state. If an API token is configured,
+   * the client must have sent it. Otherwise the server listens only on loopback, so every request
+   * counts as the operator's unless it came through a proxy.
    */
   boolean isOperator(Request request) {
     return token.isEmpty() ? !request.isForwarded() : isAuthorized(request);

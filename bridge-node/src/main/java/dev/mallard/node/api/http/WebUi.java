@@ -91,7 +91,10 @@ public final class WebUi {
     }
   }
 
-  /** Tells the UI which wallets its policy allows. */
+  /**
+   * Returns the content of {@code wallets.json}, which tells the web UI which mobile wallets its
+   * content security policy allows.
+   */
   private static byte[] walletsJson(List<MobileWallet> wallets) {
     Map<String, WalletSettings> settings = new LinkedHashMap<>();
     wallets.forEach(wallet ->

@@ -54,7 +54,7 @@ public record BundlesJson(List<Bundle> bundles, String next) {
 
   record Proof(long epoch, String header, List<Integer> signers, List<String> signatures) {}
 
-  /** Converts a page of bundles to the document that a node sends. */
+  /** Converts a batch of certified bundles to the JSON document that a node sends. */
   public static BundlesJson of(BundlePage page) {
     return new BundlesJson(
         page.bundles().stream().map(BundlesJson::json).toList(), page.next().word());

@@ -29,7 +29,10 @@ public record DetailsJson(
     Optional<Held> held,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasHoldEnded,
     Optional<Display> display) {
-  /** The address of the sending account, of which the entry holds only a hash. */
+  /**
+   * The sender's full address, for a chain on which the Outbox entry holds only a hash of that
+   * address.
+   */
   record Display(String sender) {}
 
   record Cost(long gasUsed, int messages, Optional<BigInteger> gasFee) {}

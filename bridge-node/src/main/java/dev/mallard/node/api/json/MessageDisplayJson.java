@@ -7,14 +7,20 @@ import dev.mallard.stake.Hash32;
 import java.util.Optional;
 import org.apache.tuweni.bytes.Bytes;
 
-/** Those addresses and transaction ids of a message that their chains do not write in hex. */
+/**
+ * A message's addresses and transaction ids in their chain's own notation, such as Algorand's. A
+ * field is empty if its chain uses hex.
+ */
 record MessageDisplayJson(
     Optional<String> sender,
     Optional<String> recipient,
     Optional<String> sourceTransaction,
     Optional<String> deliveryTransaction,
     Optional<String> receiptTransaction) {
-  /** Returns empty if both chains write hex. */
+  /**
+   * Formats a message's addresses and transaction ids, or returns empty if both of its chains use
+   * hex.
+   */
   static Optional<MessageDisplayJson> of(
       MessageRecord message, Notation source, Notation destination) {
     if (source.equals(Notation.HEX) && destination.equals(Notation.HEX)) {

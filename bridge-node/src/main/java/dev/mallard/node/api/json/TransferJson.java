@@ -32,8 +32,9 @@ public record TransferJson(
     Optional<BridgeAddress> ticket,
     Optional<Display> display) {
   /**
-   * The {@code id} of a route's payout. Released clients require an id and pass it to the
-   * TokenBridge, whose payouts count from 1.
+   * The placeholder {@code id} of a payout that a token route has delayed. Clients of earlier
+   * releases require an id, and pass it to the TokenBridge. The TokenBridge numbers its payouts
+   * from 1, so 0 names none of them.
    */
   private static final String NO_BRIDGE_PAYOUT = "0";
 
@@ -53,7 +54,7 @@ public record TransferJson(
 
   record Display(Optional<String> sender, Optional<String> recipient, Optional<String> refundTo) {}
 
-  /** Describes a transfer without its delay. */
+  /** Converts a transfer to its JSON form, without the state of its payout or refund. */
   public static TransferJson of(
       TokenTransfer transfer, TransferAccounts accounts, StreamId stream, BridgeTraits traits) {
     ChainTraits source = traits.of(stream.source());
@@ -85,7 +86,7 @@ public record TransferJson(
         sender.or(() -> owner).or(() -> recipient).map(_ -> new Display(sender, recipient, owner)));
   }
 
-  /** Returns a copy that names the route which has sent the transfer. */
+  /** Returns a copy that names the token route's contract which has sent the transfer. */
   public TransferJson withRoute(BridgeAddress source) {
     return new TransferJson(
         token,
@@ -103,8 +104,9 @@ public record TransferJson(
   }
 
   /**
-   * Adds the message's open delay, or the fact that a delayed payout was released, its claim and
-   * its route.
+   * Returns a copy with the transfer's progress: a payout or refund that is still delayed, whether
+   * a delayed one was released, and the result of a request for a refund ({@code claimResult}). It
+   * also names the token route that sent the transfer, if any.
    */
   TransferJson withProgress(
       MessageRecord message, Optional<String> claimResult, BridgeTraits traits) {
@@ -152,8 +154,8 @@ public record TransferJson(
             : family(traits)
                 .tickets()
                 .map(names -> names.ofPayout(new MessageId(message.stream(), message.index()))),
-        // A ticket names a stored record, whose state is PAUSE if the payment of its refund has
-        // failed.
+        // Only an Algorand transfer has a ticket, the name of its record in the TokenBridge. That
+        // record is in state PAUSE if the refund could not be paid.
         isRefund && delay.state() == TransferDelay.State.PAUSE && ticket.isPresent());
   }
 

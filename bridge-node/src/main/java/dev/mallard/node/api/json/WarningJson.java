@@ -3,10 +3,10 @@ package dev.mallard.node.api.json;
 import dev.mallard.operations.family.model.Finding;
 
 /**
- * A quote's finding, as the OpenAPI schema {@code Warning} defines it.
+ * A warning in a fee quote, as the OpenAPI schema {@code Warning} defines it.
  *
- * @param isFatal whether it refuses the message or transfer
- * @param isAcceptable whether the sender can override that refusal by naming its code
+ * @param isFatal whether the problem is a reason to refuse the message or transfer
+ * @param isAcceptable whether the sender can override that refusal by naming the warning's code
  */
 public record WarningJson(
     String code, String text, String remedy, boolean isFatal, boolean isAcceptable) {

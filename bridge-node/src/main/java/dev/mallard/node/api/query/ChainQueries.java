@@ -70,12 +70,18 @@ public final class ChainQueries implements AutoCloseable {
         .containsAll(List.of(stream.source(), stream.destination()));
   }
 
-  /** Notes that earlier reads may be of other chain files. May be called from any thread. */
+  /**
+   * Counts a configuration reload. The configured chains and contracts may have changed, so the
+   * results of earlier queries must not be reused. May be called from any thread.
+   */
   public void onReload() {
     reloads.incrementAndGet();
   }
 
-  /** Returns the number of reloads. A cached read is valid only while it stays the same. */
+  /**
+   * Returns the number of configuration reloads. A cached query result is valid only while this
+   * number is unchanged.
+   */
   public long reloads() {
     return reloads.get();
   }

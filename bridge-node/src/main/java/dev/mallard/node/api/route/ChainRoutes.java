@@ -173,7 +173,8 @@ public final class ChainRoutes {
   }
 
   private Optional<Finding> overdue(StreamId stream) {
-    // The node counts only from when it saw the message, so the chains may show a greater age.
+    // The node measures a message's wait only from when it first saw the message, so the age that a
+    // quote has read from the chains may be greater.
     long onChains = guide.get(present -> present.overdueSeconds(stream));
     return view.overdue().stream()
         .filter(late -> late.stream().equals(stream))
@@ -190,15 +191,17 @@ public final class ChainRoutes {
   private QuoteJson json(StreamId stream, Quote quote) {
     List<Finding> warnings = new ArrayList<>(quote.warnings());
     // The latency estimate and parts of the quote are cached, so they can miss a new delay. Each
-    // request therefore checks afresh whether a message of this stream is overdue.
-    // The node's own warning replaces that of the chains, because it names the cause.
+    // request therefore checks afresh whether a message of this stream is overdue. The node's own
+    // warning replaces the one derived from the chains' state, because only the node's names the
+    // cause.
     Predicate<Finding> isOverdue = warning -> warning.is(QuoteCode.OVERDUE);
     Optional<Finding> overdue =
         overdue(stream).or(() -> warnings.stream().filter(isOverdue).findFirst());
     warnings.removeIf(isOverdue);
     overdue.ifPresent(warnings::add);
     NodeStatus status = view.status();
-    // A halt of the reverse stream matters only to a deposit, whose tokens could not come back.
+    // A halt of the reverse stream matters only to a deposit, a transfer that locks tokens on their
+    // origin chain, because those tokens could not be sent back.
     List<StreamFault> halts =
         status.sources().stream()
             .filter(source -> source.isReorg())
@@ -307,8 +310,10 @@ public final class ChainRoutes {
   }
 
   /**
-   * Reads the route that holds a transfer's tokens. The index follows neither pauses nor changes of
-   * the verifier, and keeps a cancelled payout's delay in place of its refund's.
+   * Reads the current state of a delayed payout or refund from the token route's contract. The
+   * message index does not suffice: it tracks neither pauses nor changes of the account that
+   * confirms the route's payouts, and after a cancelled payout it shows that payout's delay instead
+   * of the refund's.
    */
   private static Optional<RouteHold> readHold(
       BridgeGuide guide, MessageId id, MessageRecord message) throws IOException {

@@ -34,7 +34,10 @@ final class DocumentCache {
   private @Nullable Response cached;
   private long expiresAtNanos;
 
-  /** The number of reloads when the latest read began. */
+  /**
+   * The number of configuration reloads when the latest read began. A further reload invalidates
+   * that read's result.
+   */
   private long reloads;
 
   /**

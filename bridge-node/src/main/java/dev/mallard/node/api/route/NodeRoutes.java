@@ -28,8 +28,9 @@ public record NodeRoutes(NodeView view) {
   private static final String YAML = "application/yaml";
 
   /**
-   * Makes paths relative to the document's URL; the default, {@code /}, would drop a proxy's
-   * sub-path. The source files omit it, because it would name their folder.
+   * The {@code servers} section that is appended to a served OpenAPI document. It makes paths
+   * relative to the document's URL; the default, {@code /}, would drop a reverse proxy's sub-path.
+   * The source files omit it, because there it would refer to their own folder.
    */
   private static final String SERVERS = "servers:\n  - url: .\n";
 

@@ -127,7 +127,8 @@ final class QuoteParameters {
                 bytes,
                 account,
                 recipient,
-                // Only an account in another notation says more than the 20 bytes above.
+                // Pass the sender's text only if it is not hex, as on Algorand. A hex address adds
+                // nothing to the 20-byte account above.
                 sender.map(AccountAddress::text).filter(text -> !text.startsWith("0x")))
             : new TransferRequest(
                 from.orElseThrow(),
@@ -214,7 +215,10 @@ final class QuoteParameters {
                 .or(() -> allowed.parseAddress(text).map(address -> inNotation(text, address))));
   }
 
-  /** A chain that numbers its contracts also numbers its assets, and its native token is 0. */
+  /**
+   * Parses the {@code token} parameter. On a chain that identifies contracts by number, such as
+   * Algorand, it is an asset id, or 0 for the native token. Otherwise it is an address.
+   */
   private Optional<BridgeAddress> token(Notation notation) {
     boolean hasIds = notation.contractForm().isPresent();
     return parameters.required(
@@ -252,7 +256,8 @@ final class QuoteParameters {
   }
 
   /**
-   * Returns an address that is not written in hex. The quote itself warns if it cannot hold tokens.
+   * Converts an address that is written in a chain's own notation instead of hex. An address that
+   * cannot hold tokens is accepted, because the quote itself warns of that.
    */
   private static AccountAddress inNotation(String text, BridgeAddress address) {
     Family family =
@@ -267,8 +272,8 @@ final class QuoteParameters {
     try {
       return family.parseAccount(text);
     } catch (IllegalArgumentException zero) {
-      // The text is well formed, so it is the zero address, which commands refuse and quotes
-      // accept.
+      // The text is well formed, so parsing can have failed only because it is the zero address.
+      // Commands refuse that address, but quotes accept it.
       return new AccountAddress(
           family.traits().name(),
           text,

@@ -21,25 +21,31 @@ import java.util.TreeMap;
  * one that it logged after it.
  */
 final class DeliveryWalk {
-  /** Four times the entries that an Algorand Inbox can have pending ([G-4]). */
+  /**
+   * The most entries that {@link #settled} may hold ([G-4]). It is four times the number that an
+   * Algorand Inbox can have accepted but not yet executed.
+   */
   private static final int SETTLED_MAX = 16_384;
 
   private final StreamId stream;
   private final DeliveryLog log;
   private final InboxState start;
 
-  /** The deliveries of the pages read so far that may still be needed, oldest first. */
+  /** The deliveries in the logs read so far that may still be needed, oldest first. */
   private final List<DeliveryLog.Logged> deliveries = new ArrayList<>();
 
-  /** The unverified entries that wait for the walk to reach their delivery, by index. */
+  /**
+   * The entries found so far, by index, for example in Algorand's separate execution transactions.
+   * They are unverified until the backward scan reaches the delivery that accepted them.
+   */
   private final NavigableMap<Long, OutboxEntry> settled = new TreeMap<>();
 
   private long nextBlock;
 
-  /** The lowest index in the pages read so far. */
+  /** The lowest entry index of the deliveries read so far. */
   private long lowest;
 
-  /** The highest index that the walk has not passed. */
+  /** The highest entry index that can still be requested, because the scan only moves backwards. */
   private long highest;
 
   /** The verified entries of a delivery, and the indexes of those that no block holds. */
@@ -63,10 +69,10 @@ final class DeliveryWalk {
   }
 
   /**
-   * Returns the entries of the delivery of an index, up to that index, or else reads one more page
-   * of logs.
+   * Returns the entries of the delivery that contains entry {@code index}, up to that entry. If the
+   * scan has not gone back far enough, it reads the logs of one more block range and returns empty.
    *
-   * @throws IOException of kind {@link FailureKind#HISTORY_LOST} if the chain's node lacks them
+   * @throws IOException of kind {@link FailureKind#HISTORY_LOST} if the chain's node lacks the data
    */
   Optional<Delivered> step(long index) throws IOException {
     highest = index;
@@ -74,8 +80,9 @@ final class DeliveryWalk {
     while (!deliveries.isEmpty() && deliveries.getLast().first() > index) {
       deliveries.removeLast();
     }
-    // The Inbox logs an accumulator only at the end of a delivery. If a rewind has undone that end,
-    // hashing must begin one delivery earlier.
+    // The Inbox logs an accumulator only at the end of a delivery. If a rewind has undone the last
+    // entries of the previous delivery, its logged accumulator is unusable, and hashing must begin
+    // one delivery earlier.
     int from = deliveries.size() - 1;
     while (from > 0 && deliveries.get(from - 1).last() >= deliveries.get(from).first()) {
       from--;
@@ -110,7 +117,8 @@ final class DeliveryWalk {
               && delivery.last() == start.count()
               && !delivery.acc().equals(start.acc());
       if (delivery.last() < lowest - 1 || isOtherHistory) {
-        // A log is missing, and it may belong to a delivery that replaced the earlier ones.
+        // The RPC has omitted a delivery's log. Stop, because that delivery may have replaced the
+        // earlier ones after a rewind.
         nextBlock = -1;
         break;
       }

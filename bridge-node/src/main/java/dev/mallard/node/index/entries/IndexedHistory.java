@@ -8,7 +8,10 @@ import dev.mallard.stake.StreamId;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
-/** Shows a replica the gaps of the message index. */
+/**
+ * Implements {@link LocalHistory} from the message index's gaps, so that a node can tell whether
+ * its status responses to peers are complete.
+ */
 public record IndexedHistory(Supplier<IndexStatus> status) implements LocalHistory {
   @Override
   public boolean isPending(MessageId incoming, boolean predatesStart) {
@@ -16,8 +19,9 @@ public record IndexedHistory(Supplier<IndexStatus> status) implements LocalHisto
     if (index.count().isEmpty() || incoming.index() <= index.settled()) {
       return false;
     }
-    // An accepted entry may have been settled out of order, within a gap ([AVM-4]). Lost blocks are
-    // taken to precede the start; otherwise no accepted entry would be pending on a pruned chain.
+    // An accepted entry may have got its outcome out of order, in a block that the index lacks
+    // ([AVM-4]). Pruned blocks are assumed to precede this node's start, and so matter only for
+    // older entries. Otherwise no accepted entry could be reported as pending on a pruned chain.
     return incoming.index() > index.count().getAsLong()
         || index
             .missingEventsSince(0)

@@ -46,7 +46,8 @@ public final class MissingEntries implements EntrySource {
     if (missing.stream().equals(replica.source().stream())) {
       return outgoing.fill(missing, nowMillis);
     }
-    // After a rewind, the anchor may be forged. The node is about to replace this replica.
+    // After a rewind, the Inbox state against which entries are verified may be forged. Do nothing,
+    // because the node is about to replace this replica.
     return replica.destination().inbox().isRewound()
         ? Result.WORKING
         : incoming.fill(missing, nowMillis);
@@ -61,8 +62,9 @@ public final class MissingEntries implements EntrySource {
 
   private Optional<PastBundles.Anchor> inboxHead() {
     DestinationStatus status = replica.destination().status();
-    // The stream itself fetches the bundles that are accepted but not settled ([AVM-3]), and the
-    // backfill must not take those responses.
+    // Wait until the stream holds all bundles that the Inbox has accepted. The stream itself
+    // fetches those that are not executed yet ([AVM-3]), and the backfill must not consume the
+    // peers' responses to those requests.
     return replica
         .destination()
         .inbox()
@@ -80,7 +82,10 @@ public final class MissingEntries implements EntrySource {
         .map(inbox -> new DeliveryWalk(stream, new AnyEndpoint(chain, stream.source()), inbox));
   }
 
-  /** Reads each page or transaction from the first endpoint that has it. */
+  /**
+   * Reads each range of delivery logs, and each transaction, from the first RPC endpoint that has
+   * it.
+   */
   private record AnyEndpoint(Supplier<WatchedChain> chain, RsmId source) implements DeliveryLog {
     @Override
     public Page endingAt(long block) throws IOException {

@@ -14,17 +14,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Fills one stream's gaps, newest first. Each verified bundle supplies the trusted accumulator for
- * the bundle before it. Where the bundles end, incoming entries come from the local chain's
- * deliveries. Those are the second choice, because they cost RPC requests and name only their last
- * bundle.
+ * Fills in one stream's missing entries from stored bundles, newest first. Each verified bundle
+ * supplies the trusted accumulator for the bundle before it. Where neither this node nor a peer has
+ * a bundle, incoming entries come from the local chain's delivery transactions. Those are the
+ * second choice, because they cost RPC requests and name only their last bundle.
  */
 final class StreamEntries implements EntrySource {
   /** The maximum number of bundles that one step reads. */
   private static final int STEP_BUNDLES_MAX = 64;
 
   /**
-   * Not every RPC says that it has pruned a block, so this many failures in a row count as that.
+   * After this many failed reads in a row, a block counts as pruned. Not every RPC says so in its
+   * error.
    */
   static final int FAILURES_MAX = 8;
 
@@ -37,7 +38,10 @@ final class StreamEntries implements EntrySource {
   private Optional<DeliveryWalk> walk = Optional.empty();
   private int failures;
 
-  /** The entries within the index's history whose delivery was read, but which no block holds. */
+  /**
+   * The entries that the index should hold and whose delivery was read, but whose contents are in
+   * no block. On Algorand, a delivery holds only the entries' hashes.
+   */
   private Ranges absent = Ranges.NONE;
 
   /** Supplies the stream's newest trusted state, or empty if it is not known yet. */
@@ -48,7 +52,8 @@ final class StreamEntries implements EntrySource {
   /**
    * Creates the source.
    *
-   * @param newWalk starts at the newest finalized delivery; empty if the chain has none to read
+   * @param newWalk starts a backward scan at the newest finalized delivery; it returns empty if the
+   *     chain has no deliveries to read
    */
   StreamEntries(
       PastBundles bundles,
@@ -103,15 +108,20 @@ final class StreamEntries implements EntrySource {
         || reason == PastBundles.NotFound.UNREACHABLE) {
       return Result.WORKING;
     }
-    // The anchor stays, so that the next attempt does not fetch the newer bundles again.
+    // Keep the anchor, the oldest verified state of the stream, so that the next attempt does not
+    // fetch the newer bundles again.
     bundles.reset();
-    // After a gap of absent entries, the walk continues with the older gaps.
+    // Keep the backward scan of deliveries only if it has found that no block holds this gap's
+    // entries. It can then continue with the older gaps.
     walk = walk.filter(_ -> wanted.isEmpty());
     failures = 0;
     return Result.PRUNED;
   }
 
-  /** Takes a step towards an entry's delivery, and returns false if the chain cannot supply it. */
+  /**
+   * Takes one step of the backward scan for the delivery of entry {@code last}, and stores the
+   * entries that it finds. Returns false if the chain cannot supply that delivery.
+   */
   private boolean readChain(Missing missing, long last) throws IOException {
     walk = walk.filter(current -> current.canReach(last)).or(newWalk);
     if (walk.isEmpty() || failures >= FAILURES_MAX) {
